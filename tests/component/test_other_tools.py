@@ -47,7 +47,7 @@ async def test_objects_outlast_the_pruning_and_the_deletion_as_the_annotations_o
 
 
 @pytest.mark.parametrize("policy", ["SsaOverride", "Replace"])
-async def test_a_protection_that_kubectl_has_added_outlasts_updates(user, policy) -> None:
+async def test_a_label_against_pruning_that_kubectl_has_added_outlasts_updates(user, policy) -> None:
     await deploy(user, "app", config_map("a"), updatePolicy=policy)
     await user.patch("ConfigMap", "a", {"metadata": {"labels": {f"{FLUX}/prune": "disabled"}}})
     await change_manifests(user, "app", config_map("a", text="new"))
@@ -106,7 +106,7 @@ async def test_an_object_that_flux_only_creates_is_adopted_with_its_live_content
     assert OWNER_ID in (await user.live("ConfigMap", "a"))["metadata"]["labels"]
 
 
-async def test_a_live_object_can_be_paused_and_merge_keeps_the_fields_of_kubectl(user) -> None:
+async def test_flux_reconcile_disabled_pauses_a_live_object_and_ssa_merge_keeps_fields_of_kubectl(user) -> None:
     def version(text: str) -> list[str]:
         return [config_map("paused", text=text), with_directive(config_map("merged", text=text), f"{FLUX}/ssa: Merge")]
 
@@ -124,7 +124,7 @@ async def test_a_live_object_can_be_paused_and_merge_keeps_the_fields_of_kubectl
 @pytest.mark.parametrize(("event", "equivalent"), [("PreSync", "apply-order"), ("PostDelete", "helm.sh/hook")])
 async def test_a_hook_of_argo_is_not_run_as_an_ordinary_object(user, event, equivalent) -> None:
     await user.deploy(with_directive(job("clean-up"), f"{ARGO}/hook: {event}"))
-    await user.until_status("Error", equivalent)
+    await user.until_status("Error", equivalent)  # the message names the annotation to use instead
     assert not await live_uid(user, "Job", "clean-up")
 
 
@@ -147,7 +147,7 @@ async def test_a_takeover_keeps_the_replicas_of_an_autoscaler_and_runs_no_finish
     await user.install_files(files, values={"n": 1})
     await reapply(user, "app")
     assert (await user.live("Deployment", "web"))["spec"]["replicas"] == 3
-    assert runs.take_started() == []
+    assert runs.take_started() == []  # no Job has started
 
 
 async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and_the_plan_shows_it(user) -> None:
@@ -164,7 +164,7 @@ async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and
     assert await config_map_text(user, "a") == "21600000"
 
 
-async def test_a_removed_field_and_a_new_object_are_differences_and_a_correction_needs_no_confirmation(user) -> None:
+async def test_a_removed_field_and_a_new_object_block_a_takeover_until_the_manifests_match_the_cluster(user) -> None:
     live = with_metadata(config_map("a"), "labels", team="shop")  # as from `commonMetadata`
     await apply_as_flux(user, live)
     await user.deploy(config_map("a"), job("new"))
@@ -176,7 +176,7 @@ async def test_a_removed_field_and_a_new_object_are_differences_and_a_correction
     await user.until_status("Ready")
 
 
-async def test_an_object_of_flux_is_also_checked_when_a_later_version_adds_it(user) -> None:
+async def test_a_takeover_is_also_blocked_when_a_later_version_adds_a_differing_object_of_flux(user) -> None:
     await apply_as_flux(user, config_map("b", text="of Flux"))
     await user.apply(config_map("c", text="of nobody"))
     await deploy(user, "app", config_map("a"))

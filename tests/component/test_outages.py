@@ -21,7 +21,7 @@ async def test_an_outage_removes_nothing(cluster, user, name) -> None:
     @asynccontextmanager
     async def outage() -> AsyncIterator[None]:
         cluster.net.hosts[KUBE_FOR_HOOKS] = with_unavailable_group(cluster.api.app, GROUP, _is_group_up)
-        await cluster.clock.sleep(60)  # the hooks keep the list of kinds for a while
+        await cluster.clock.sleep(60)  # the operator caches the result of API discovery for a while
         yield
         cluster.net.hosts[KUBE_FOR_HOOKS] = cluster.api.app
 

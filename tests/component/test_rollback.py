@@ -102,7 +102,7 @@ async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_
     assert runs.take_started() == ["end-1"]  # the Jobs that have started since the last call
 
 
-async def test_a_refusal_that_ends_soon_is_no_failure(user) -> None:
+async def test_a_namespace_that_is_missing_for_a_short_time_does_not_fail_the_upgrade(user) -> None:
     await user.install(config_map("a"), rollback={"history": 3}, missingNamespacesPolicy="DoNotCreate")
     await user.set_manifests(config_map("a"), config_map("b", namespace="later"))
     await user.until_status("Error", "Namespace later does not exist")
@@ -111,7 +111,7 @@ async def test_a_refusal_that_ends_soon_is_no_failure(user) -> None:
     await user.until_ready(revision=2)
 
 
-async def test_an_outage_of_the_operator_is_no_failure(cluster, user) -> None:
+async def test_an_upgrade_does_not_time_out_while_the_operator_cannot_read_the_component(cluster, user) -> None:
     await deploy_versions(user, count=1, timeout="60s")
     await user.set_manifests(deployment("new", ready_after="10s"), deployment("next", ready_after="50s", apply_order=1))
     await user.until_status("Processing", "Deployment default/new is not ready")
@@ -204,7 +204,7 @@ async def test_a_failed_upgrade_returns_to_the_revision_in_use_and_an_old_reques
 
 
 @pytest.mark.parametrize("source", ["app", "gone"])
-async def test_each_request_runs_the_hooks_also_without_a_source(user, runs, source) -> None:
+async def test_each_rollback_request_runs_the_helm_hooks_even_if_the_blueprint_is_missing(user, runs, source) -> None:
     await user.install_files(chart(hook=hook_job("hook", "pre-rollback")), **WITH_QUICK_ROLLBACK)
     await user.patch("Component", "app", {"spec": {"sourceRef": {"blueprint": {"name": source}}}})
     for token in "ab":
@@ -282,7 +282,7 @@ PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {wor
 
 
 @pytest.mark.parametrize("is_chart", [True, False])
-async def test_the_old_objects_and_passwords_return_although_the_operator_restarts_after_each_write(
+async def test_a_rollback_restores_objects_and_passwords_although_the_operator_restarts_after_each_write(
     cluster, user, is_chart
 ) -> None:
     def files(text: str, takes: str, prefix: int) -> Object:
@@ -363,7 +363,7 @@ async def test_the_command_rolls_back_to_the_revision_in_use_and_not_to_an_aband
     assert await config_map_text(user) == "1"
 
 
-async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_ends(user) -> None:
+async def test_an_upgrade_that_has_changed_nothing_continues_when_its_ownership_conflict_ends(user) -> None:
     await user.apply(blueprint("other", config_map("theirs")), component("other"))
     moved_away = config_map("gone", moved="true")  # a placeholder for an object that another Component has now
     await user.install(*version_manifests("1"), moved_away, **WITH_QUICK_ROLLBACK)
@@ -374,7 +374,7 @@ async def test_an_upgrade_that_has_changed_nothing_goes_on_when_its_conflict_end
     await user.until_ready(revision=2, within=ROLLBACK_TIMEOUT)
 
 
-async def test_a_consent_or_a_pause_by_kubectl_apply_is_no_new_attempt(user) -> None:
+async def test_a_confirmation_or_a_suspension_by_kubectl_apply_does_not_retry_a_failed_upgrade(user) -> None:
     await deploy_versions(user, count=1)
     await user.set_manifests(*version_manifests("2", takes="never"))
     await until_rolled_back(user)
@@ -405,7 +405,7 @@ async def test_a_rollback_hook_that_fails_says_how_to_go_on(user, runs) -> None:
 
 
 @pytest.mark.parametrize("from_manifest", [True, False])
-async def test_a_refusal_shows_no_password_of_the_old_revision(cluster, user, from_manifest) -> None:
+async def test_an_api_error_in_a_rollback_shows_no_password_of_the_old_revision(cluster, user, from_manifest) -> None:
     """The password came from a Secret of that revision, or from values that have changed since."""
     old = "word-of-the-first"
     db_secret = manifest("Secret", "db") + f"stringData: {{word: {old}}}\n"
@@ -424,7 +424,7 @@ async def test_a_refusal_shows_no_password_of_the_old_revision(cluster, user, fr
     await assert_secrets_are_hidden(user, old)
 
 
-async def test_a_secret_that_cannot_be_written_or_deleted_is_tried_again(cluster, user) -> None:
+async def test_a_failed_write_or_deletion_of_a_history_secret_is_retried(cluster, user) -> None:
     deleting, writing = (refuse(cluster, verb, "/default/secrets") for verb in ("DELETE", "POST"))
     await deploy_versions(user, count=1, rollback={"history": 1})
     with pytest.raises(CommandError, match="revision 1 was not stored"):
@@ -507,9 +507,7 @@ async def test_a_rollback_in_another_cluster_returns_to_the_old_namespace(cluste
     assert len(await history_secrets(user)) == 1
 
 
-async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_ends_when_the_source_returns(
-    user,
-) -> None:
+async def test_a_rollback_keeps_a_disabled_history_until_the_missing_values_secret_exists(user) -> None:
     await deploy_versions(user, count=2)
     await request_rollback(user, value="1")
     await until_rolled_back(user, to=1, state="Pending")
@@ -524,7 +522,7 @@ async def test_a_rollback_without_a_source_outlasts_the_end_of_the_history_and_e
     assert (await config_map_text(user), await history_secrets(user)) == ("2", [])
 
 
-async def test_a_request_abandons_a_version_that_has_not_begun_and_an_edit_ends_the_rollback_at_any_stage(user) -> None:
+async def test_a_rollback_request_overrides_a_simultaneous_spec_edit_and_a_later_edit_ends_the_rollback(user) -> None:
     await user.install_files(
         chart(a=config_map("a", text="1"), down=hook_job("down", "post-rollback", takes="never")), **WITH_QUICK_ROLLBACK
     )
@@ -538,7 +536,7 @@ async def test_a_request_abandons_a_version_that_has_not_begun_and_an_edit_ends_
     await user.until_status("Ready")
 
 
-async def test_the_rollback_command_refuses_what_the_operator_would_not_do(user) -> None:
+async def test_the_rollback_command_refuses_a_needless_undo_an_invalid_spec_and_a_deleted_component(user) -> None:
     await deploy_versions(user, count=2)
     with pytest.raises(CommandError, match="no manual rollback"):
         await Commands(user)("component rollback app --undo")
@@ -577,7 +575,7 @@ async def test_a_changed_lookup_result_does_not_update_the_stored_revision_while
     assert (await user.status())["history"] == before
 
 
-async def test_a_request_abandons_a_version_that_waits_for_a_dependency(user) -> None:
+async def test_a_rollback_request_abandons_an_upgrade_that_waits_for_a_dependency(user) -> None:
     await user.install(*version_manifests("1", takes="5s"), rollback={"history": 3, "automatic": False}, timeout="20s")
     await user.set_manifests(*version_manifests("2", takes="never"))
     await user.until_status("Error/Timeout")

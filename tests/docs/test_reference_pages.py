@@ -71,8 +71,8 @@ def test_every_field_has_its_row(kind):
     assert set(documented_rows(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]
     from_references = re.findall(r"`(\w+)`", "".join(re.findall("From references: .*", page(kind))))
-    own_records = re.findall(r"`(\w+)`", "".join(re.findall("its own records in .*", page("common"))))
-    assert set(status) <= {*documented_rows(kind, "Status"), *from_references, *own_records}
+    internal_fields = re.findall(r"`(\w+)`", "".join(re.findall("its own records in .*", page("common"))))
+    assert set(status) <= {*documented_rows(kind, "Status"), *from_references, *internal_fields}
     columns = CRDS[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
     for column in columns:
         wide = ", with `-o wide`" if column.get("priority") else ""
@@ -98,7 +98,7 @@ def test_the_row_of_a_connection_secret_lists_its_keys():
         assert key in rows(page(kind), "Spec")["connectionSecret.name"][2]
 
 
-def test_what_the_kinds_share_is_on_one_page():
+def test_fields_that_the_kinds_share_are_only_on_the_common_page():
     assert "phase" in rows(page("common"), "Status")
     assert "phase" not in rows(page("Subnet"), "Status")
     assert "connection.names" not in documented_rows("KaaS", "Status")
@@ -123,7 +123,7 @@ def test_the_example_is_the_minimal_sample(kind):
     assert (example["kind"], example["spec"]) == (kind, shorten_references(CATALOG[kind], minimal["spec"]))
 
 
-def test_fields_of_cloud_kinds_link_to_their_behaviour():
+def test_fields_of_cloud_kinds_link_to_the_pages_that_explain_them():
     assert "| [`sizeGB`](../catalog.md#storage) |" in page("BlockStorage")
     assert "| [increase only](common.md#reading-the-tables) |" in page("BlockStorage")
     assert "| [`vpcReference`](../manifests.md#references) |" in page("Subnet")
@@ -134,7 +134,7 @@ def test_fields_of_cloud_kinds_link_to_their_behaviour():
         assert re.search(rf"\[`{field}[.\w]*`\]\({re.escape(target)}\)", text.replace("[]", "")), key
 
 
-def test_each_field_of_a_component_links_to_its_behaviour():
+def test_each_field_of_a_component_links_to_the_page_that_explains_it():
     text = COMPONENT_PAGES["component.md"]
     assert {f"spec.{name}" for name in rows(text, "Spec")} <= set(field_links.FIELD_LINKS)
     for path, target in field_links.FIELD_LINKS.items():

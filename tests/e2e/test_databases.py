@@ -37,7 +37,7 @@ async def is_password_in_sync(env: InstallEnvironment) -> bool:
     return in_cloud == in_secrets[0] == in_secrets[1]
 
 
-async def test_groups_are_enabled_one_at_a_time_on_a_release_that_has_the_list(tmp_path: Path) -> None:
+async def test_single_groups_are_enabled_on_a_release_that_was_installed_with_kind_groups(tmp_path: Path) -> None:
     """The old chart has only `kindGroups`, so the values that Helm reuses lack `enableGroups`."""
     folder = "helm/aruba-cloud-operator"
     async with install_environment(tmp_path) as env:

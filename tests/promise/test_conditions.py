@@ -129,7 +129,7 @@ def test_synchronizing_means_sent_and_not_yet_confirmed(lifecycle: History) -> N
 
 @pytest.mark.promise("EN-22")
 def test_synchronized_means_confirmed_and_stable(lifecycle: History) -> None:
-    """An Active object is settled in the cloud, and then nothing changes."""
+    """The resource of an Active object is ready. Until the deletion, neither object nor resource is written."""
     ready = {"", "Active", "NotUsed", "Used", "InUse", "Reserved", "Running"}  # "": a kind without a state
     for version in versions_with_status(lifecycle):
         if version.phase == "Active":

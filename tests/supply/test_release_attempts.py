@@ -1,4 +1,4 @@
-"""A release that fails at any step, and the commit after it. The programs are fakes that keep their state in memory.
+"""Tests a release that fails at any step, and the release of a fix after it. skopeo and gh are in-memory fakes.
 
 tests/e2e/test_release.py runs the same steps with skopeo and a real registry.
 """
@@ -100,7 +100,7 @@ def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path
         (release := FakeRelease(tmp_path, monkeypatch)).release(commit)
         expected[commit] = release.visible()
     assert len(expected["fix"][0]) == 5  # tags: two images, two charts, and the final tag that marks the release
-    failures_after_the_page = 0  # failures after the release page on GitHub was published
+    failures_after_publishing = 0  # that is, after the release page on GitHub was published
     for call in count(1):
         release = FakeRelease(tmp_path, monkeypatch)
         release.fails_at, release.only_response_lost = call, only_response_lost
@@ -108,7 +108,7 @@ def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path
             release.release("first")
             break
         if release.is_published():
-            failures_after_the_page += 1
+            failures_after_publishing += 1
             release.promote()  # the failed job runs again
             with pytest.raises(ReleaseError, match=ALREADY_PUBLISHED_ERROR):
                 release.release("fix")
@@ -117,7 +117,9 @@ def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path
             release.release("fix")
             assert release.visible() == expected["fix"], call
     assert call > release.calls  # the loop has ended because every call has had its failure
-    assert failures_after_the_page == 2 + only_response_lost  # the calls for the final tag, and the one that publishes
+    assert (
+        failures_after_publishing == 2 + only_response_lost
+    )  # the calls for the final tag, and the one that publishes
 
 
 @pytest.mark.parametrize("page", ["published", "a draft, because the tag was deleted", "deleted"])

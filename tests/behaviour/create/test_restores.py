@@ -10,8 +10,8 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.apply_and_delete import until_all_deleted
-from tests.support.checks import assert_no_rejected_writes
+from tests.support.apply_and_delete import until_all_deleted  # also checks the cloud for leftovers and duplicates
+from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
 from tests.support.faults import DelayedEvents
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
@@ -176,7 +176,7 @@ async def test_a_restore_whose_record_disappears_while_it_runs_is_reported_as_ma
 
 @pytest.mark.quick
 @pytest.mark.parametrize("volume_replaced", [False, True])
-async def test_the_same_manifest_again_needs_a_new_consent(volume_replaced):
+async def test_a_restore_that_is_deleted_and_applied_again_needs_a_new_consent(volume_replaced):
     """A GitOps tool creates a deleted object again, and keeps the annotation on the volume."""
     async with running_system() as system:
         await run_restore(system)
@@ -192,7 +192,7 @@ async def test_the_same_manifest_again_needs_a_new_consent(volume_replaced):
         assert len(await restore_requests(system)) == 2
 
 
-async def test_a_copy_of_the_object_does_not_run_on_a_new_volume():
+async def test_a_copy_of_a_finished_restore_does_not_run_on_a_new_volume():
     async with running_system() as system:
         await run_restore(system)
         copy = await system.get(KIND, "undo")
@@ -250,7 +250,7 @@ async def test_a_restore_is_not_repeated_after_etcd_is_reset_to_before_its_reque
 async def test_a_consent_that_was_just_withdrawn_does_not_count():
     async with running_system(delivery=(cache := DelayedEvents(5, "blockstorages", is_on=False))) as system:
         await create_backup_and_target(system, allow_restore="undo")
-        cache.is_on = True
+        cache.is_on = True  # from now on, Metacontroller sees changes of volumes 5 s late
         await system.annotate(VOLUME, "scratch", allow_restore=None)
         await system.apply(restore())
         await until_restore_has_reason(system, "ConsentMissing")

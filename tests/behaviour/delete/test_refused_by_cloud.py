@@ -38,7 +38,7 @@ async def create_foreign_child(system: System, parent: str, kind: str, name: str
 
 
 async def assert_pauses_grow(system: System, since: int) -> None:
-    """Checks that the pauses grow to about five minutes, with a jitter of a fifth and times in whole seconds."""
+    """Checks that the pauses between DELETEs grow to about five minutes. Allows for 20% jitter and whole seconds."""
     times = times_of(await system.calls(since, method="DELETE"))
     pauses = [later - earlier for earlier, later in pairwise(times)]
     assert len(pauses) >= 4
@@ -51,7 +51,7 @@ async def assert_pauses_grow(system: System, since: int) -> None:
 @pytest.mark.parametrize("kind", sorted(FOREIGN_CHILDREN))
 @pytest.mark.field_case(28)
 async def test_resources_without_an_object_are_named(kind: str) -> None:
-    """The operator never deletes them. When a person has deleted them, the deletion finishes automatically."""
+    """The status message lists these children. The parent's deletion finishes when a person has deleted them."""
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         foreign = {child: await create_foreign_child(system, kind, *child) for child in FOREIGN_CHILDREN[kind]}
@@ -108,7 +108,7 @@ async def create_default_and_sibling(system: System, kind: str) -> str:
 @pytest.mark.parametrize("kind", sorted(NAME_IN_REFUSAL))
 @pytest.mark.field_case(29)
 async def test_the_default_resource_cannot_be_deleted(kind: str) -> None:
-    """The first response is shown at once. The operator retries at growing intervals of up to five minutes.
+    """The cloud's refusal is shown at once. The operator retries at growing intervals of up to five minutes.
 
     The deletion finishes when somebody has chosen another default in the console.
     """
@@ -147,7 +147,7 @@ GO_OPERATOR_MESSAGE = (
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(29)
 async def test_a_delete_that_is_rejected_with_field_errors_is_reported_and_retried(kind: str) -> None:
-    """The message has field and text at once. The operator retries at growing intervals until the DELETE succeeds."""
+    """The status shows the cloud's field error at once. The DELETE is retried with backoff until it succeeds."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)

@@ -54,7 +54,7 @@ async def test_a_pending_create_with_a_time_in_the_future_counts_as_lost() -> No
         await kinds.apply_with_create_fault(system, "VPC", {"drop": "before"}, times=1)  # the request is lost
         await system.until(lambda: kinds.was_create_sent(system, "VPC"), within=20)
         uid = (await live_subject(system, "VPC"))["metadata"]["uid"]
-        # The operator's records end with the object's UID.
+        # The annotation holds the time of the create request and the object's UID.
         await system.annotate("VPC", "shop", create_pending=f"2026-07-01T09:00:10Z {uid}")  # the clock shows 08:00
         await system.until(system.all_active, within=200)
         assert len(await kinds.resources_ever_created(system, "VPC")) == 1

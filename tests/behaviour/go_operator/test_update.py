@@ -49,7 +49,7 @@ IMMUTABLE_EDITS = [
     ("KeyPair", "value", "ssh-ed25519 AAAAC3other ops"),
     *((kind, "region", "ITBG-Other") for kind in kinds.IN_A_PROJECT),
 ]
-"""Scenario 17 also edits a rule, which this operator replaces: see tests/behaviour/update/test_replaced_rules.py."""
+"""Scenario 17 also edits a SecurityRule, which this operator replaces: see ../update/test_replaced_rules.py."""
 
 
 @pytest.mark.sample(4)
@@ -118,7 +118,7 @@ async def test_a_project_with_children_in_two_namespaces_is_deleted() -> None:
         project = next(item for item in items if item["kind"] == "Project")
         async with recording(system) as history:
             await system.delete("Project", name_of(project), project["metadata"]["namespace"])
-            await until_all_deleted(system)
+            await until_all_deleted(system)  # also checks the cloud for leftovers and duplicates
     deletes = history.sent("DELETE")
     assert {call["status"] for call in deletes} <= {202, 204}
     assert len(deletes) == len(items)

@@ -1,4 +1,4 @@
-"""Objects that wait in AlreadyExists do not list their kind on every pass."""
+"""For an object that waits in AlreadyExists, the operator does not list the kind in Kubernetes on every pass."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ async def test_objects_in_already_exists_do_not_list_their_kind(by_id: bool, own
         assert [await system.get("Project", "shop", team) for team in TEAMS] == before
 
 
-async def test_a_failed_list_is_repeated() -> None:
+async def test_a_failed_list_of_objects_is_repeated_to_name_the_owner_of_the_resource() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "Project")
         injection = forbid(system, lists_projects)  # these requests get a 403

@@ -1,4 +1,4 @@
-"""No error may erase an ID from the status, and every state of the cloud has a meaning."""
+"""No error may erase an ID from the status, and each state of a cloud resource maps to a phase and conditions."""
 
 from __future__ import annotations
 
@@ -41,9 +41,9 @@ FAULTS: dict[str, Object] = {
     "html 502": {"status": 502, **HTML},
     "503": {"status": 503, "headers": {"retry-after": "3"}},
     "not JSON": {"status": 200, "text": "yes"},
-    "other JSON": {"status": 200, "body": []},
-    "cut before": {"drop": "before"},  # the request is lost
-    "cut after": {"drop": "after"},  # the response is lost
+    "JSON list": {"status": 200, "body": []},
+    "request lost": {"drop": "before"},
+    "response lost": {"drop": "after"},
     "slow": {"delay": 40},
 }
 FAULT_TARGETS: dict[str, list[Object]] = {  # the `match` of the fault rules for each group of requests
@@ -96,7 +96,7 @@ async def _start_fault(caller: HookCaller, target: str, then: Object) -> None:
 @pytest.mark.field_case(12)
 @pytest.mark.sample(2)
 async def test_no_error_erases_an_id_from_the_status(kind: str, finalizing: bool) -> None:
-    """After every kind of fault at every place, the response is no 200, or it contains all IDs."""
+    """With each fault on each group of cloud requests, the webhook returns 429, 503, or a status with all IDs."""
     async with manual_calls(kind, settled=True) as caller:  # settled: the subject is Active
         status = (await caller.live_object())["status"]  # the parent of a call is the stored object
         await caller.system.patch(kind, kinds.name(kind), {"spec": SPEC_EDITS.get(kind, {})})
@@ -166,7 +166,7 @@ AVAILABLE: Summary = ("Active", "True", "Available", "False")
 
 
 def expected_summary(kind: str, state: str | None) -> Summary:
-    """Returns phase, status and reason of Ready, and Stalled. Projects show no state, and key pairs need none."""
+    """Projects show no state, key pairs need none, and a ScheduledJob may be Disabled."""
     if kind == "Project" or (kind == "KeyPair" and not state) or (kind, state) == ("ScheduledJob", "Disabled"):
         return AVAILABLE
     return SUMMARY_BY_STATE[state]

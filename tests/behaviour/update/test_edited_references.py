@@ -89,7 +89,7 @@ async def test_deleting_the_target_of_a_refused_reference_edit_does_not_delete_t
 
 
 @pytest.mark.kinds("Backup")
-async def test_a_copy_follows_the_rename_of_a_source_that_has_got_a_new_resource() -> None:
+async def test_a_backup_follows_the_rename_of_a_volume_whose_resource_was_recreated() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "Backup")
         old = (await system.status("BlockStorage", "shop"))["resourceID"]

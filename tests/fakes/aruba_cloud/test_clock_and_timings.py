@@ -1,4 +1,4 @@
-"""Simulated time and the duration of transitions."""
+"""The clock of the simulated cloud, and how long its resources take to change their state (a transition)."""
 
 from __future__ import annotations
 

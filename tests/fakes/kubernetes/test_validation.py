@@ -93,7 +93,7 @@ CEL_RULES_SKIPPED = "some validation rules were not checked because the object w
         ),
     ],
 )
-async def test_a_value_is_refused(client, spec, field, reason, message):
+async def test_a_value_that_violates_the_schema_is_refused(client, spec, field, reason, message):
     response = await client.post(WIDGETS, json=widget(**spec))
     assert (response.status_code, response.json()["reason"]) == (422, "Invalid")
     first, last = response.json()["details"]["causes"]
@@ -132,11 +132,11 @@ class TestUnknownFields:
         response = await client.post(WIDGETS, json=body, params={"fieldValidation": "Strict"})
         assert 'unknown field "metadata.colour"' in response.json()["message"]
 
-    async def test_labels_must_be_texts(self, client):
+    async def test_label_values_must_be_strings(self, client):
         response = await client.post(WIDGETS, json=widget(metadata={"labels": {"a": 1}}))
         assert response.status_code == 400
 
-    async def test_annotations_have_256_kib_together(self, client):
+    async def test_all_annotations_together_are_limited_to_256_kib(self, client):
         await create_widget(client)
         largest = {"a": "è" * 131071 + "x"}  # with the key, this is exactly 256 KiB, since è has two bytes
         assert (await merge_patch(client, WIDGET_PATH, {"metadata": {"annotations": largest}})).is_success
@@ -145,12 +145,11 @@ class TestUnknownFields:
         assert "metadata.annotations: Too long: may not be more than 262144 bytes" in response.json()["message"]
 
 
-class TestRules:
+class TestCelRules:
     async def test_a_root_rule_sees_the_stored_status(self, client):
         await create_widget(client, sizeGB=20)
-        assert (
-            await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 15}})
-        ).status_code == 200  # no resourceID yet
+        # The rule lets the size decrease until the status has a resourceID.
+        assert (await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 15}})).status_code == 200
         await merge_patch(client, f"{WIDGET_PATH}/status", {"status": {"resourceID": "r-1"}})
         response = await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 12}})
         assert response.json()["details"]["causes"] == [
@@ -177,7 +176,7 @@ class TestRules:
         ]
         assert (await client.post(WIDGETS, json=widget("xx"))).status_code == 201
 
-    async def test_an_evaluation_error_refuses(self, client):
+    async def test_an_object_is_refused_if_a_rule_cannot_be_evaluated(self, client):
         rule = {"rule": "self.spec.code == 'ab'", "message": "code is ab"}
         with_rule = crd(**{"x-kubernetes-validations": [rule]})
         await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": with_rule["spec"]})

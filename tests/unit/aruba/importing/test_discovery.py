@@ -1,4 +1,4 @@
-"""Reading a project: each collection once, and owners before their children."""
+"""Tests how `import` reads a cloud project: each collection once, and owners before their children."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ async def test_the_children_of_each_owner_are_read():
     assert {item.live.id: item.ids for item in contents.found}["s2"] == {"project": "p1", "vpc": "v2", "subnet": "s2"}
 
 
-async def test_a_row_without_required_values_is_read_with_a_get():
+async def test_a_listed_resource_without_required_values_is_read_with_a_get():
     rows = shop()
     cloud = FakeCloud(rows | {"k1": found_resource("KeyPair", "k1", {}), "k2": found_resource("KeyPair", "k2", {})})
     cloud.full_resources["k1"] = rows["k1"].live
@@ -84,11 +84,11 @@ async def test_an_incomplete_listing_is_reported():
     assert "securityrules" in (await cloud.read_project()).warnings[0]
 
 
-async def test_a_failure_ends_the_reading():
+async def test_a_failed_list_request_ends_the_reading_of_the_project():
     cloud = FakeCloud(shop())
     cloud.failing_path = PATHS["ElasticIP"]
     assert (await cloud.read_project()).text == f"elasticips at {PATHS['ElasticIP']}: no such right"
 
 
-def test_a_row_without_any_fields_can_be_printed():
+def test_a_resource_without_any_fields_can_be_printed():
     assert str(FoundResource(CATALOG["VPC"], PATHS["VPC"], Live({}))) == "VPC without a name ()"
