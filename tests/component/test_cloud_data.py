@@ -41,7 +41,7 @@ ARUBA = "arubacloud.com/"
 HISTORY = {"rollback": {"history": 5, "automatic": False}}
 """Fields of a Component's spec that allow rollbacks, but only on request."""
 DATABASE_KINDS = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
-"""The cloud resources of a database with its server and network."""
+"""The cloud resources of a database with its DBaaS and network."""
 ORPHANED = {f"{ARUBA}delete-policy": "orphan"}  # the cloud resource outlasts its object
 ORPHANED_PROJECT = cloud_manifest("Project", "shop", ORPHANED)
 ONLY_DISKS = ("BlockStorage",)
@@ -101,7 +101,7 @@ async def test_a_kind_description_that_was_set_by_hand_outlasts_a_reapply_of_its
         assert KIND_DESCRIPTION in await platform.annotations(*crd)
 
 
-async def test_protection_counts_also_if_the_crds_have_no_kind_description() -> None:
+async def test_a_protected_disk_blocks_a_deletion_also_if_the_crds_have_no_kind_description() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         for plural in ("projects", "blockstorages"):
             await platform.annotate("CustomResourceDefinition", f"{plural}.arubacloud.com", {KIND_DESCRIPTION: None})
@@ -134,18 +134,18 @@ async def test_an_invalid_kind_description_blocks_a_deletion_until_it_is_correct
         ((ORPHANED_PROJECT, disk()), ["BlockStorage", "Project"]),
         ((cloud_manifest("Project", "shop", ORPHANED | {DELETE_ORDER: "1"}), disk()), ["BlockStorage", "Project"]),
     ],
-    ids=["disk", "resource of a disk", "server", "database", "resource of the project", "the same in a later wave"],
+    ids=["kept disk", "orphaned disk", "kept DBaaS", "kept database", "orphaned Project", "the same in a later wave"],
 )
 async def test_a_kept_object_keeps_the_objects_that_it_needs_and_contains(
     manifests: tuple[str, ...], remaining: list[str]
 ) -> None:
     async with running_both_operators() as platform:
         await platform.deploy(*manifests)
-        await platform.remove()
+        await platform.remove()  # deletes the Component `app`, and waits until it is gone
         await platform.assert_cloud_has_only(remaining)
 
 
-async def test_a_database_in_the_server_of_another_component_is_deleted_with_that_server() -> None:
+async def test_a_database_in_the_dbaas_of_another_component_is_deleted_with_that_dbaas() -> None:
     async with running_both_operators() as platform:
         await platform.deploy(*NETWORK, security_rule(), dbaas(), name="base")
         second = cloud_manifest("DBaaSDatabase", "test", {DELETE_POLICY: "delete"}, dbaasReference="shop", name="test")
@@ -171,16 +171,16 @@ async def test_an_object_that_waits_for_a_confirmation_keeps_the_objects_that_it
 # Blocked deletions
 
 
-@pytest.mark.parametrize("where", ["object", "namespace", "setting", "suspended", "hook", "child"])
+@pytest.mark.parametrize("where", ["object", "namespace", "setting", "suspended", "with Helm hook", "child Component"])
 async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where: str) -> None:
     environ = {"ARUBA_DELETION_PROTECTION": "true"} if where == "setting" else {}
-    annotations = PROTECTED if where in ("object", "hook", "child") else {}
+    annotations = PROTECTED if where in ("object", "with Helm hook", "child Component") else {}
     manifests = (*NETWORK[:2], config_map("first"), disk("data", annotations))  # NETWORK begins with Project and VPC
     async with running_both_operators(environ=environ, kinds=("VPC", "BlockStorage")) as platform:
-        if where == "hook":
+        if where == "with Helm hook":
             await platform.user.deploy_files(chart(all="---\n".join(manifests), hook=hook_job("cleanup", "pre-delete")))
             await platform.user.until_status("Ready", within=600)
-        elif where == "child":
+        elif where == "child Component":
             child = blueprint("child", manifests[-1]), component("child")
             await platform.deploy(*manifests[:-1], *map(yaml.safe_dump, child))
         else:
@@ -193,7 +193,7 @@ async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where:
         assert not await platform.user.get("Job", "cleanup")
 
 
-async def test_a_parent_deletes_the_cloud_objects_of_its_child_together_with_another_component() -> None:
+async def test_a_component_with_a_child_component_is_deleted_together_with_another_user_of_its_project() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         child = blueprint("child", disk()), component("child")
         await platform.deploy(PROJECT, *map(yaml.safe_dump, child))
@@ -305,9 +305,8 @@ async def test_scheduled_backups_block_the_pruning_of_their_disk_but_not_the_del
     async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk(), schedule())
         await make_backups(platform, count=1)
-        assert "which belongs to no Component, still needs BlockStorage" in await platform.deploy(
-            PROJECT, state="Error"
-        )
+        message = await platform.deploy(PROJECT, state="Error")
+        assert "which belongs to no Component, still needs BlockStorage" in message
         assert await platform.user.get("BackupSchedule", "nightly")
         await platform.remove()
         assert await platform.cloud_kinds() == []
@@ -329,7 +328,7 @@ async def grant_team_access(platform: PlatformTeam, resources: str) -> None:
 
 
 @pytest.mark.parametrize("how", ["deletion", "pruning"])
-async def test_a_database_is_kept_in_a_server_that_its_service_account_cannot_see(how: str) -> None:
+async def test_a_database_is_kept_in_a_dbaas_that_the_service_account_cannot_see(how: str) -> None:
     async with running_both_operators() as platform:
         await grant_team_access(platform, "dbaasdatabases")
         await platform.deploy(*NETWORK, security_rule(), dbaas(), name="base")
@@ -394,7 +393,7 @@ async def test_a_blocking_object_in_another_namespace_is_not_named_without_the_i
         (cloud_manifest("Project", "second"), "*", "in all Namespaces: Backup.arubacloud.com"),
         (database(), "dbaasdatabases", "is the data of DBaaS default/shop, which may be kept"),
     ],
-    ids=["parts", "parent"],  # what cannot be read: the Project's children, or the database's DBaaS
+    ids=["children of the Project", "DBaaS of the database"],
 )
 async def test_related_objects_that_cannot_be_read_block_a_deletion(dropped: str, resources: str, cause: str) -> None:
     async with running_both_operators() as platform:
@@ -416,7 +415,7 @@ async def test_a_namespace_with_a_protected_object_is_kept() -> None:
         assert "deletionTimestamp" not in (await platform.user.live("Namespace", "team"))["metadata"]
 
 
-async def test_a_used_object_is_updated_instead_of_being_re_created() -> None:
+async def test_a_security_group_that_a_server_uses_is_updated_despite_the_policy_recreate() -> None:
     async with running_both_operators() as platform:
         await platform.deploy(*NETWORK, BOOT_DISK, server(), updatePolicy="Recreate")
         tagged = cloud_manifest("SecurityGroup", vpcReference="shop", tags=["tagged"])
@@ -614,7 +613,7 @@ async def test_a_rollback_keeps_the_new_name_of_a_schedule(is_pruned: bool) -> N
         assert (await platform.system.status("BackupSchedule", "daily"))["copies"] == 1
 
 
-async def test_a_rollback_skips_a_job_whose_time_has_passed() -> None:
+async def test_a_rollback_skips_a_scheduled_job_whose_time_has_passed() -> None:
     async with running_both_operators(kinds=("ScheduledJob", "CloudServer")) as platform:
         at = format_time(platform.user.clock.now() + timedelta(minutes=20))
         once = cloud_manifest("ScheduledJob", serverReference="shop", action="PowerOff", at=at)

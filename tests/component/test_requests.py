@@ -13,7 +13,7 @@ import yaml
 from starlette.responses import Response
 
 from hooks.component.controllers import search
-from hooks.component.controllers.dependencies import DELETION_LISTING_TTL
+from hooks.component.controllers.dependencies import DELETION_LISTING_TTL  # seconds for which a listing is reused
 from hooks.component.engine.decide.dependencies import DependencyGraph
 from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.decide.settling import SETTLE_TIME
@@ -104,7 +104,7 @@ async def test_a_wait_for_a_workload_and_for_the_end_of_a_deletion_is_polled(use
     await user.until(lambda: user.get("ConfigMap", "a"), within=1.5)  # one poll a second
 
 
-async def test_a_definition_is_read_whole_only_when_it_has_changed(cluster, user) -> None:
+async def test_a_crd_is_read_in_full_only_when_it_has_changed(cluster, user) -> None:
 
     def lists_whole_crds(scope) -> bool:
         return scope["path"].endswith("definitions") and b"PartialObject" not in dict(scope["headers"])[b"accept"]
@@ -125,7 +125,6 @@ async def test_a_definition_is_read_whole_only_when_it_has_changed(cluster, user
     [(MAX_LISTS_BY_NAME, (MAX_LISTS_BY_NAME,) * 2), (MAX_LISTS_BY_NAME + 1, (1, 0))],
 )
 async def test_a_few_objects_are_read_without_a_search_of_their_namespace(cluster, user, count, expected) -> None:
-
     await user.install(*(config_map(f"c{number}") for number in range(count)), requeueInterval="10s")
     is_list = matching(path="/configmaps$")
     lists = record_requests(cluster.net, KUBE_FOR_HOOKS, is_list)
@@ -143,7 +142,7 @@ async def test_an_object_whose_name_has_selector_characters_is_found(user) -> No
     assert await user.get("ClusterRole", name) is None
 
 
-async def test_the_deletion_of_a_new_chain_waits_only_once_for_late_creates(cluster, user) -> None:
+async def test_the_deletion_of_a_new_dependency_chain_waits_only_once_for_late_creates(cluster, user) -> None:
     names = [f"link-{number}" for number in range(6)]
     for number, name in enumerate(names):
         await user.apply(*component_depending_on(name, *names[:number][-1:]))  # each depends on the one before
@@ -168,7 +167,7 @@ async def test_a_waiting_component_searches_for_a_cycle_once(cluster, user) -> N
     assert reads["missing"] == 0
 
 
-async def test_a_wave_of_deletions_lists_all_components_once(cluster, user) -> None:
+async def test_many_simultaneous_deletions_list_all_components_once(cluster, user) -> None:
     names = [f"app-{number}" for number in range(30)]
     for name in names:
         await user.apply(*component_depending_on(name))
@@ -219,7 +218,7 @@ async def test_a_replica_that_has_missed_the_creation_still_finds_the_object(clu
 
 @pytest.mark.quick
 @pytest.mark.parametrize(("idle_seconds", "waits"), [(0, True), (SETTLE_TIME.total_seconds(), False)])
-async def test_a_deletion_waits_only_shortly_after_an_object_was_created(cluster, user, idle_seconds, waits) -> None:
+async def test_a_deletion_waits_only_if_an_object_was_created_recently(cluster, user, idle_seconds, waits) -> None:
     await user.install(config_map("a"), config_map("b"))
     await asyncio.sleep(idle_seconds)
     await user.install(config_map("a", text="changed"), config_map("b"), as_revision=2)
@@ -245,8 +244,8 @@ async def test_an_object_that_was_not_created_recently_is_pruned_without_a_wait(
     assert await user.get("ConfigMap", "a") is None
 
 
-async def test_an_object_that_has_lost_its_label_gets_no_create(cluster, user) -> None:
-    """The object is found although its owner label differs. A needless create could arrive after its deletion."""
+async def test_an_object_with_another_owner_label_is_not_created_again(cluster, user) -> None:
+    """A needless create could arrive after its deletion."""
     await user.install(config_map("a"))
     item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
     served = await cluster.objects.resources(cluster.deadline())
@@ -256,7 +255,7 @@ async def test_an_object_that_has_lost_its_label_gets_no_create(cluster, user) -
     )
 
 
-async def test_a_chain_at_rest_is_deleted_without_a_wait_and_with_one_listing(cluster, user, monkeypatch) -> None:
+async def test_an_idle_dependency_chain_is_deleted_at_once_and_with_one_listing(cluster, user, monkeypatch) -> None:
     names, listed_at = [f"link-{number}" for number in range(10)], set()
 
     def record_listing(*arguments) -> DependencyGraph:

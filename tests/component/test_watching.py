@@ -44,7 +44,7 @@ async def test_drift_that_a_program_keeps_repeating_causes_few_writes(cluster, u
     await user.until_live("ConfigMap", "a", lambda live: live["data"]["text"] == "hello", within=4)
 
 
-async def test_create_once_objects_foreign_objects_and_restarts_are_not_corrected_as_drift(user) -> None:
+async def test_create_once_objects_foreign_objects_and_rollout_restarts_are_not_corrected_as_drift(user) -> None:
     names = ("foreign", "restarted")
     once = config_map("once", drift="correct", reconcile_policy="once")
     await user.install(once, *(config_map(name, drift="correct") for name in names))

@@ -14,11 +14,11 @@ from tests.support.console import last_call_number
 from tests.support.edits import (
     ACTION_BY_REFERENCE_FIELD,
     EDITABLE_FIELDS,
-    as_cloud_value,
-    cloud_value,
+    as_cloud_value,  # converts a value of the spec to the form of `cloud_value`
+    cloud_value,  # a field's value as the simulated cloud stores it
     create_for_edits,
     edit,
-    edit_values,
+    edit_values,  # the values to which tests set a field, from tests/kinds/data
     initial_value,
     is_up_to_date,
     nest_value,
@@ -100,7 +100,7 @@ async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests
 
 
 async def check_edit(kind: str, field: str) -> None:
-    """A PUT keeps the values that somebody set in the console. An action has only the difference."""
+    """A PUT keeps the values that somebody set in the console. A POST for a list sends only the difference."""
     async with running_system() as system:
         await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
         resource_id = await create_for_edits(system, kind, field)
@@ -127,7 +127,6 @@ LIST_FIELDS = [(kind, field) for kind, field in EDITABLE_FIELDS if isinstance(ed
 @pytest.mark.every_kind
 @pytest.mark.parametrize(("kind", "field"), LIST_FIELDS)
 async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> None:
-    """The status gets the new generation at once."""
     async with running_system() as system:
         await create_for_edits(system, kind, field)
         members = edit_values(kind, field)[0]
@@ -189,7 +188,7 @@ async def test_kinds_without_put_never_send_one(kind: str) -> None:
 
 
 def refused_by_schema(kind: str, name: str, value: Any) -> bool:
-    """For a reference, the schema checks only that it is not added or removed. The operator checks its target."""
+    """Returns whether the CRD rejects this edit. For a reference, it rejects only an addition or a removal."""
     field = kinds.KINDS[kind].by_name[name]
     if field.to is None:  # it is no reference
         return True
@@ -200,7 +199,7 @@ def refused_by_schema(kind: str, name: str, value: Any) -> bool:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(69)
 async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
-    """It answers 422 with the field's name, also if the value is removed. Nothing is sent."""
+    """It answers 422 with the field's name, also if the value is removed. Nothing is sent to the cloud."""
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites(kind), kinds.subject(kind))
         before, since = await live_subject(system, kind), await last_call_number(system)

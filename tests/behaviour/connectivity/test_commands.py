@@ -47,7 +47,7 @@ async def test_a_plan_predicts_the_creation_and_deletion_of_peerings_and_tunnels
         assert (exit_codes(report), f"{len(items)} to destroy" in report.summary) == ((0, 2), True), report.lines
 
 
-async def test_a_plan_predicts_routes_of_a_subnet_whose_range_the_platform_chooses() -> None:
+async def test_a_plan_predicts_routes_of_a_subnet_whose_cidr_the_cloud_chooses() -> None:
     items = all_manifests()
     for subnet in (item for item in items if item["kind"] == "Subnet"):
         subnet["spec"] = {"vpcReference": subnet["spec"]["vpcReference"]}
@@ -86,7 +86,7 @@ async def test_a_plan_shows_a_new_pre_shared_key_and_new_tags_as_one_call() -> N
         assert (list(change["fields"]), len(change["calls"])) == (["tags", "psk.secretFrom.secretKeyRef"], 1)
 
 
-async def test_the_probe_reports_how_a_peering_names_its_mirror(tmp_path: Path) -> None:
+async def test_the_probe_reports_which_side_requested_a_peering_but_no_vpc_id(tmp_path: Path) -> None:
     cloud = ProbedCloud(tmp_path)  # a simulated account on which the command `probe` runs
 
     async def create(kind: str, **more: Any) -> Object:
@@ -99,5 +99,5 @@ async def test_the_probe_reports_how_a_peering_names_its_mirror(tmp_path: Path) 
     await create("VPCPeering", parentId=local["id"], properties={"remoteVpc": {"uri": remote["uri"]}}, **in_project)
     assert (await cloud.probe(), cloud.writes) == (0, [])
     [shape] = json.loads(cloud.report.read_text())["responses"]["get VPCPeering"]
-    assert shape["data"]["private"]["originalRequest"] is True  # false in the mirror, its counterpart in the other VPC
+    assert shape["data"]["private"]["originalRequest"] is True  # false for the peering in the other VPC
     assert remote["id"] not in cloud.report.read_text()

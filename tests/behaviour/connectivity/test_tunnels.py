@@ -55,7 +55,7 @@ async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown
         await set_password(system, valid_password(2))
         await asyncio.sleep(60)
         assert "Put another key into the Secret password" in (await system.status(TUNNEL, "shop"))["message"]
-        assert "Canary" not in await all_reports(system)  # each valid_password() contains this word
+        assert "Canary" not in await all_reports(system)  # objects, Events and log; each key has this word
 
 
 @pytest.mark.parametrize(
@@ -111,7 +111,7 @@ async def test_a_tunnel_without_a_secret_is_not_changed() -> None:
         assert await system.writes(since) == []
 
 
-async def test_settings_start_with_defaults_and_change_in_one_request() -> None:
+async def test_ipsec_settings_start_with_defaults_and_change_in_one_request() -> None:
     ike = {"encryption": "aes128gcm128", "hash": "sha512", "dhGroup": "19", "lifetime": 7200}
     ike |= {"dpdAction": "clear", "dpdInterval": 10, "dpdTimeout": 40}
     esp = {"encryption": "chacha20poly1305", "hash": "sha384", "pfs": "disable", "lifetime": 1800}
@@ -128,7 +128,7 @@ async def test_settings_start_with_defaults_and_change_in_one_request() -> None:
         assert [call["requestBody"]["properties"] for call in await system.writes(since)] == [put_properties(changed)]
 
 
-async def test_a_tunnel_that_takes_a_quarter_of_an_hour_never_fails() -> None:
+async def test_a_tunnel_whose_creation_takes_15_minutes_never_has_the_phase_failed() -> None:
     slow = Timings({**FAST.durations, TUNNEL: {"create": AfterSeconds(900)}})
     async with running_system(timings=slow) as system:
         tunnel = await kinds.create_prerequisites(system, TUNNEL)
@@ -148,7 +148,7 @@ async def test_vpc_and_address_are_deleted_after_the_tunnel_and_its_subnet() -> 
         await system.delete(TUNNEL, "shop")
         await asyncio.sleep(30)
         assert [row["kind"] for row in await system.resources()] == ["Project"]
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # the cloud has rejected none
 
 
 @pytest.mark.parametrize("shape", ["text", "resource", "flat"])

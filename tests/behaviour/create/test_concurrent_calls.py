@@ -50,7 +50,7 @@ async def test_one_resource_is_created_if_the_post_takes_longer_than_the_webhook
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(1)
 async def test_one_resource_is_created_if_metacontroller_drops_the_response_with_the_id(kind: str) -> None:
-    """The POST succeeded, but its ID was in a response that came too late."""
+    """The POST succeeded, but the webhook response with the resource ID came after the timeout."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
 
@@ -71,7 +71,7 @@ async def test_one_resource_is_created_if_metacontroller_drops_the_response_with
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(1)
 async def test_a_second_call_during_the_post_gets_a_429(kind: str) -> None:
-    """A 200 without the ID could overwrite the status that the first call returns (create-protocol.md §6)."""
+    """A 200 without the resource ID could overwrite the status that the first call returns (create-protocol.md §6)."""
     async with manual_calls(kind) as caller:
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         await inject_create_fault(caller.system, kind, {"delay": 15})
@@ -185,7 +185,7 @@ SPEC_EDITS = {
 async def test_no_update_follows_the_delete_of_an_object_that_is_deleted_during_an_update(
     kind: str, replicas: int
 ) -> None:
-    """The operator sends no update after the DELETE. Finalize gets a 429 while the update runs."""
+    """The webhook `finalize` answers 429 while the update runs."""
     async with running_system() as system:
         if replicas == 2:
             add_second_replica(system)

@@ -42,7 +42,7 @@ OUTAGES: Mapping[str, Fault] = MappingProxyType(
         "reads refused": respond_with_status(500, "InternalError", READS),
     }
 )
-"""Nothing can be verified during these failures."""
+"""During these failures, the operator cannot verify its objects, so it must not write to the cloud."""
 SLOWDOWNS: Mapping[str, Fault] = MappingProxyType(
     {
         "slow": faults.delay_request(4.0),
@@ -96,7 +96,7 @@ async def assert_objects_match_resources(system: System) -> None:
 async def assert_finishes(system: System, moment: str) -> None:
     """Checks that everything finishes as without the failure."""
     if moment == "delete":
-        await until_all_deleted(system, within=400)
+        await until_all_deleted(system, within=400)  # also checks the cloud for leftovers and duplicates
         return
     await system.until(lambda: all_active_and_ready(system), within=400)
     await assert_no_duplicates(system)
@@ -112,9 +112,8 @@ OTHER_CASES = [case for case in product(FAILURES, MOMENTS) if case not in HARDES
     ("failure", "moment"), [*HARDEST_CASES, *(pytest.param(*case, marks=pytest.mark.sample(2)) for case in OTHER_CASES)]
 )
 async def test_the_operator_survives_a_failure_of_the_kubernetes_api(failure: str, moment: str) -> None:
-    """During the failure nothing unverified is written. Afterwards everything finishes."""
     async with running_system() as system:
-        api, items = FaultyKubernetes(system), stack_of("full")
+        api, items = FaultyKubernetes(system), stack_of("full")  # a server with its network and two volumes
         await run_until_moment(system, moment, items)
         before = await system.objects()
         api.begin(FAILURES[failure])
@@ -206,7 +205,7 @@ def _shortest_wait(api: FaultyKubernetes, since: float) -> float:
 # lists that end early
 
 
-@pytest.mark.parametrize("failure", ["expired", "errors"])
+@pytest.mark.parametrize("failure", ["expired continue token", "later pages fail"])
 async def test_an_incomplete_list_of_children_blocks_a_deletion(failure: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """The last page has a protected child. While the page is missing, nothing is deleted.
 
@@ -221,7 +220,7 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(failure: str, mo
         await system.annotate("ElasticIP", names[-1], deletion_protection="true")
         await asyncio.sleep(5)
         since = await last_call_number(system)
-        api.begin(faults.expire_versions if failure == "expired" else faults.fail_later_pages)
+        api.begin(faults.expire_versions if failure == "expired continue token" else faults.fail_later_pages)
         await system.delete("Project", "prj-a")
         await asyncio.sleep(120)
         assert await system.writes(since) == []

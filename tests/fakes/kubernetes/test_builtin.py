@@ -19,7 +19,7 @@ EVENT = {
 }
 
 
-async def test_an_event_is_one_object_in_two_groups(client):
+async def test_an_event_is_one_object_in_two_api_groups(client):
     created = await client.post(f"{CORE}/events", json=EVENT)
     assert created.status_code == 201, created.text
     newer = (await client.get("/apis/events.k8s.io/v1/namespaces/default/events/one.1")).json()
@@ -70,7 +70,7 @@ async def test_events_can_be_listed_as_a_table(client):
     assert table["rows"][0]["cells"] == ["one.1", "60s", "Normal", "Made", "widget/one", "it is made"]
 
 
-async def test_secret_texts_are_stored_encoded(client):
+async def test_the_string_data_of_a_secret_is_stored_as_base64(client):
     body = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "stringData": {"a": "b"}}
     await client.post(f"{CORE}/secrets", json=body)
     found = (await client.get(f"{CORE}/secrets/s")).json()
@@ -94,7 +94,7 @@ async def test_a_strategic_merge_patch_merges_keyed_lists(client):
     assert "generation" not in patched["metadata"]
 
 
-async def test_a_config_map_may_be_replaced_without_a_version(client):
+async def test_a_config_map_may_be_replaced_without_a_resource_version(client):
     body = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}, "data": {"a": "1"}}
     await client.post(f"{CORE}/configmaps", json=body)
     response = await client.put(f"{CORE}/configmaps/c", json={**body, "data": {"b": "2"}})
@@ -107,7 +107,7 @@ async def test_an_access_review_allows_everything_by_default(client):
     assert (response.status_code, response.json()["status"]) == (201, {"allowed": True})
 
 
-async def test_typed_clients_send_protobuf(client):
+async def test_a_protobuf_body_is_accepted_for_a_config_map(client):
     def protobuf_field(number, value):
         return bytes([number << 3 | 2, len(value)]) + value  # wire type 2: bytes with their length
 

@@ -57,7 +57,7 @@ async def test_the_secret_id_rotates_without_a_restart(
 
 @pytest.mark.field_case(73)
 def test_a_new_secret_id_is_used_at_once(mounts: VaultMounts, proxy: Proxy) -> None:
-    """The old token is still valid. A wrong new secret_id shows at once, while the old one still exists."""
+    """The reader logs in again although its token is valid, so that a mistyped secret_id is reported at once."""
     configs = [mounts.config(proxy.url), mounts.config(proxy.url), mounts.config(proxy.url, "mistyped")]
     reader = VaultReader(vault, lambda: configs[0], AdjustableClock())
     assert reader.look_up("t-100").outcome is LookupOutcome.OK

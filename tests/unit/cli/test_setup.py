@@ -11,7 +11,7 @@ from hooks import __version__
 from hooks.cli.doctor.finding import Level, fail
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import with_cluster_flags
-from hooks.cli.shared.operators import ARUBA, INSTALL_LABELS
+from hooks.cli.shared.operators import ARUBA, INSTALL_LABELS  # labels of a release that `install` has made
 from hooks.cli.shared.setup import OperatorSetup, find_setup
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
@@ -54,14 +54,14 @@ async def test_the_advised_command_fits_the_way_the_helm_release_was_installed(r
 
 
 @pytest.mark.parametrize("release", [{"chart": "umbrella"}, {"version": "99.0.0"}, {}])
-async def test_no_command_replaces_a_parent_chart_a_newer_chart_or_one_that_cannot_be_read(release):
+async def test_helm_upgrade_is_not_advised_for_a_parent_chart_a_newer_chart_or_an_unreadable_release(release):
     installation = with_release(**release)
     if not release:
         installation.paths[SECRETS] = installed.api_error(403)
     assert "helm upgrade" not in await steps_to_enable_group(installation)
 
 
-async def test_a_deployment_that_any_user_could_create_does_not_choose_the_release():
+async def test_the_advice_ignores_the_helm_release_of_a_workload_that_any_user_could_create():
     installation = installed.InstalledCluster()
     installation.paths[SECRETS] = with_release().paths[SECRETS]
     labels = {"app.kubernetes.io/part-of": ARUBA.name}
@@ -83,7 +83,7 @@ async def test_crds_without_an_operator_are_one_finding(owner, flags):
     assert "not installed" not in str(await installation.run_doctor())
 
 
-async def test_one_cause_is_reported_once():
+async def test_doctor_reports_missing_crds_and_unready_pods_once_each():
     installation = installed.InstalledCluster()
     for name in ("vpcs", "subnets"):
         del installation.paths[f"{installed.CRDS}/{name}.arubacloud.com"]
@@ -96,7 +96,7 @@ async def test_one_cause_is_reported_once():
     assert "Pods are not ready" in pods.what
 
 
-async def test_logs_are_read_where_each_part_runs():
+async def test_the_advised_commands_name_the_namespaces_of_the_webhooks_and_of_metacontroller():
     installation = installed.InstalledCluster()
     waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
     installation.paths[f"{installed.ARUBA_API}/projects"] = {"items": [{"metadata": waiting}]}

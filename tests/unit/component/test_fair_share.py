@@ -16,7 +16,7 @@ QUICK_JOB = build_render_job({})._replace(component_namespace="blue")
 
 
 @pytest.mark.parametrize(("seconds", "used"), [(START_AFTER / 2, 1), (START_AFTER * 1.5, 2)])
-async def test_a_second_worker_starts_only_behind_a_slow_job(seconds, used):  # slow: longer than START_AFTER
+async def test_a_second_worker_starts_only_during_a_slow_job(seconds, used):  # slow: longer than START_AFTER
     class SlowStartingWorker(ScriptedWorker):
         async def wait_until_ready(self):
             await asyncio.sleep(0 if self.running else 3)
@@ -56,7 +56,7 @@ async def test_a_cancelled_wait_occupies_no_slot():
 async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(delay):
     pool, clock = WorkerPool([ScriptedWorker(), ScriptedWorker()]), asyncio.get_running_loop().time
     # A ScriptedWorker times out on a job named "endless".
-    # The turn is that of the Component's own Namespace, whatever its spec says.
+    # A job counts for the Component's own Namespace, not for the target `namespace`.
     jobs = [build_render_job({}, name="endless", namespace=f"team-{number}") for number in range(8)]
     endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)
     await asyncio.sleep(delay)

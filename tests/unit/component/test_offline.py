@@ -46,7 +46,7 @@ async def test_the_blueprint_and_the_secrets_come_from_the_file():
     assert (result.objects[0]["data"], result.notes) == ({"text": "noon 12:30"}, [])
 
 
-async def test_only_namespaced_kinds_get_a_namespace_and_a_guess_is_named():
+async def test_only_namespaced_kinds_get_a_namespace_and_an_unknown_kind_gets_a_note():
     spec = {"group": "example.com", "names": {"kind": "Zone"}, "scope": "Cluster", "versions": [{"name": "v1"}]}
     crd = item("CustomResourceDefinition", version="apiextensions.k8s.io/v1", spec=spec)
     text = yaml_stream(

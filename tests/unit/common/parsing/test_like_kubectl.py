@@ -1,4 +1,4 @@
-"""What the real kubectl accepts gives the same objects here, with the parser of the commands and of the worker."""
+"""The parsers of the commands and of the render worker read the same objects from YAML as the real kubectl."""
 
 from __future__ import annotations
 

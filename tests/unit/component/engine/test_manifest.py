@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from hooks.component.engine.read.validation import check_pruning, read_dependents
-from hooks.component.model.faults import Fault
+from hooks.component.model.faults import Fault  # an error that is shown in the status of a Component
 from hooks.component.model.names import PREFIX
 from tests.unit.component.engine.manifests import (
     SERVED_KINDS,  # the API resources that the cluster serves
@@ -69,7 +69,7 @@ def config_map_with_metadata(**meta):
         ),
     ],
 )
-def test_fields_of_wrong_types(rendered, text):
+def test_a_field_of_a_wrong_type_is_reported_with_its_correction(rendered, text):
     assert validation_fault(rendered).details == (text,)
 
 
@@ -96,7 +96,7 @@ def test_messages_do_not_contain_secrets(field):
         assert "12345" not in text
 
 
-def test_an_object_of_too_many_levels():
+def test_an_object_that_is_nested_too_deeply_is_refused():
     deep: list[object] = []
     for _ in range(100_000):
         deep = [deep]
@@ -125,7 +125,7 @@ FIELD_PATHS = [
     ("spec", "versions", 0, "name"),
 ]
 OBJECTS = [
-    crd(apply_order="0"),
+    crd(apply_order="0"),  # keywords with an underscore become annotations
     api_service(apply_order="0"),
     config_map(apply_order="0"),
     manifest("Secret", "s", stringData={}, apply_order="0"),

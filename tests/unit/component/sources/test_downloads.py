@@ -73,7 +73,7 @@ async def test_a_download_that_never_ends_is_reported_and_tried_again():
     assert await server.files() == FILES
 
 
-async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
+async def test_large_downloads_of_one_namespace_run_one_at_a_time_and_small_ones_do_not_wait(monkeypatch):
     small = pack({"b": ""})
     monkeypatch.setattr(download, "MAX_SMALL_BYTES", len(small))
     server = ServerWithCache()
@@ -89,7 +89,7 @@ async def test_large_downloads_take_turns_and_small_ones_pass(monkeypatch):
         await server.cache.aclose()
 
 
-async def test_a_download_ends_at_its_limit(monkeypatch):
+async def test_a_download_is_aborted_at_the_size_limit(monkeypatch):
     monkeypatch.setattr(archive, "MAX_PACKED_BYTES", 10)
     server = ServerWithCache()
     server.respond_slowly(seconds=1000)
@@ -116,7 +116,7 @@ async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
     assert "cannot be checked" in (await server.files(digest="blake3:00")).text
 
 
-async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
+async def test_an_etag_identifies_an_archive_only_for_its_url_and_is_never_a_checksum():
     server = ServerWithCache()
     server.put("/evil", pack({"evil": ""}), etag=DIGEST)
     server.put("/a", ARCHIVE, etag=DIGEST)
@@ -127,7 +127,7 @@ async def test_an_etag_counts_only_for_its_url_and_never_as_a_checksum():
 
 
 @pytest.mark.parametrize("target", ["/a", "file:///etc/passwd", "http://artifacts.test:99999/b", "http://[", "//xn--"])
-async def test_bad_redirects(target):
+async def test_a_redirect_loop_or_an_invalid_location_fails_the_download(target):
     server = ServerWithCache()
     server.answers["/a"] = Response(status_code=302, headers={"location": target})
     assert "the download failed" in (await server.files()).text

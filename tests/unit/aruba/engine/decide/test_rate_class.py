@@ -1,4 +1,4 @@
-"""Which share of the rate limit an object uses."""
+"""`Activity` says how an object's last pass ended, and selects the share of the rate limit for its next pass."""
 
 import pytest
 
