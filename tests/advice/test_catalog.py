@@ -60,7 +60,7 @@ def test_advice_that_depends_on_the_tool_is_followed_for_each_tool():  # the too
     assert sorted((remedy.name, tool) for remedy, tool in wanted - followed) == []
 
 
-def test_names_are_unique():
+def test_the_names_of_remedies_are_unique():
     assert [name for name, count in Counter(remedy.name for remedy in remedies()).items() if count > 1] == []
 
 

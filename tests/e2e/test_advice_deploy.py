@@ -35,7 +35,7 @@ pytestmark = pytest.mark.real_time
 
 
 async def type_into_helm(line: str, user: str = "") -> None:
-    """Runs a line in a terminal. Helm turns the echo off when it asks for the password."""
+    """Runs a Helm command in a terminal, and types the user and, once Helm has turned the echo off, the password."""
     keyboard, terminal = pty.openpty()  # Helm reads from `terminal` what is written to `keyboard`
     process = await asyncio.create_subprocess_exec(binary("helm"), *shlex.split(line)[1:], stdin=terminal)
     os.write(keyboard, user.encode())

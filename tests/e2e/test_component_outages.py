@@ -41,7 +41,7 @@ async def test_an_outage_removes_nothing(name: str, cluster: ControlPlane, tmp_p
                 await until_discovery_says("Stale")
                 yield
             finally:
-                await user.delete("APIService", API_SERVICE)  # Kubernetes creates it again for the definition
+                await user.delete("APIService", API_SERVICE)  # Kubernetes creates it again for the CRD
             await until_discovery_says("Current")
 
         await SCENARIOS[name](user, outage)

@@ -53,7 +53,7 @@ kubectl delete namespace shop --timeout=90s
 kubectl delete rolebinding component-operator-hooks-components
 kubectl create rolebinding component-operator-hooks-components --clusterrole=view --user=somebody
 """
-"""Deletes one restricted Namespace, and replaces the operator's RoleBinding in the other with a foreign one."""
+"""Deletes one Namespace of `--restrict-to`, and replaces the operator's RoleBinding in the other with a foreign one."""
 LIST_RELEASES = "helm list -A -q"
 
 
@@ -160,7 +160,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
 
 @pytest.mark.sample(0)
 async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
-    """Helm has installed them with other names, another Secret for the key, and a Metacontroller of its own."""
+    """The Helm releases and the Secret of the API key have custom names. Metacontroller is installed separately."""
     old = extract_release("dc96a66", tmp_path / "old", "helm") / "helm"  # a commit from before the command `install`
     async with packaged_environment(tmp_path) as env:
         env.write("cloud.yaml", env.with_simulator_url("{config: {existingSecret: key}, settings: {rate-limit: 7}}"))
@@ -193,7 +193,7 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
 
 
 @pytest.mark.sample(0)
-async def test_each_problem_has_a_message_and_the_same_command_finishes_later(tmp_path: Path) -> None:
+async def test_install_explains_each_failure_and_succeeds_when_it_is_run_again(tmp_path: Path) -> None:
     async with packaged_environment(tmp_path) as env:
         write_settings_file(env)
         env.write("visitor", env.cluster.user_kubeconfig("visitor", "visitors"))
@@ -217,7 +217,7 @@ async def test_each_problem_has_a_message_and_the_same_command_finishes_later(tm
             """)
             assert ("interrupted" in await env.sh("cat log")) == (signal == "INT")
         assert "is running, or was killed" in await env.sh(INSTALL, fails=True)
-        await env.sh(_AGE_THE_RELEASE)  # beyond ABANDONED_AFTER, so `install` takes the upgrade for a killed one
+        await env.sh(_BACKDATE_PENDING_UPGRADE)  # so that `install` treats the upgrade as killed
 
         broken = await env.sh(f"{INSTALL} --set aruba.image.repository=missing --timeout 10s", fails=True)
         assert "missing:" in broken
@@ -225,7 +225,7 @@ async def test_each_problem_has_a_message_and_the_same_command_finishes_later(tm
         await env.sh(f"kubectl apply -f objects.yaml && {WAIT_UNTIL_READY}")
 
 
-_AGE_THE_RELEASE = """
+_BACKDATE_PENDING_UPGRADE = """
 name=$(kubectl -n aruba-system get secrets -l status=pending-upgrade -o name)
 kubectl -n aruba-system label --overwrite "$name" modifiedAt=1 createdAt=1
 """

@@ -1,6 +1,6 @@
 """The operator renders what `helm template` and `kubectl kustomize` render. No control plane is needed.
 
-`HELM` names another Helm 4 than the one that `make e2e` installs.
+`HELM` is the path of another Helm 4 than that of `make e2e`. `CHARTS` has test charts by name, with their values.
 """
 
 from __future__ import annotations
@@ -75,12 +75,12 @@ def test_a_chart_has_the_objects_of_helm_template(name, operator, helm, tmp_path
     ],
     ids=["random", "removed API", "invalid", "pre-delete", "post-delete"],
 )
-def test_the_comparison_notices_differences(template, verdict, operator, helm, tmp_path):
+def test_the_comparison_with_helm_gives_the_right_verdict(template, verdict, operator, helm, tmp_path):
     assert compare(operator, helm, write_files(tmp_path, chart(a=template)), {})[0] == verdict
 
 
 class ComparingEngine(HelmEngine):
-    """Renders the rewritten files, and with the same arguments the original ones."""
+    """Renders a chart twice: as the operator has rewritten it (`rewritten`), and from its original files (`plain`)."""
 
     def __init__(self, original: dict[str, bytes]) -> None:
         self._original = original
@@ -148,14 +148,13 @@ def check_archive(operator: WorkerRenderer, helm: Path, archive: Path, path: str
 def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_path):
     """`helm package` unpacks the archive of a subchart, whose files the parent's `.helmignore` has never seen."""
     shop = write_files(tmp_path / "shop", chart(a=config_map_template("1")) | {".helmignore": "secrets.yaml"})
-    package_chart(
-        helm, write_files(tmp_path / "db", chart("db", secrets=config_map_template("2", "db"))), shop / "charts"
-    )
+    subchart = write_files(tmp_path / "db", chart("db", secrets=config_map_template("2", "db")))
+    package_chart(helm, subchart, to=shop / "charts")
     check_archive(operator, helm, package_chart(helm, shop, tmp_path), "shop", count=2)
 
 
 @pytest.mark.parametrize("is_edited", [False, True], ids=["identical", "edited after the update"])
-def test_helm_packages_a_subchart_twice_if_its_folder_is_its_repository(is_edited, operator, helm, tmp_path):
+def test_an_archive_that_has_a_subchart_twice_renders_as_with_helm(is_edited, operator, helm, tmp_path):
     def subchart(number: int) -> dict[str, str]:
         rendered = config_map_template(f'list {number} .Values.a .Chart.Version (.Files.Get "file")', "db")
         files = chart("my.db", {"version": f"1.0.{number}"}, a=rendered)
@@ -205,7 +204,7 @@ def test_a_tree_has_the_objects_of_kubectl_kustomize(name, operator, tmp_path):
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
-@pytest.mark.parametrize("parse", [command_parser.parse, worker_parser.parse], ids=["commands", "worker"])
+@pytest.mark.parametrize("parse", [command_parser.parse, worker_parser.parse], ids=["CLI", "render worker"])
 def test_values_files_are_read_and_merged_as_by_helm(encoding, parse, helm, tmp_path):
     texts = {name: f"'{name}':\n" + indent(body, "  ") for name, body in BODIES.items()}  # many ways to write YAML
     texts["first"] = "m: {a: 1, b: [1], c: {d: 1}}\nz: {a: 1}\n"

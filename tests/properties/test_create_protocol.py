@@ -37,7 +37,7 @@ def misread(field: str, real: object, wrong: object) -> Replace:
 
 
 def force_step(step: Step, applies: Callable[[Situation], bool]) -> Replace:
-    """Lets `decide` return this step in some situations."""
+    """Makes `decide` return this step in each situation for which `applies` is true."""
     return wrong_result(lambda real, situation: step if applies(situation) else real)
 
 
@@ -62,7 +62,7 @@ FAULTS = {
     ),
     "nobody looks for the owner tag": ("new", "aruba.engine.observe.resource:_match_by_tag", always(None)),
     "an old listing proves absence": ("new", *accept_older_listing(CreateMark.EXPIRED)),
-    "a refusal proves absence": ("new", *accept_older_listing(CreateMark.REFUSED)),
+    "a refused create proves absence": ("new", *accept_older_listing(CreateMark.REFUSED)),
     "a copied tag proves ownership": (
         "copied in the console",
         "aruba.engine.observe.ownership:ownership_of",
@@ -79,7 +79,7 @@ FAULTS = {
         misread("replacement", Replacement.LEFT_OVER, Replacement.NONE),
     ),
 }
-"""For each fault: the start of the search, the function of the engine, and its replacement."""
+"""For each fault: the initial state of the search, the function of the engine, and its faulty replacement."""
 
 
 @pytest.fixture

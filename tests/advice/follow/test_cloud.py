@@ -2,6 +2,8 @@
 
 A function that produces a problem returns the object that shows the advice: its kind, and its name unless that is the
 subject's. `renamed_from(OLD, NAME)` gives the new volume `files` the annotation `moved-from: OLD`, and returns NAME.
+In ROWS, a remedy's declaration has its text, `loses` names the kinds whose resources the advice is meant to destroy,
+and `run` replaces how the printed command is run. A title only tells the cases of one remedy apart.
 """
 
 from __future__ import annotations
@@ -39,7 +41,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.shop import PROTECTED, renamed
 
 FAST_POLLING = creating.FAST_POLLING["environ"]  # the operator reads the cloud often
-NEEDS_GRANT = {"ARUBA_ADOPTION_SCOPE": "namespace"}  # a Namespace needs a grant to adopt
+NEEDS_GRANT = {"ARUBA_ADOPTION_SCOPE": "namespace"}  # a Namespace adopts only with an administrator's permission
 RESTORE_KINDS, DATABASE_KINDS, BACKUP_KINDS = ("VolumeRestore",), ("DBaaSGrant",), ("Backup",)
 
 UNLISTED_FLAVOR = "CSO4A9"  # the cloud accepts it, but the operator's catalog lacks it
@@ -50,7 +52,7 @@ def _cloud_with_unlisted_flavor(monkeypatch):
     monkeypatch.setattr(flavors, "FLAVORS", flavors.FLAVORS | {UNLISTED_FLAVOR})
 
 
-# When a problem is solved
+# Checks that a problem is solved
 
 
 async def is_ready(problem: CloudProblem, key: ObjectName | None = None) -> bool:
@@ -99,7 +101,7 @@ async def can_log_in(problem: CloudProblem) -> bool:
     return await is_ready(problem) and await shop.connection_secret_is_valid(problem.system)
 
 
-# Steps that are no command
+# Steps of the advice that are not commands
 
 
 async def remove_manifest(problem: CloudProblem) -> None:
@@ -119,7 +121,7 @@ def annotates(**annotations: str):
 
 
 async def will_keep_resource(problem: CloudProblem) -> bool:
-    """Deletes the object as soon as it has the policy. The harness checks that no resource is lost."""
+    """Deletes the object once it has the delete policy orphan. The harness checks that no resource is lost."""
     live = await problem.live()
     if live and live["metadata"].get("annotations", {}).get("arubacloud.com/delete-policy") == "orphan":
         await remove_manifest(problem)
@@ -157,9 +159,8 @@ async def restore_into_new_server(system):
     for kind in ("DBaaS", "DBaaSDatabase"):
         await system.annotate(kind, "shop", on_external_delete="recreate")
     await system.until(lambda: system.resources("DBaaSDatabase"), within=900, every=2)
-    await system.apply(
-        cloud_object("DBaaSRestore", "undo", {"backupReference": ref("shop"), "databaseReference": ref("shop")})
-    )
+    spec = {"backupReference": ref("shop"), "databaseReference": ref("shop")}
+    await system.apply(cloud_object("DBaaSRestore", "undo", spec))
     return "DBaaSRestore", "undo"
 
 
@@ -264,7 +265,7 @@ async def lost_server_with_deleted_volume(system):
     return "CloudServer"
 
 
-async def can_get_new_server(problem: CloudProblem) -> bool:
+async def advises_only_recreation(problem: CloudProblem) -> bool:
     return [advice.name for advice in (await problem.message()).advice] == [remedies.RECREATE.name]
 
 
@@ -274,7 +275,7 @@ async def move_to_other_namespace(system):
     return "BlockStorage", "files", "other"
 
 
-async def successor_is_gone(system):
+async def new_object_is_gone(system):
     """The object `files` has taken over the volume, and is then deleted with the policy orphan."""
     await adopting.renamed_from("shop", "shop")(system)
     await system.until_reason("BlockStorage", "files", "Available")
@@ -289,9 +290,8 @@ async def change_without_effect(system):
     await kinds.create_subject(system, "BlockStorage")
     resource = f"resources/{(await kinds.subject_status(system, 'BlockStorage'))['resourceID']}"
     await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"status": 202, "body": {}}})
-    await system.admin(
-        "POST", resource, {"state": "NotUsed", "failureReason": "no capacity", "properties": {"sizeGb": 10}}
-    )
+    drift = {"state": "NotUsed", "failureReason": "no capacity", "properties": {"sizeGb": 10}}
+    await system.admin("POST", resource, drift)
     return "BlockStorage"
 
 
@@ -401,7 +401,7 @@ async def import_and_apply(problem: CloudProblem, line: str) -> None:
     await problem.system.apply(*manifests)
 
 
-async def has_active_copy(problem: CloudProblem) -> bool:
+async def has_one_active_backup(problem: CloudProblem) -> bool:
     return len(await problem.system.list("Backup")) == 1 and await problem.system.all_active()
 
 
@@ -409,7 +409,7 @@ async def has_complete_copy(problem: CloudProblem) -> bool:
     return await is_ready(problem) and (await problem.live())["status"].get("copies") == 1
 
 
-async def tenant_is_not_listed(system):
+async def tenant_not_allowed(system):
     await system.annotate("Namespace", "default", tenants="ARU-000002")
     await system.apply(cloud_object("Project", "shop", {"tenant": "ARU-000001"}))
     return "Project"
@@ -494,7 +494,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(KEEP, "database without object", database_without_object, is_gone, kinds=DATABASE_KINDS),
     CloudCase(
         remedies.KEEP_WHEN_DELETED,
-        "tag of another",
+        "owner tag of another object",
         creating.foreign_owner_tag,
         will_keep_resource,
         environ=FAST_POLLING,
@@ -531,13 +531,14 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUP_KINDS
     ),
     CloudCase(remedies.DELETE_OBJECT, "moved", adopting.renamed_from("shop", "shop"), is_gone),
+    # no_consent: the volume does not allow a VolumeRestore of this name.
     CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORE_KINDS),
     CloudCase(remedies.REMOVE_MANIFEST, "moved", adopting.renamed_from("shop", "shop"), is_gone, remove_manifest),
     CloudCase(remedies.ADOPT, "same name", creating.name_exists, has_resources("VPC", count=1)),
     CloudCase(
         remedies.ADOPT,
         "several",
-        adopting.existing_vpcs([], count=2, adoption_policy="always"),
+        adopting.existing_vpcs(tags=[], count=2, adoption_policy="always"),
         has_resources("VPC", 2),
     ),
     CloudCase(remedies.ADOPT, "lost tags", adopting.tags_and_response_lost, has_resources("VPC", count=1)),
@@ -572,11 +573,11 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.NEW_RESOURCE, "old object waits", seen_from_new_object(typo_in_rename), old_volume_still_waits),
     CloudCase(
         remedies.NEW_RESOURCE,
-        "namesake waits",  # the old object waits, because the new object asks for its resource by name
+        "old object waits, because the new object asks for its resource by name",
         seen_from_new_object(adopting.wanted_by_other_object),
         old_volume_still_waits,
     ),
-    CloudCase(remedies.UNDELETE, "volume of a lost server", lost_server_with_deleted_volume, can_get_new_server),
+    CloudCase(remedies.UNDELETE, "volume of a lost server", lost_server_with_deleted_volume, advises_only_recreation),
     CloudCase(remedies.CORRECT_ID, "other resource", adopting.annotation_names_other_id, has_no_message),
     CloudCase(remedies.TAKE_OVER, "asked for by name", adopting.wanted_by_other_object, new_object_has_the_volume),
     CloudCase(remedies.TAKE_OVER, "misspelt move", typo_in_rename, new_object_has_the_volume),
@@ -587,7 +588,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.ALLOW_MOVE, "other Namespace", move_to_other_namespace, has_resources("BlockStorage", count=1)),
     CloudCase(remedies.REPEAT_MOVE, "late", late_rename, has_volume_when_applied_again, loses=VOLUME_KINDS),
     CloudCase(remedies.SEND_AGAIN, "no effect", change_without_effect, is_ready, environ=FAST_POLLING),
-    CloudCase(remedies.TAKE_BACK, "successor is gone", successor_is_gone, has_resources("BlockStorage", count=1)),
+    CloudCase(remedies.TAKE_BACK, "new object is gone", new_object_is_gone, has_resources("BlockStorage", count=1)),
     CloudCase(
         remedies.MANAGE_HERE,
         "other cluster",
@@ -626,20 +627,20 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         remedies.IMPORT_COPIES,
         "other schedule",
         partial(copy_without_object, name="daily"),
-        has_active_copy,
+        has_one_active_backup,
         kinds=schedules.KINDS,
         run=import_and_apply,
     ),
     CloudCase(
         remedies.CONTINUE_SCHEDULE,
-        "revert",
+        "schedule was replaced",
         copy_of_deleted_schedule,
         has_complete_copy,
         kinds=schedules.KINDS,
         all_advice_destroys_data=True,  # so the harness does not require a safe step first
     ),
     CloudCase(
-        remedies.GRANT, "tenant", tenant_is_not_listed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
+        remedies.GRANT, "tenant", tenant_not_allowed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
     ),
     CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", count=1), environ=NEEDS_GRANT),
     CloudCase(

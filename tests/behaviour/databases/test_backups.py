@@ -8,7 +8,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
-from tests.support.checks import assert_no_rejected_writes
+from tests.support.checks import assert_no_rejected_writes  # no write to the cloud has failed
 from tests.support.databases import (
     allow_any_adoption,
     create_dbaas,
@@ -40,7 +40,7 @@ async def create_foreign_backup(system: System, database_name: str) -> None:
     )
 
 
-async def test_a_backup_waits_without_failing_until_the_service_knows_its_database() -> None:
+async def test_a_backup_waits_without_failing_until_the_cloud_can_back_up_its_new_database() -> None:
     async with running_system() as system:
         await system.set_quirks(databaseLag=1500.0)  # seconds in which a new database gets no backup
         await create_dbaas(system, database())
@@ -58,7 +58,7 @@ async def test_a_backup_waits_without_failing_until_the_service_knows_its_databa
 @pytest.mark.quick
 async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_causes_no_second_backup() -> None:
     async with running_system() as system:
-        await system.set_quirks(databaseBackupDropsTags=True)
+        await system.set_quirks(databaseBackupDropsTags=True)  # so the backup has no owner tag
         await create_dbaas(system, database(), kinds.subject(BACKUP) | {"metadata": {"name": "first"}})
         await create_in_console(system, "DBaaSDatabase", name="blog")
         await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
@@ -126,7 +126,7 @@ async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(r
             await system.admin("DELETE", f"resources/{blog['id']}")
         else:  # the user consents to deleting the DBaaS with that database
             await system.annotate("DBaaS", "shop", delete_policy="delete")
-        await until_all_deleted(system, within=400)
+        await until_all_deleted(system, within=400)  # all objects and their cloud resources
         await assert_no_rejected_writes(system)
 
 

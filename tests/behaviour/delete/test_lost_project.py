@@ -48,7 +48,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
 ) -> None:
     """The operator must see the loss for two propagation windows before it removes the object.
 
-    The key or the gateway could be wrong for a moment, whether other projects are visible or not.
+    The API key or the API's URL could be wrong for a moment, whether other projects are visible or not.
     """
     async with running_system(environ=ALL_EVENTS) as system:
         await kinds.create_subject(system, kind)
@@ -70,7 +70,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.field_case(55)
 async def test_a_deletion_waits_while_the_project_responds_with_403_and_the_resource_with_404(kind: str) -> None:
-    """This does not prove that the resource is gone. The object is kept, and its message advises `orphan`."""
+    """The 404 does not prove that the resource is gone. The object is kept, and advises the delete policy orphan."""
     async with running_system() as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(120)
@@ -141,7 +141,7 @@ async def test_a_deletion_waits_while_reads_get_a_403_after_the_delete(kind: str
 @pytest.mark.parametrize("kind", kinds.WITH_STATE)
 @pytest.mark.field_case(56)
 async def test_the_policy_orphan_releases_an_object_whose_reads_get_a_403_after_the_delete(kind: str) -> None:
-    """The message names the annotation that releases the object. It works at once and without a call."""
+    """The message names the annotation that releases the object. It works at once, without a call to the cloud."""
     async with running_system() as system:
         await delete_and_forbid_reads(system, kind)
         await asyncio.sleep(1200)

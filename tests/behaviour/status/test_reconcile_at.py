@@ -64,7 +64,7 @@ async def test_a_change_in_the_cloud_is_found_at_once(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(1)
 async def test_a_rejected_request_is_repeated_at_once(kind: str) -> None:
-    """Each new value of the annotation repeats an invalid request once, long before its next attempt is due."""
+    """Each new value of the annotation repeats a create that the cloud has refused, once and before the retry."""
     async with running_system() as system:
         await apply_with_create_fault(system, kind, {"status": 400, "body": VALIDATION_ERROR})
         await asyncio.sleep(700)

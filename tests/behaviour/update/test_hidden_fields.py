@@ -40,7 +40,7 @@ async def test_a_server_whose_flavor_the_cloud_hides_reports_that_an_edit_of_it_
         assert "spec.flavorName has no effect, because the cloud does not show properties.flavor.name" in message
 
 
-async def test_a_target_that_the_cloud_hides_is_reported_for_an_adopted_rule_but_not_a_created_rule() -> None:
+async def test_a_hidden_field_target_is_reported_for_an_adopted_security_rule_but_not_for_a_created_rule() -> None:
     async with running_system() as system:
         await hide_response_member(system, "SecurityRule", "properties.target")
         rule_id = await kinds.create_subject(system, "SecurityRule")
@@ -66,7 +66,7 @@ async def test_a_refused_replacement_reports_the_hidden_field_of_the_old_rule(me
         assert f"does not show {member} of the replaced resource" in message
 
 
-async def test_plan_shows_the_tags_that_a_list_omits() -> None:
+async def test_plan_shows_the_tags_that_a_listing_of_the_cloud_omits() -> None:
     async with running_system() as system:
         await system.set_quirks(listsOmitTags=True)
         await kinds.create_subject(system, "Project")

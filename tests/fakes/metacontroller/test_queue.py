@@ -1,4 +1,4 @@
-"""The work queue (metacontroller.md §2.6, §3.2, §3.6)."""
+"""The work queue of the simulated Metacontroller (metacontroller.md §2.6, §3.2, §3.6)."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ async def test_the_back_off_doubles_from_5_ms_to_1000_s_and_starts_anew_after_a_
     assert round(now() - before, 3) == 0.005
 
 
-async def test_retries_of_one_controller_share_a_bucket():  # a token bucket, which limits their rate
+async def test_one_token_bucket_limits_the_retries_of_all_keys():
     """metacontroller.md §2.6: 100 at once, then ten per second."""
     queue = WorkQueue(LoopClock())
     for n in range(120):

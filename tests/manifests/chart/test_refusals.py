@@ -14,9 +14,9 @@ from tests.manifests.chart.rendering import (
     TLS,
     merged,
     minimal_values_with,
-    nested,
+    nested,  # nested("a.b", 1) is {"a": {"b": 1}}
     render_error,
-    vault,
+    vault,  # returns the values for Vault mode, with these settings of Vault
 )
 
 VAULT_APPROLE = {"roleId": "r", "roleSecret": "s"}
@@ -30,10 +30,10 @@ def test_without_values_all_missing_ones_are_named():
     assert "config.auth.single: clientId and clientSecret missing" in message
 
 
-REFUSED = {
+REFUSED = {  # for each mistake: the chart's values, and a part of the error message
     "no image": (merged(HOOK_TOKEN, API_KEY), "image.repository is required"),
-    "no callers": (merged(IMAGE, API_KEY), "hookAuth: no authentication is set"),
-    "open and token": (minimal_values_with("hookAuth.mode", "none"), "hookAuth.mode: none disables authentication"),
+    "no hookAuth": (merged(IMAGE, API_KEY), "hookAuth: no authentication is set"),
+    "none and token": (minimal_values_with("hookAuth.mode", "none"), "hookAuth.mode: none disables authentication"),
     "certificate without tls": (merged(MINIMAL_VALUES, CLIENT_CERT), "hookAuth.clientCertificate requires TLS"),
     "certificate without ca": (
         merged(MINIMAL_VALUES, TLS, nested("hookAuth.clientCertificate.existingSecret", "c")),
@@ -64,7 +64,7 @@ REFUSED = {
         merged(IMAGE, HOOK_TOKEN, nested("config.auth.single.clientSecret", "s")),
         "config.auth.single: clientId missing",
     ),
-    "value and reference": (
+    "client ID and existingSecret": (
         minimal_values_with("config.auth.single.clientId", "i"),
         "config.existingSecret cannot be combined with",
     ),
@@ -87,7 +87,7 @@ REFUSED = {
         minimal_values_with("controller.manager.args", ["--leader-elect"]),
         "controller.manager.args",
     ),
-    "ports of another kind": (minimal_values_with("metricsService.ports", [{"port": 8443}]), "metricsService.ports"),
+    "custom metrics ports": (minimal_values_with("metricsService.ports", [{"port": 8443}]), "metricsService.ports"),
     "a bundled Vault": (minimal_values_with("vault.enabled", True), "this chart does not install Vault"),
     "setup of Vault": (
         merged(vault(**VAULT_APPROLE), nested("config.auth.multi.setup", "auto")),

@@ -1,4 +1,4 @@
-"""Which files `deploy` takes for secrets, and what it prints. tests/component/test_secret_files.py has the operator."""
+"""How `deploy` finds and reports files with secrets. For the operator, see tests/component/test_secret_files.py."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ data:
 """
 ADD_PASSWORD_PATCH = "- {op: add, path: /stringData/password, value: made-up}"
 
-WITH_SECRET = {
+WITH_SECRET = {  # file contents, each named for the form in which it has a secret
     "manifest": SECRET,
     "second document": f"{config_map('a')}---\n{SECRET}",
     "list": yaml.safe_dump({"kind": "List", "items": [OBJECT]}),
@@ -57,24 +57,24 @@ WITH_SECRET = {
     "json with tabs": json.dumps(OBJECT, indent="\t"),
     "json with a comment": f"// the database\n{json.dumps(OBJECT)}",
     "no-break space": SECRET.replace(": ", ":\xa0"),
-    "windows": SECRET.replace("\n", "\r\n").encode("utf-16"),
+    "utf-16 with CRLF": SECRET.replace("\n", "\r\n").encode("utf-16"),
     "not utf-8": f"# caff\xe8\n{SECRET}".encode("latin-1"),
-    "alias": "x: &all {a: b}\nkind: Secret\nstringData: *all",
+    "YAML alias": "x: &all {a: b}\nkind: Secret\nstringData: *all",
     "partly encrypted": f"{SECRET_HEAD}data: {{a: '{CIPHER}'}}\nstringData: {{b: made-up}}\nsops: {{mac: '{CIPHER}'}}",
     "text in values": yaml.safe_dump({"extraObjects": [SECRET]}),
     "literal in a branch": TEMPLATE % "password: bWFkZS11cA==",
     "constant in an action": TEMPLATE % 'password: {{ "made-up" | b64enc | quote }}',
     "password in a URL": TEMPLATE % "url: postgres://me:made-up@{{ .Values.host }}/db",
     "password in a file": TEMPLATE % "app.ini: |\n    host = {{ .Values.host }}\n    password = made-up",
-    "literals": "secretGenerator:\n- name: a\n  literals: [password=made-up]",
-    "plugin": "apiVersion: builtin\nkind: SecretGenerator\nliterals: [password=made-up]",
+    "secretGenerator literals": "secretGenerator:\n- name: a\n  literals: [password=made-up]",
+    "kustomize generator plugin": "apiVersion: builtin\nkind: SecretGenerator\nliterals: [password=made-up]",
     "merge patch": yaml.safe_dump({"patches": [{"patch": SECRET}]}),
     "json patch": yaml.safe_dump({"patches": [{"target": {"kind": "Secret"}, "patch": ADD_PASSWORD_PATCH}]}),
     "pem": PEM,
     "pem in json": json.dumps({"private_key": PEM}),
     "pem in base64": f"key: {b64encode(PEM.encode()).decode()}",
     "der": KEY.private_bytes(Encoding.DER, PrivateFormat.PKCS8, NoEncryption()),
-    "age": "# created: today\nAGE-SECRET-KEY-1MADEUPMADEUPMADEUP\n",
+    "age private key": "# created: today\nAGE-SECRET-KEY-1MADEUPMADEUPMADEUP\n",
     "kubeconfig": KUBECONFIG % "token: made-up",
     "packed subchart": pack({"sub/Chart.yaml": "", "sub/templates/s.yaml": SECRET}),
 }
@@ -130,7 +130,7 @@ def test_files_without_a_secret_raise_no_alarm():
 
 @pytest.fixture
 def deploy(tmp_path, monkeypatch, capsys):
-    """Returns stdout and stderr of `deploy -o yaml`."""
+    """Returns a function that writes the files, runs `deploy -o yaml` on them, and returns stdout and stderr."""
     monkeypatch.chdir(tmp_path)
 
     def run(files, *words, code=0):
@@ -150,7 +150,7 @@ def deploy(tmp_path, monkeypatch, capsys):
         (CHART | {".env": "DB_PASSWORD=made-up\n", "tls.key": "made-up"}, [".env", "tls.key"], ".helmignore"),
     ],
 )
-def test_deploy_warns_and_the_flag_moves_the_files_without_changing_the_render(
+def test_deploy_warns_and_the_flag_secret_files_moves_them_into_a_secret_without_changing_the_render(
     deploy, capsys, files, secret_files, ignore_file
 ):
     def rendered(output):
@@ -172,7 +172,7 @@ def test_deploy_warns_and_the_flag_moves_the_files_without_changing_the_render(
     assert rendered(hidden) == rendered(plain)
 
 
-def test_the_flag_changes_nothing_without_secrets(deploy):
+def test_the_flag_secret_files_changes_nothing_without_secrets(deploy):
     assert deploy(CHART, "--secret-files") == deploy(CHART)
 
 

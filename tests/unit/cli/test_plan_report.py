@@ -1,4 +1,4 @@
-"""What `plan_report` says about the stack of the demo, in a simulated cluster and cloud."""
+"""What the command `plan` reports about objects of the Aruba operator, in a simulated cluster and cloud."""
 
 from __future__ import annotations
 
@@ -121,7 +121,7 @@ async def test_a_plan_reports_refused_objects_missing_namespaces_and_orphaned_re
         assert report.data["notes"] == ["Project default/other does not exist"]
 
 
-async def test_a_read_only_user_gets_a_note_and_a_refused_patch_is_not_quoted(httpx2_mock):
+async def test_the_admission_check_notes_a_missing_permission_and_does_not_print_a_refused_patch(httpx2_mock):
     httpx2_mock.add_response(403, json={"message": 'User "ci" cannot create resource "projects"'})
     httpx2_mock.add_response(422, json={"message": r' "" is invalid: patch: Invalid value: "{\"a\":\"sesame\"}": why'})
     async with AsyncClient(base_url="http://kube.test") as client:
@@ -136,7 +136,7 @@ def test_user_data_is_hidden():
     assert [value.new for value in created_values({"userData": "password: sesame"})] == ["(hidden)"]
 
 
-def test_no_value_escapes_from_markdown():
+def test_a_value_cannot_end_the_markdown_code_block():
     report = PlanReport(["+ a\n```\x1b"], "Plan", data={}, has_changes=True, succeeds=True)
     assert as_markdown(report) == "**Plan**\n\n````diff\n+ a\\n```\\x1b\n````"
 
@@ -175,7 +175,7 @@ async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_chang
         assert ["refused the previous spec" in note for note in report.data["notes"]] == [True]
 
 
-async def test_a_refused_change_is_not_planned_as_a_success():
+async def test_a_change_that_the_cloud_has_refused_is_not_planned_as_a_success():
     async with running_system() as system:
         owner = project(namespace="default")
         await system.apply(owner)

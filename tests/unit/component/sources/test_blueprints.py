@@ -77,7 +77,7 @@ async def test_two_components_can_store_a_version_at_once():
     assert await cluster.versions() == ["1"]
 
 
-async def test_a_changed_version_is_repaired():
+async def test_a_blueprint_version_whose_files_were_edited_is_repaired():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     source = await resolve_source(cluster)
@@ -161,7 +161,7 @@ async def test_a_blueprint_that_is_being_deleted_is_no_source():
 
 @pytest.mark.parametrize(("field", "found"), [("revision", "generation:1"), ("digest", "")])
 @pytest.mark.component_scenario(15, 16)
-async def test_a_pin_waits_for_its_version_and_names_both(field, found):
+async def test_a_pinned_revision_or_digest_is_waited_for_and_the_message_names_the_current_value(field, found):
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     missing = await resolve_source(cluster, spec(**{field: "another"}))
@@ -172,7 +172,7 @@ async def test_a_pin_waits_for_its_version_and_names_both(field, found):
     assert isinstance(await resolve_source(cluster, spec(**{field: getattr(artifact, field)})), FetchedSource)
 
 
-async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_is_gone():
+async def test_the_version_of_a_running_rollout_is_still_read_after_the_blueprint_has_changed_or_is_gone():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     first = await resolve_source(cluster)
@@ -184,7 +184,7 @@ async def test_a_kept_version_is_read_again_after_the_blueprint_has_changed_or_i
     assert (await resolve_source(cluster)).cause is FaultCause.MISSING
 
 
-async def test_a_kept_version_is_dropped_for_another_source_or_pin_and_when_it_is_deleted():
+async def test_the_version_of_a_running_rollout_is_ignored_if_the_spec_names_another_or_if_it_is_deleted():
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     first = await resolve_source(cluster)
@@ -216,7 +216,7 @@ async def test_a_file_cannot_be_a_folder():
 
 
 def refusing_writes(app, code, message):
-    """Returns the app with this answer to each write."""
+    """Wraps the ASGI app of the Kubernetes API, so that each write fails with this code and message."""
 
     async def run(scope, receive, send):
         if scope["method"] == "GET":
@@ -237,7 +237,7 @@ def refusing_writes(app, code, message):
         (409, "busy", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
     ],
 )
-async def test_without_a_stored_version_no_files_are_handed_out(code, message, expected_cause, text):
+async def test_no_files_are_returned_if_the_blueprint_version_cannot_be_stored(code, message, expected_cause, text):
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     cluster.net.hosts[KUBE] = refusing_writes(cluster.api.app, code, message)
