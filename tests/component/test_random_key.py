@@ -1,4 +1,4 @@
-"""Generated passwords change only if the user confirms it."""
+"""Generated passwords, which derive from the operator's random key, change only if the user confirms it."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from base64 import b64encode
 
 import pytest
 
-from hooks.component.model.names import CONFIRM
+from hooks.component.model.names import CONFIRM  # the annotation with which a user confirms a step
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.cluster import KUBE
@@ -83,7 +83,7 @@ async def test_only_a_component_with_random_functions_has_a_fingerprint(user) ->
     assert "keyFingerprint" in await user.status()
 
 
-async def test_an_older_status_gets_the_fingerprint_without_a_write(user) -> None:
+async def test_the_status_of_an_older_release_gets_the_key_fingerprint_without_a_write_to_the_secret(user) -> None:
     await deploy_password(user)
     before, fingerprint = await user.live("Secret", "db"), (await user.status())["keyFingerprint"]
     await forget_fingerprint(user)
@@ -179,9 +179,9 @@ ENCODED_PASSWORD = "  word: {{ randAlpha 9 | b64enc }}"
             for level in ("info", "debug")
         ),
     ],
-    ids=["new entry", "removed entry", "new call", "inside a changed text of tpl"],
+    ids=["new entry", "removed entry", "new call of randAlpha", "inside a changed text of tpl"],
 )
-async def test_an_upgrade_that_shifts_generated_passwords_needs_a_confirmation(user, old, new) -> None:
+async def test_an_upgrade_that_would_change_a_generated_password_needs_a_confirmation(user, old, new) -> None:
     await user.install(old)
     before = await password(user)
     await user.deploy(new)

@@ -9,7 +9,7 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import CONFIRM, OWNER_ID
+from hooks.component.model.names import CONFIRM, OWNER_ID  # CONFIRM: the annotation for a user's consent
 from tests.component.test_hooks_of_older_release import fingerprints, recorded_objects, restore_objects
 from tests.support.component.app import WIDGET_GROUP, confirm_as_advised, widget
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, claim, roll_back
@@ -40,7 +40,7 @@ async def test_the_shared_transition_scenario_succeeds(user, name) -> None:
 
 
 @pytest.mark.quick
-async def test_the_annotation_of_an_owner_does_not_recreate_the_claims_below_it(user) -> None:
+async def test_the_update_policy_recreate_does_not_replace_an_indirect_owner_of_a_pvc(user) -> None:
     """The custom object owns a StatefulSet, which owns the PVC."""
     await user.install_crd(crd_manifest(WIDGET_GROUP))
     await deploy(user, "app", widget("db", update_policy="recreate"))
@@ -54,7 +54,7 @@ async def test_the_annotation_of_an_owner_does_not_recreate_the_claims_below_it(
     assert await live_uid(user, PVC, "data")  # None if the object is gone or being deleted
 
 
-async def test_confirm_data_also_counts_for_a_recreation_and_for_an_owner(user) -> None:
+async def test_prune_confirm_data_also_applies_to_recreating_a_pvc_and_to_pruning_its_owner(user) -> None:
     first = claim("data", update_policy="recreate")
     await deploy(user, "app", first, config_map("owner"), annotations={"prune": "confirm-data"})
     before = await live_uid(user, PVC, "data")
@@ -79,7 +79,7 @@ async def test_an_owner_is_not_pruned_with_a_claim_that_is_kept_or_still_in_the_
 
 
 @pytest.mark.parametrize(
-    "looked_up", [pytest.param((PVC, "data"), marks=pytest.mark.quick), ("ConfigMap", "once")], ids=["itself", "other"]
+    "looked_up", [pytest.param((PVC, "data"), marks=pytest.mark.quick), ("ConfigMap", "once")], ids=[PVC, "ConfigMap"]
 )
 async def test_an_object_that_is_created_once_is_kept_until_its_template_is_removed(user, looked_up) -> None:
     rest = chart(other=config_map("other", text="{{ .Values.n }}"))
@@ -204,7 +204,7 @@ async def test_data_is_pruned_only_after_the_upgrade_has_succeeded(user) -> None
     await user.until_gone(PVC, "one")
 
 
-async def test_a_hook_that_owns_a_claim_is_updated_and_not_replaced(user) -> None:
+async def test_a_helm_hook_that_owns_a_pvc_is_updated_and_not_replaced(user) -> None:
     files = chart(
         db=with_helm_annotations(widget("db"), hook="pre-install,pre-upgrade"),
         a=config_map("a", text="{{ .Values.n }}"),
@@ -273,8 +273,8 @@ async def test_no_hook_runs_for_an_operation_that_an_older_operator_has_left_beh
     assert await fingerprints(user, ("Secret", "key")) == before
 
 
-async def test_a_lease_that_is_created_during_an_orphaning_deletion_proves_nothing(user) -> None:
-    """A pass that began before the deletion can create it after the garbage collector has removed the owners."""
+async def test_a_lease_that_is_created_during_an_orphaning_deletion_does_not_make_it_cascade(user) -> None:
+    """A pass that began before the deletion can create the Lease after the owner references were removed."""
     await deploy(user, "app", stateful_set("app", whenDeleted="Delete"))
     await asyncio.sleep(5)
     lease = await user.live("Lease", f"component-{await live_uid(user, 'Component', 'app')}")

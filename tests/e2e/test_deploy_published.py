@@ -159,7 +159,7 @@ async def test_a_version_is_chosen_as_helm_does_if_the_index_points_to_a_registr
         assert "helm registry login" in await client.run_cli("deploy web mixed/web --plain-http -o yaml", code=2)
 
 
-async def test_a_login_is_not_sent_to_the_server_of_an_archive(client: ChartClient) -> None:
+async def test_the_login_of_a_repository_is_not_sent_to_another_server_that_has_the_chart(client: ChartClient) -> None:
     logins = []
 
     async def archive(scope, receive, send):

@@ -1,4 +1,4 @@
-"""Checks an installation in `restricted` Namespaces, as the Go operator's acceptance test 00-Manager does."""
+"""Checks an installation under the Pod Security level `restricted`, like the Go operator's test 00-Manager."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ async def _check_aggregated_roles(env: InstallEnvironment) -> None:
 
 
 async def _collect_metrics(env: InstallEnvironment, families: set[str]) -> bool:
-    """Adds the metrics of one replica. Returns True when those that every busy replica has are there."""
+    """Adds one replica's metric names to `families`. Returns whether it has those that every busy replica serves."""
     page = await env.sh(f"kubectl get --raw {METRICS}")
     families |= set(re.findall(r"^# TYPE (\w+?)(?:_total)? ", page, re.MULTILINE))
     return families >= {"aruba_hook_duration_seconds", "aruba_reconcile_step_duration_seconds", "process_cpu_seconds"}

@@ -32,18 +32,15 @@ def one_time_job(at: str = "2026-07-01T10:02:00+02:00", namespace: str = "defaul
 
 
 async def server_state_after(system: System, hours: float) -> str:
-    """Returns the server's state after these hours.
-
-    Only the cloud's clock moves, which saves passes of the operator.
-    """
+    """Advances only the cloud's clock, which saves passes of the operator, and returns the server's state."""
     await system.admin("POST", "clock", {"advance": hours * HOUR})
     [row] = await system.resources("CloudServer")
     return str(row["state"])
 
 
 @pytest.mark.quick
-async def test_the_recipe_stops_a_server_at_night_and_over_the_weekend() -> None:
-    [text] = [step.text for step in steps("docs/cloud/schedule.md") if step.file]  # the recipe: the guide's manifests
+async def test_the_jobs_of_the_guide_stop_a_server_at_night_and_over_the_weekend() -> None:
+    [text] = [step.text for step in steps("docs/cloud/schedule.md") if step.file]
     jobs = [cloud_object(JOB, item["metadata"]["name"], item["spec"]) for item in yaml.safe_load_all(text)]
     async with running_system() as system:
         server = cloud_object("CloudServer", "web-1", kinds.subject("CloudServer")["spec"])
@@ -90,7 +87,7 @@ async def test_a_job_that_has_run_once_stays_ready_and_is_neither_enabled_nor_cr
         assert is_active_and_ready(await kinds.live_subject(system, JOB))
         assert await system.writes(since) == []
         await system.delete("Project", "shop")
-        await until_all_deleted(system)
+        await until_all_deleted(system)  # also checks the cloud for leftovers and duplicates
 
 
 async def test_a_time_in_the_past_is_refused_and_a_later_one_replaces_the_job() -> None:
@@ -105,7 +102,7 @@ async def test_a_time_in_the_past_is_refused_and_a_later_one_replaces_the_job() 
                 await system.until(lambda: is_up_to_date(system, JOB))
         assert (len(await kinds.create_requests(system, JOB)), len(await system.resources(JOB))) == (2, 1)
         assert [await server_state_after(system, hours) for hours in (2, 24)] == ["Active", "Stopped"]
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # the cloud has accepted every write
 
 
 @pytest.mark.parametrize("state", ["Deleted", "Deleting"])
@@ -149,7 +146,7 @@ async def test_another_namespace_needs_a_grant_to_power_a_server_on_or_off() -> 
         assert not await kinds.was_create_sent(system, JOB)
 
 
-async def test_an_import_at_night_does_not_keep_the_server_off() -> None:
+async def test_import_omits_the_power_state_of_a_server_that_a_job_has_stopped() -> None:
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *"))
         assert await server_state_after(system, hours=2) == "Stopped"
@@ -212,7 +209,7 @@ async def test_the_api_server_refuses_a_bad_schedule() -> None:
             assert (await try_patch(system, JOB, spec)).status_code == 200, spec
 
 
-async def test_an_edit_gets_through_if_the_cloud_wants_unique_names() -> None:
+async def test_an_edit_replaces_the_job_also_if_the_cloud_requires_unique_names() -> None:
     """The old job gets another name first, and that request needs all its properties."""
     async with running_system() as system:
         await system.set_quirks(uniqueNames=True)

@@ -47,7 +47,7 @@ class VaultWithCanaryToken(FakeVault):
 
 
 def response_with_secrets(status: int, valid_tokens: set[str], html: bool = False) -> Object:
-    """Returns a response that contains everything from the request."""
+    """Returns the response of a fault rule that quotes the client secret and these bearer tokens."""
     bearers = [f"Bearer {token}" for token in valid_tokens]
     text = " ".join([f"client_secret={SECRET}", f"Authorization: Basic {BASIC_AUTH}", SECRET, *bearers])
     if html:

@@ -1,4 +1,4 @@
-"""Alerts and dashboard fit the metrics and their page. tests/e2e/test_alerts.py evaluates them."""
+"""The chart's alerts and dashboard match the documentation. tests/e2e/test_alerts.py evaluates them."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tools.charts import CHART, REPO_ROOT
 PAGE = "docs/operate/monitor.md"
 
 
-def test_the_values_of_the_page_install_its_alerts_and_the_dashboard():
+def test_the_helm_values_of_the_monitoring_guide_install_the_alerts_and_the_dashboard():
     objects = render(merged(MINIMAL_VALUES, yaml.safe_load(steps(PAGE)[0].text)))
     (group,) = only("PrometheusRule", objects)["spec"]["groups"]
     assert all(rule["annotations"]["runbook_url"].startswith("https://") for rule in group["rules"])
@@ -24,7 +24,7 @@ def test_the_values_of_the_page_install_its_alerts_and_the_dashboard():
 
 
 def test_queries_name_only_metrics_and_labels_that_exist():
-    """Another test compares the reference page with the process."""
+    """The metrics come from their reference page, which another test compares with those that are served."""
     rows = re.findall(r"\n\| `(aruba_\w+)` \| (\w+) \|(.*?)\|", (REPO_ROOT / "docs/reference/metrics.md").read_text())
     served = {}  # the labels of each metric
     for name, kind, text in rows:  # the columns: name, metric type and labels

@@ -1,4 +1,4 @@
-"""The complete system with a real server. Calls to Vault block, so virtual time stands still meanwhile.
+"""The Aruba operator with a real OpenBao as its Vault. Calls to Vault block, so virtual time stands still meanwhile.
 
 `mounts` is a KV engine and an AppRole in OpenBao, with the API keys (CLIENTS) of the tenants t-100 and t-200.
 """
@@ -31,8 +31,8 @@ def system_with_vault(mounts: VaultMounts, address: str = "", **environ: str) ->
 
 async def register_credentials(system: System, **clients: str) -> None:
     """Lets the simulated cloud accept these API keys, or else CLIENTS. `id_100` stands for `id-100`."""
-    both = {name.replace("_", "-"): secret for name, secret in clients.items()} or CLIENTS
-    await system.admin("POST", "tokens", {"clients": both})
+    keys = {name.replace("_", "-"): secret for name, secret in clients.items()} or CLIENTS
+    await system.admin("POST", "tokens", {"clients": keys})
 
 
 def vpc_in_project(name: str, project_name: str, tenant: str, **annotations: str) -> Object:
@@ -102,7 +102,7 @@ async def test_the_operator_starts_while_vault_is_sealed(unshared_bao: OpenBao) 
 
 
 @pytest.mark.field_case(75)
-async def test_cached_credentials_last_for_a_limited_outage(unshared_bao: OpenBao) -> None:
+async def test_cached_credentials_are_used_for_a_limited_time_while_vault_is_sealed(unshared_bao: OpenBao) -> None:
     mounts = VaultMounts(unshared_bao, "kv", "approle").create()
     # Credentials are read again after CREDENTIALS_AGE. With the short LISTING_AGE, idle objects need them often.
     ages = {"CREDENTIALS_AGE": "1m", "CREDENTIALS_KEPT": "20m", "LISTING_AGE": "30s"}
@@ -198,7 +198,7 @@ async def test_deletions_wait_for_missing_credentials(mounts: VaultMounts) -> No
 
 
 @pytest.mark.field_case(10)
-async def test_orphan_releases_an_object_without_any_call(mounts: VaultMounts) -> None:
+async def test_the_delete_policy_orphan_releases_an_object_without_a_call_to_the_cloud(mounts: VaultMounts) -> None:
     """Without credentials the deletion waits, until the user sets the delete policy `orphan`."""
     async with system_with_vault(mounts, CREDENTIALS_AGE="10s", CREDENTIALS_KEPT="10s") as system:
         await register_credentials(system)

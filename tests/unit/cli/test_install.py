@@ -11,7 +11,7 @@ import yaml
 
 from hooks.__main__ import main
 from hooks.aruba.credentials.credential import Credential
-from hooks.aruba.model.marks import SECRETS_ROLE
+from hooks.aruba.model.marks import SECRETS_ROLE  # the ClusterRole for passwords and connection Secrets
 from hooks.cli import uninstall
 from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
 from hooks.cli.install import api_key, metacontroller, secret_access
@@ -94,7 +94,7 @@ def test_vault_needs_no_api_key():
     assert "existingSecret" not in choose_values(ARUBA, {}, vault, installed=False)["config"]
 
 
-def test_a_further_namespace_is_added_to_the_restriction():  # the Namespaces of `--restrict-to`
+def test_restrict_to_adds_a_namespace_to_those_of_the_previous_installation():
     previous = {"rbac": {"namespaces": ["shop"]}, "options": {"defaultServiceAccount": "own"}}
     values = choose_values(COMPONENT, previous, Choices({}, restrict_to=("blog",)), installed=True)
     assert values == {"rbac": {"namespaces": ["blog", "shop"]}, "options": {"defaultServiceAccount": "own"}}
@@ -109,9 +109,9 @@ def test_a_further_namespace_is_added_to_the_restriction():  # the Namespaces of
         ({"release": HELM_RELEASE}, {"saved_values": {}, "unfinished": True}, [ARUBA, COMPONENT]),
         ({}, {"saved_values": {}}, [COMPONENT]),
     ],
-    ids=["empty", "upgrade", "one was uninstalled", "interrupted", "reinstall"],
+    ids=["empty cluster", "upgrade", "one operator was uninstalled", "interrupted install", "reinstall"],
 )
-def test_the_default_adds_no_operator_to_an_existing_installation(aruba, component, chosen):
+def test_install_adds_no_operator_to_an_existing_installation_by_default(aruba, component, chosen):
     found = [ChartInstallation(ARUBA, "a", "a", **aruba), ChartInstallation(COMPONENT, "c", "c", **component)]
     assert [item.chart for item in select_installations(found, ())] == chosen
 
@@ -140,7 +140,7 @@ async def test_an_installation_of_another_tool_is_left_alone(controller, release
     assert bool(found.release) == (not cause) == (not found.foreign)
 
 
-async def test_what_cannot_be_read_does_not_count_as_missing():
+async def test_an_installation_that_cannot_be_read_does_not_count_as_missing():
     with pytest.raises(CommandError, match="cannot read"):
         await find_installation(FakeCluster({ARUBA.main_kind: KubeFailure("timeout")}), FakeHelm(), ARUBA, namespace="")
 
@@ -183,7 +183,7 @@ async def test_a_restriction_is_refused_if_it_stops_a_component_or_includes_an_o
 @pytest.mark.parametrize(
     ("meta", "cause"), [({}, "objects outside their Namespace"), ({"deletionTimestamp": "now"}, "stop the deletion")]
 )
-async def test_the_first_restriction_waits_for_components_that_need_the_operators_permissions(meta, cause):
+async def test_the_first_restrict_to_is_refused_while_components_need_the_operators_permissions(meta, cause):
     web = {"metadata": {"name": "web", "namespace": "blog", **meta}, "status": {"inventory": [{"kind": "ClusterRole"}]}}
     cluster = FakeCluster({"/components": [web]})
     await check_restriction(cluster, allowed=["blog"], protected=set())
@@ -243,7 +243,7 @@ async def test_options_that_separate_teams_are_refused_if_they_would_stop_existi
         (900, {"resources": {"limits": {"cpu": 1}}}, {"resources": {"limits": {"cpu": 1}}}),
     ],
 )
-async def test_the_memory_of_metacontroller_follows_the_secrets_of_the_cluster(monkeypatch, megabytes, chosen, memory):
+async def test_the_memory_of_metacontroller_grows_with_the_size_of_all_secrets(monkeypatch, megabytes, chosen, memory):
     async def measure(cluster, kind):
         return KindSize(objects=15_000, json_bytes=megabytes * 1e6) if kind == SECRETS else KindSize(0, 0)
 
@@ -291,7 +291,7 @@ async def test_a_label_restricted_hidden_or_outdated_metacontroller_is_refused()
 
 
 @pytest.mark.parametrize(("stored_key_works", "replaced"), [(True, False), (False, True)])
-async def test_a_stored_key_is_replaced_only_if_the_cloud_refuses_it(monkeypatch, stored_key_works, replaced):
+async def test_a_stored_api_key_is_replaced_only_if_the_cloud_refuses_it(monkeypatch, stored_key_works, replaced):
     stored, offered = Credential("old", "example"), Credential("new", "example")
 
     async def find_refusal(key, *_):
@@ -321,7 +321,7 @@ def test_a_pod_with_the_image_of_an_earlier_attempt_is_no_failure():
     assert describe_rollout(rolling, [pod("new")])[0] == "ImagePullBackOff"
 
 
-async def test_uninstall_deletes_no_object_that_stands_for_data():
+async def test_uninstall_refuses_if_the_helm_release_contains_a_cloud_project():
     project = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "shop"}}
     with pytest.raises(CommandError, match="would also delete Project shop"):
         await uninstall._check_safe(
@@ -362,7 +362,7 @@ def test_uninstall_asks_only_on_a_terminal(monkeypatch, capsys, options, answer,
     assert is_removed or "would uninstall the Aruba operator" in capsys.readouterr().out
 
 
-async def test_databases_are_refused_in_the_namespace_of_an_operator_and_without_the_aruba_operator():
+async def test_the_option_databases_in_is_refused_for_an_operators_namespace_and_without_the_aruba_operator():
     with pytest.raises(CommandError, match="could read the credentials"):
         await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices({}, databases_in=("aruba-system",)))
     release = HELM_RELEASE._replace(chart=COMPONENT.name, values={"hookAuth": {"mode": "none"}})
@@ -448,7 +448,7 @@ async def test_the_operator_with_the_chosen_metacontroller_is_installed_first_an
     ]
 
 
-async def test_a_restriction_is_not_ignored_in_a_cluster_that_has_only_the_aruba_operator():
+async def test_restrict_to_is_refused_in_a_cluster_that_has_only_the_aruba_operator():
     cluster = FakeCluster({**NO_WORKLOADS, f"/{ARUBA.main_kind}": OWNED_BY_HELM})
     with pytest.raises(CommandError, match="add --operator component"):
         await plan_installation(

@@ -104,7 +104,7 @@ def test_examples_use_only_options_that_exist(name, capsys):
         assert set(re.findall(r"--[\w-]+", words)) <= set(re.findall(r"--[\w-]+", options))
 
 
-def test_the_plugin_for_components_has_their_commands_and_their_operator(capsys, monkeypatch):
+def test_kubectl_component_lists_only_its_commands_and_defaults_to_the_component_operator(capsys, monkeypatch):
     monkeypatch.setattr("sys.argv", ["/bin/kubectl-component"])
     for words in (["--help"], ["probe", "--help"]):
         with pytest.raises(SystemExit):
@@ -126,7 +126,7 @@ def test_the_plugin_prints_the_version_of_the_package(capsys, monkeypatch, pytes
     assert capsys.readouterr().out == f"kubectl aruba {version}\n"
 
 
-def test_why_and_tree_start_without_building_descriptions_or_validators():
+def test_why_starts_without_building_the_field_descriptions_or_validators_of_pydantic():
     script = """
 import sys
 from hooks.__main__ import main

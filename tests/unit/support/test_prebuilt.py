@@ -22,7 +22,7 @@ for name in {names}:
 
 @pytest.fixture(autouse=True)
 def bare_machine(tmp_path, monkeypatch):
-    """Empties the cache and the path."""
+    """Points the cache of programs and PATH at empty folders, and unsets PREBUILT."""
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.delenv("PREBUILT", raising=False)
@@ -44,7 +44,7 @@ def run_installer(*names):
     return subprocess.run(words, cwd=REPO_ROOT, capture_output=True, text=True, check=False)
 
 
-def test_a_program_in_the_folder_wins_and_the_others_are_installed(tmp_path, monkeypatch):
+def test_a_program_in_the_prebuilt_folder_is_preferred_and_the_others_are_installed(tmp_path, monkeypatch):
     calls = write_fake_micromamba(tmp_path)
     install(["kube-apiserver"])
     for name in ("kube-apiserver", "etcd"):
@@ -57,7 +57,7 @@ def test_a_program_in_the_folder_wins_and_the_others_are_installed(tmp_path, mon
 
 
 @pytest.mark.parametrize("folder", [".", "missing"])
-def test_a_folder_without_any_of_the_programs_is_refused(folder, tmp_path, monkeypatch):
+def test_a_prebuilt_folder_without_any_of_the_programs_is_refused(folder, tmp_path, monkeypatch):
     """Otherwise the tests would run against another release than the one that was meant."""
     monkeypatch.setenv("PREBUILT", str(tmp_path / folder))
     with pytest.raises(Unavailable, match=r"PREBUILT is .*, which has none of .*kube-apiserver"):
@@ -73,14 +73,14 @@ def test_a_folder_without_any_of_the_programs_is_refused(folder, tmp_path, monke
         (["kubeadm"], "kubeadm is unknown: choose from etcd, "),
     ],
 )
-def test_one_message_says_what_to_do(names, advice):
+def test_the_installer_says_in_one_line_what_to_do_about_a_missing_tool_or_unknown_program(names, advice):
     done = run_installer(*names)
     assert (done.returncode, done.stdout) == (1, "")
     (line,) = done.stderr.splitlines()
     assert advice in line
 
 
-def test_a_complete_folder_needs_no_tool(tmp_path, monkeypatch):
+def test_a_complete_prebuilt_folder_needs_neither_micromamba_nor_go(tmp_path, monkeypatch):
     for name in (*PACKAGES, *ORACLES):  # programs from conda-forge, and wrappers of libraries that Go builds
         (tmp_path / name).touch()
     monkeypatch.setenv("PREBUILT", str(tmp_path))
@@ -95,7 +95,7 @@ def test_the_pinned_packages_are_installed_once_and_only_from_conda_forge(tmp_pa
     assert {"--override-channels", "--channel=conda-forge", *PACKAGES.values()} <= set(call.split())
 
 
-def test_another_pin_is_installed_again(tmp_path, monkeypatch):
+def test_a_program_counts_as_missing_after_its_pinned_version_has_changed(tmp_path, monkeypatch):
     write_fake_micromamba(tmp_path)
     install(["helm"])
     monkeypatch.setitem(PACKAGES, "helm", "kubernetes-helm==9.9.9")
@@ -108,7 +108,7 @@ def test_another_pin_is_installed_again(tmp_path, monkeypatch):
     [("sys.exit('no network')", "micromamba create failed: no network\n"), ("import os; os.kill(os.getppid(), 9)", "")],
     ids=["failed", "killed"],
 )
-def test_an_interrupted_installation_does_not_count(final_code, message, tmp_path):
+def test_a_program_counts_as_missing_after_an_interrupted_installation(final_code, message, tmp_path):
     write_fake_micromamba(tmp_path, final_code)
     assert run_installer("helm").stderr == message
     with pytest.raises(Unavailable, match="helm is missing"):

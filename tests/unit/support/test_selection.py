@@ -15,9 +15,9 @@ from tests.support.pages import REPO_ROOT
 from tests.support.system import SERVER_KINDS, System
 
 
-def test_the_engine_is_tested_on_the_core_kinds_and_one_more():
+def test_the_marker_every_kind_chooses_two_fixed_kinds_and_one_more_kind_of_a_server():
     chosen = [choose_kinds(f"test_{number}", WITH_ID) for number in range(100)]
-    assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}  # the two kinds that every such test runs for
+    assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}  # BlockStorage and Project
     assert {kind for _, _, kind in chosen} == set(SERVER_KINDS) - set(CORE)
 
 
@@ -37,7 +37,7 @@ async def test_a_system_starts_only_what_the_test_needs(kind):
     assert set(System().plurals) == {"Project", "VPC", "Subnet"}
 
 
-def test_one_operator_leaves_out_only_the_tests_of_the_other():
+def test_selecting_one_operator_leaves_out_only_the_tests_of_the_other():
     assert [
         path for paths in OPERATOR_TESTS.values() for path in paths if not (REPO_ROOT / "tests" / path).exists()
     ] == []
@@ -53,8 +53,8 @@ def collected(*options):
 
 
 @pytest.mark.sweep
-def test_a_further_kind_has_fewer_than_30_cases_and_all_kinds_has_the_rest():
-    """The tests of renames are not counted: they list their kinds, so a further kind adds no case to them."""
+def test_a_kind_outside_server_kinds_adds_fewer_than_30_cases_and_make_all_kinds_runs_the_rest():
+    """The tests of renames are not counted: they list their kinds, so a new kind adds no case to them."""
     cases = [case for case in collected() if not case.startswith("tests/behaviour/rename/test_moved_from.py")]
     for kind in set(WITH_ID) - set(SERVER_KINDS):
         own = [case for case in cases if re.search(rf"\[{kind}\b|kinds/{kind.lower()}\.md", case)]

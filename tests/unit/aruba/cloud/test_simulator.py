@@ -89,7 +89,7 @@ async def test_validation_errors_in_every_shape(shape):
     project = await create_project()
     await project.admin("POST", "quirks", {"errorShape": shape})
     failure = await project.send("POST", project.vpcs, {"metadata": {"name": "main", "tags": ["x"], **LOCATION}})
-    assert (failure.cause, failure.sent, failure.status) == (Cause.SEMANTIC, False, 400)  # False: it had no effect
+    assert (failure.cause, failure.sent, failure.status) == (Cause.SEMANTIC, False, 400)  # not `sent`: no effect
     assert "Tag: length must be at least 4" in failure.text
     assert failure.trace.startswith("00-")  # the traceId of the response
     assert failure.trace in failure.text
@@ -135,7 +135,7 @@ async def test_a_create_is_not_repeated_if_its_response_is_lost():
     fault = {"match": {"method": "POST", "path": "vpcs"}, "times": 1, "then": {"drop": "after"}}
     await project.admin("POST", "faults", [fault])
     failure = await project.create_vpc("main-net")
-    assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)  # it may have had an effect
+    assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)  # `sent`: the request may have had an effect
     assert len((await project.list()).rows) == 1
 
 
@@ -150,7 +150,7 @@ async def test_a_revoked_token_is_replaced():
 
 
 @pytest.mark.field_case(14)
-async def test_a_404_from_a_wrong_proxy_does_not_prove_absence():
+async def test_an_html_404_from_a_proxy_does_not_prove_that_a_resource_is_absent():
     project = await create_project()
     created = await project.create_vpc("main-net")
     await asyncio.sleep(100)
@@ -175,7 +175,7 @@ async def test_a_create_below_a_parent_that_is_not_ready_fails_as_not_ready():
     assert (failure.cause, failure.sent) == (Cause.NOT_READY, False)
 
 
-async def test_ten_unchanged_objects_need_one_listing_per_period():
+async def test_reads_of_ten_resources_share_one_listing_while_it_is_recent_enough():
     project = await create_project()
     created = [await project.create_vpc(f"network-{number}") for number in range(10)]
     await asyncio.sleep(300)  # so that no earlier read is recent enough

@@ -99,7 +99,7 @@ def test_translated_values_nested_fields_and_references():
     }
 
 
-def test_a_missing_part_is_left_out_of_the_spec():
+def test_a_nested_field_that_the_resource_lacks_is_left_out_of_the_spec():
     assert "wheels" not in imported_spec(import_toy(size="S1"), "t1")
 
 

@@ -44,7 +44,7 @@ async def compare_with_live(object_in_call: Object) -> Any:
 
 
 def with_change(part: str, **changes: Any) -> Object:
-    """Returns the live object with changes in one part. None removes a field."""
+    """Returns the live object with changes in its metadata, spec or status. None removes a field."""
     changed = deepcopy(LIVE)
     changed[part] = {name: value for name, value in {**changed[part], **changes}.items() if value is not None}
     return changed
