@@ -1,4 +1,4 @@
-"""`deploy` after a run with values: it reuses them on request, and deletes no data because they are missing."""
+"""A later run of `deploy` reuses the earlier values on request, and deletes no data because they are missing."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ async def test_a_run_without_some_earlier_values_writes_nothing_if_it_would_dele
     assert await stored_specs(user) == before
 
 
-async def test_values_may_be_dropped_if_no_data_is_lost_and_a_value_may_remove_data(user):
+async def test_values_may_be_omitted_if_no_data_is_lost_and_an_explicit_value_may_delete_a_pvc(user):
     await deploy(user, chart(), *ENABLE_DISK)
     assert await deploy(user, chart(), "--set", "disk.enabled=true") == 0
     assert await has_claim(user)
@@ -113,9 +113,9 @@ async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_da
     assert (await deploy(user, chart()), await has_claim(user)) == (0, True)
 
 
-async def test_with_git_the_operator_waits_for_a_confirmation(capsys):
+async def test_dropping_a_value_with_a_git_source_keeps_the_pvc_until_the_prune_is_confirmed(capsys):
     async with running_source_controller() as flux:
-        await flux.release(GIT_SOURCE, "v2", pack(dict(chart().files)))
+        await flux.release(GIT_SOURCE, "v2", pack(dict(chart().files)))  # publishes the chart under the tag v2
         assert await deploy_git(flux.user, URL, "--tag", "v2", *ENABLE_DISK) == 0
         assert (await deploy_git(flux.user, URL, "--tag", "v2"), await has_claim(flux.user)) == (0, True)
         printed = capsys.readouterr()

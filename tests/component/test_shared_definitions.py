@@ -1,4 +1,4 @@
-"""Tests several Components whose charts have the same CRD in the folder `crds`. A *definition* is a CRD."""
+"""Tests several Components whose charts have the same CRD in the folder `crds`."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ async def test_a_crd_is_kept_while_any_component_needs_it(user, order, policy) -
     assert await user.get(*CRD) is None
 
 
-async def test_the_next_owner_updates_the_definition(user) -> None:
+async def test_the_remaining_component_takes_ownership_of_the_crd_and_updates_it(user) -> None:
     await install_components(user, names="ab")
     await user.delete_and_wait("Component", "a")
     new_crd = crd_manifest(WIDGET_GROUP).replace("singular: widget", "singular: thing")
@@ -47,10 +47,10 @@ async def test_the_next_owner_updates_the_definition(user) -> None:
     await user.until_live(*CRD, lambda live: live["spec"]["names"]["singular"] == "thing")
     annotations = (await user.live(*CRD))["metadata"]["annotations"]
     assert annotations[OWNER_ID].endswith("/b")  # the Component `b`
-    assert not [name for name in annotations if name.startswith(SHARED_WITH_PREFIX)]  # no further user
+    assert not [name for name in annotations if name.startswith(SHARED_WITH_PREFIX)]  # no other Component shares it
 
 
-async def test_subcharts_can_bring_the_same_definition(user) -> None:
+async def test_a_chart_and_its_subchart_may_have_the_same_crd(user) -> None:
     inner = {
         "charts/a/Chart.yaml": "{apiVersion: v2, name: a, version: 1.0.0}",
         "charts/a/crds/a.yaml": crd_manifest(WIDGET_GROUP),
@@ -59,7 +59,7 @@ async def test_subcharts_can_bring_the_same_definition(user) -> None:
 
 
 @pytest.mark.quick
-async def test_skipped_definitions_are_neither_applied_nor_deleted(user) -> None:
+async def test_with_skip_crds_a_crd_is_neither_applied_nor_deleted(user) -> None:
     files = chart(web=deployment("web", ready_after="0s")) | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP)}
     for revision, skip in enumerate((True, False, True), 1):
         await user.install_files(files, as_revision=revision, skipCrds=skip)
@@ -69,7 +69,7 @@ async def test_skipped_definitions_are_neither_applied_nor_deleted(user) -> None
     assert [name for name in ("finalizers", "labels") if meta.get(name)] == []
 
 
-async def test_the_status_names_an_instance_that_is_held_back(user) -> None:
+async def test_the_status_names_a_custom_resource_that_waits_for_the_other_objects_of_its_chart(user) -> None:
     await user.deploy_files(CHART_WITH_CRD | chart(web=deployment("web")))
     message = await user.until_status("Processing", "because this Component defines the kind: Widget default/app")
     assert "annotate that object with component-operator.cs.sap.com/apply-order=1" in message

@@ -150,7 +150,7 @@ async def test_another_replica_honours_the_retry_after_of_a_source_and_reports_t
     await user.until_status("Ready", within=15)
 
 
-async def test_the_retry_after_of_a_source_does_not_delay_the_end_of_the_mode_observe() -> None:
+async def test_a_retry_after_received_in_observe_mode_does_not_delay_the_install_after_a_restart() -> None:
     async with running_components(mode="observe") as cluster:  # the operator only reports what it would do
         user, url = cluster.user(), ArtifactServer(cluster.net).put("/a", pack(CHART), etag="1")
         throttled = throttle(cluster, "artifacts.test", "HEAD", "/a", wait="3600")
@@ -190,7 +190,7 @@ async def test_a_long_retry_after_of_a_cluster_is_shown_at_once_and_delays_no_ed
 
 
 @pytest.mark.quick
-async def test_a_temporary_failure_appears_when_it_lasts(cluster, user) -> None:
+async def test_a_temporary_failure_appears_in_the_status_only_if_it_lasts(cluster, user) -> None:
     await user.install(config_map("a"), requeueInterval="5s")
     for _ in range(2):
         throttled = refuse(cluster, "GET", "/configmaps", 503)

@@ -1,4 +1,4 @@
-"""Follows docs/apps/from-sap.md on a real cluster with a real Helm, and back.
+"""Follows docs/apps/from-sap.md on a real cluster with a real Helm, and then undoes the migration.
 
 By default, the test restores a recording of what SAP's operator has written. That operator really runs if SAP_OPERATOR
 names its binary and SAP_OPERATOR_CRDS a folder with its CRDs. WRITE=1 then renews the recording.
@@ -57,7 +57,7 @@ async def test_the_migration_and_its_undo_change_no_object(tmp_path: Path) -> No
         await user.until_status("Ready", "All objects are ready", REAL_TIMEOUT)
         assert await _snapshot(user) == before
         await _reapply(env, user)
-        before["records"] = (await _snapshot(user))["records"]  # the reapply has changed their times
+        before["inventory"] = (await _snapshot(user))["inventory"]  # the reapply has changed their times
         await _deploy_component(user, "new")
 
         await follow_page(env, PAGE, ["Undo"])
@@ -101,11 +101,11 @@ async def _snapshot(user: AppUser) -> Object:
     status = await user.status()
     records = {item["name"]: item | {"standsFor": None, "hook": None} for item in status["inventory"]}
     version = status["revision"], status["processingDigest"]
-    return {"version": version, "records": records} | await sap.dependents(user)
+    return {"version": version, "inventory": records} | await sap.dependents(user)
 
 
 async def _install_sap_crds(env: InstallEnvironment) -> None:
-    """Creates the CRDs as Helm does with a folder crds/. Without SAP's own, they are ours without our additions."""
+    """Creates the CRDs as Helm does with a folder crds/. The default is our CRDs without our additions."""
     older = crds()
     components, blueprints, _ = (crd["spec"]["versions"][0] for crd in older)
     del components["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]["releaseService"]

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.component.test_undelete import GENERATED, chart_blueprint  # `chart` returns the Blueprint `app` with a chart
+from tests.component.test_undelete import GENERATED, chart_blueprint  # GENERATED: template of the Secret `generated`
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.helm_installation import PROJECT_TREE, install_with_helm
@@ -43,7 +43,7 @@ async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later
         await env.until_prints("kubectl create configmap probe -n shop --dry-run=server", "terminated")
         assert "being terminated" in await env.sh(f"! {UNDELETE} project/shop -n shop 2>&1")
         assert await env.cloud_writes() == writes
-        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/mode-")  # ends the hold that `undelete` has set
+        await env.sh("kubectl annotate -f tree.yaml arubacloud.com/mode-")  # `undelete` has set the mode to observe
         await env.sh("kubectl wait --for=delete projects.arubacloud.com/shop -n shop --timeout=90s")
         assert await env.cloud_resources() == []
 
@@ -55,9 +55,7 @@ async def test_a_component_keeps_its_secrets_despite_the_garbage_collector(
     async with real_components(cluster, tmp_path) as user:
         kubectl, manifest = Commands(user), component("app", rollback={"history": 3})
         hook = with_helm_annotations(config_map("farewell"), hook="pre-delete")
-        await user.apply(
-            chart_blueprint(GENERATED, hook), manifest
-        )  # GENERATED is the template of the Secret `generated`
+        await user.apply(chart_blueprint(GENERATED, hook), manifest)  # the Blueprint `app` has a chart with both
         await user.until_state("Ready", "app")
         await user.apply(component("app", rollback={"history": 3}, values={"version": 2}))  # for the rollback below
         await user.apply(blueprint("user", config_map("b")), component("user", dependencies=[{"name": "app"}]))

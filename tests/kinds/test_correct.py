@@ -27,7 +27,7 @@ async def create_objects_for(system: System, kind: str, field: str) -> None:
     """Creates everything that the subject and other values of the field need."""
     names = {value["name"] for value in alternative_values(kind, field) if isinstance(value, dict)}
     found = [item for name in sorted(names) for item in extra_objects(kind, field, name)]
-    if "second" in names:  # a registry needs certain rules in its security group, so the second group gets them too
+    if "second" in names:  # a ContainerRegistry needs certain rules, so the second security group gets them too
         rules = [
             item
             for item in kind_data(kind).unreferenced_needs
@@ -101,9 +101,9 @@ async def test_a_rejected_value_can_be_corrected(kind: str, subtests: pytest.Sub
 
 
 async def check_correction(kind: str, field: str) -> None:
-    """A rule or the cloud rejects the value several times. The API server accepts every correction.
+    """The operator's validation or the cloud rejects the value several times.
 
-    In the end the same object has exactly one resource.
+    The API server accepts every correction. In the end the same object has exactly one resource.
     """
     original, (invalid, valid) = initial_value(kind, field), kind_data(kind).immutable[field]
     async with running_system() as system:
@@ -123,7 +123,7 @@ async def check_correction(kind: str, field: str) -> None:
 
 
 async def test_a_projects_tenant_cannot_be_corrected() -> None:
-    """This is the only exception (create-protocol.md §14). The API server rejects the edit even without a resource."""
+    """Unlike all other immutable fields, it is fixed even before a resource exists (create-protocol.md §14)."""
     async with running_system() as system:
         await system.inject_faults({"match": match_create("Project"), "then": field_error("name")})
         await system.apply(kinds.subject("Project"))

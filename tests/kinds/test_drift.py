@@ -1,4 +1,4 @@
-"""Differences between spec and cloud that are no drift."""
+"""Tests differences between spec and cloud that are no drift. `kind_data` returns a kind's tests/kinds/data."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ async def sync_repeatedly(caller: HookCaller, times: int) -> Object:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(6)
 @pytest.mark.field_case(15)
-async def test_another_spelling_is_no_drift(kind: str) -> None:
+async def test_another_spelling_of_a_value_in_the_cloud_is_no_drift(kind: str) -> None:
     """After 100 reads the operator has written nothing and the spec is unchanged. A real difference is still found."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "1s"}) as caller:  # settled: Active
         system, resource_id, spec = caller.system, await resource_id_of(caller), (await caller.live_object())["spec"]
@@ -79,7 +79,7 @@ NULLABLE = ("description", "folderId", "dataCenter")
 
 
 def changes_hiding_fields(kind: str) -> list[Object]:
-    """Returns one change for each member of the kind's requests that hides its value."""
+    """Returns one change in the cloud for each member of the kind's requests. It sets that member to null."""
     requested = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
     # `put({})` has the properties of a PUT. Without those in `required_for_put`, the PUT would differ or be omitted.
     members = sorted({*requested, *kind_data(kind).put({})} - {*NULLABLE, *kind_data(kind).required_for_put})
@@ -96,7 +96,7 @@ def nulls_in(body: Any) -> list[Any]:
 @pytest.mark.parametrize("kind", KINDS_WITH_PUT)
 @pytest.mark.sample(5)
 @pytest.mark.field_case(16)
-async def test_a_field_that_the_cloud_does_not_show(kind: str, subtests: pytest.Subtests) -> None:
+async def test_a_field_that_the_cloud_does_not_show_is_no_drift(kind: str, subtests: pytest.Subtests) -> None:
     for change in changes_hiding_fields(kind):
         with subtests.test(str(change)):
             await check_hidden_field(kind, change)
@@ -137,7 +137,7 @@ async def test_a_field_that_the_cloud_does_not_show_is_no_drift_for_kinds_withou
         resource_id = await kinds.create_subject(system, kind)
         before = await system.status(kind, kinds.name(kind))
         since = await last_call_number(system)
-        for name in kind_data(kind).read_properties:
+        for name in kind_data(kind).read_properties:  # the properties that the operator reads
             await system.admin("POST", f"resources/{resource_id}", {"properties": {name: None}})
             await asyncio.sleep(12)  # the next read of the cloud
             assert await system.writes(since) == []
@@ -147,32 +147,32 @@ async def test_a_field_that_the_cloud_does_not_show_is_no_drift_for_kinds_withou
             assert {key: item["status"].get(key) for key in ids} == ids
 
 
-PLATFORM_VALUES: dict[str, Object] = {
+CLOUD_DEFAULTS: dict[str, Object] = {
     "Project": {"folderId": "5f0000000000000000000001"},
     "Subnet": {"dhcp": {"enabled": True, "range": {"start": "10.20.1.9", "count": 9, "last": "10.20.1.17"}, "dns": []}},
     "BlockStorage": {"type": "Performance", "bootable": False, "image": "LU24-001"},
 }
-"""Values that the platform chooses if the spec does not set them."""
+"""Values that the cloud chooses if the spec does not set them."""
 
 
 @pytest.mark.every_kind("Project", "Subnet", "BlockStorage")
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(63)
-async def test_values_that_the_platform_chose(kind: str) -> None:
+async def test_defaults_that_the_cloud_chose_are_no_drift(kind: str) -> None:
     """The operator neither copies these values into the spec nor changes them in the cloud."""
     async with running_system(environ=FAST_POLLING) as system:
         items = sample_with_dependencies(kind)  # an object named "sample", and all that it refers to
         await system.apply_until_active(*items)
         item = await system.get(kind, "sample") or {}
         since = await last_call_number(system)
-        chosen = PLATFORM_VALUES.get(kind, {})
+        chosen = CLOUD_DEFAULTS.get(kind, {})
         await system.admin("POST", f"resources/{item['status']['resourceID']}", {"properties": chosen})
         await asyncio.sleep(25)  # two reads of the cloud
         assert await system.writes(since) == []
         again = await system.get(kind, "sample") or {}
         assert is_active_and_ready(again)
         assert (again["spec"], again["metadata"]["generation"]) == (item["spec"], 1)
-        assert not set(item["spec"]) & set(chosen) - {"dhcp"}  # the sample leaves these fields to the platform
+        assert not set(item["spec"]) & set(chosen) - {"dhcp"}  # the sample leaves these fields to the cloud
 
 
 @pytest.mark.field_case(65)

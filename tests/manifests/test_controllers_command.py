@@ -1,4 +1,4 @@
-"""The command `controllers` prints CompositeControllers for hooks that authenticate their callers."""
+"""The command `controllers` prints CompositeControllers for webhooks that authenticate their callers."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ def test_invalid_combinations_are_rejected_with_one_line(capsys, args, expected_
 
 
 @pytest.mark.parametrize("args", [["--bearer-secret", "x"], ["--client-secret", "a/b/c"], ["--resync-period", "0"]])
-def test_unknown_arguments_end_with_2(capsys, args):
+def test_a_malformed_option_value_exits_with_code_2(capsys, args):
     with pytest.raises(SystemExit) as exited:
         main(["controllers", *args])
     assert exited.value.code == 2

@@ -10,7 +10,7 @@ from hooks.aruba.engine.read.remembered import Remembered
 from tests.properties.driver.run import run_with_nonsense
 
 SEEDS = {"aruba": range(1, 9), "data": range(1, 9), "schedules": range(1, 2)}
-SEEDS["component"] = (1, 2, 7, 21)  # the inventory, kept data, rollbacks, and transitions
+SEEDS["component"] = (1, 2, 7, 21)  # they cover the inventory, kept data, rollbacks and the variant `transitions`
 
 
 @pytest.mark.sample(4)
@@ -20,7 +20,7 @@ def test_the_writes_do_not_depend_on_messages(variant, seed):
 
 
 def remember_from_message(status):
-    """A planted fault, like the next function: it takes from the message whether a copy waits for its source."""
+    """A planted fault, like the next function: decides from the message whether a copy waits for its source."""
     return Remembered(may_have_run=False, awaits_source="deleted" in str(status.get("message")))
 
 
@@ -29,7 +29,7 @@ def keeps_failing_from_message(component, _now):
 
 
 @pytest.mark.parametrize(
-    ("variant", "seed", "target", "replacement"),  # each seed reaches that decision
+    ("variant", "seed", "target", "replacement"),  # each seed calls the function `target`
     [
         ("data", 13, "hooks.aruba.engine.read.status.read_remembered", remember_from_message),
         ("component", 7, "hooks.component.controllers.rollback.remediation.keeps_failing", keeps_failing_from_message),

@@ -1,4 +1,4 @@
-"""The transport for the API server and the cloud, against a server that sends given bytes."""
+"""Tests the HTTP transport to the API server and the cloud, against a local server that sends scripted bytes."""
 
 from __future__ import annotations
 
@@ -68,13 +68,13 @@ async def answering(
 
 
 COMPLETE_RESPONSES = {
-    "length": (PLAIN, True),
+    "Content-Length": (PLAIN, True),
     "chunks": (OK + b"Transfer-Encoding: chunked\r\n\r\n1\r\n{\r\n1\r\n}\r\n0\r\n\r\n", True),
     "gzip": (OK + b"Content-Encoding: gzip\r\nContent-Length: %d\r\n\r\n%s" % (len(ZIPPED), ZIPPED), True),
     "unknown encoding": (PLAIN.replace(OK, OK + b"Content-Encoding: UTF-8\r\n"), True),
     "100 Continue": (b"HTTP/1.1 100 Continue\r\n\r\n" + PLAIN, True),
     "close header": (OK + b"Connection: close\r\nContent-Length: 2\r\n\r\n{}", False),
-    "until closed": (OK + b"\r\n{}" + CLOSE, False),
+    "body ends with the connection": (OK + b"\r\n{}" + CLOSE, False),
     "unrequested response": (PLAIN + b"HTTP/1.1 408 Timeout\r\n", False),
 }
 """Complete responses, and whether the connection can be used again after each."""
@@ -87,8 +87,8 @@ async def test_a_response_is_read_and_its_connection_kept_if_possible(response: 
         assert (await ports.get() == await ports.get()) is kept
 
 
-@pytest.mark.parametrize("response", [CLOSE, PLAIN[:-1] + CLOSE, b"SSH-2.0\r\n"], ids=["none", "cut", "invalid"])
-async def test_a_broken_response_is_an_error_of_one_request(response: bytes) -> None:
+@pytest.mark.parametrize("response", [CLOSE, PLAIN[:-1] + CLOSE, b"SSH-2.0\r\n"], ids=["empty", "cut off", "SSH"])
+async def test_a_broken_response_fails_only_its_own_request(response: bytes) -> None:
     async with answering(response, PLAIN) as (client, _):
         with pytest.raises(ReadError):
             await client.get("/")
@@ -105,7 +105,7 @@ async def test_the_connection_of_a_cancelled_request_is_not_used_again() -> None
         assert await ports.get() != first
 
 
-async def test_a_header_cannot_add_another_and_a_closed_port_is_an_error() -> None:
+async def test_header_injection_and_a_closed_port_are_errors() -> None:
     async with ApiServerClient("http://127.0.0.1:1", tls=None, headers=dict) as client:
         with pytest.raises(WriteError):
             await client.get("/", headers={"Impersonate-User": "a\r\nImpersonate-Group: system:masters"})
@@ -121,13 +121,13 @@ async def test_a_response_that_could_fill_the_memory_is_refused(response: bytes)
         assert (await client.get("/")).json() == {}
 
 
-async def test_a_body_is_not_inflated_unless_the_request_offered_that() -> None:
+async def test_a_gzip_response_is_an_error_unless_the_request_accepted_gzip() -> None:
     async with answering(COMPLETE_RESPONSES["gzip"][0], encoding="identity") as (client, _):
         with pytest.raises(ReadError):
             await client.get("/")
 
 
-async def test_a_write_avoids_a_connection_whose_end_the_event_loop_has_not_seen() -> None:
+async def test_a_post_avoids_a_connection_that_the_server_has_just_closed() -> None:
     loop = asyncio.get_running_loop()
 
     async def respond(listener: socket.socket) -> socket.socket:
@@ -191,7 +191,7 @@ def test_the_cloud_needs_a_trusted_certificate_for_its_name(
         assert result.sent is False
 
 
-async def test_requests_to_the_cloud_still_use_a_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_requests_to_the_cloud_honour_the_variable_http_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
     async with answering(PLAIN) as (proxy, _):
         monkeypatch.setenv("http_proxy", str(proxy.base_url))
         assert (await create_at("http://cloud.invalid")).body == b"{}"

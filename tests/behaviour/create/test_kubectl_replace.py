@@ -25,7 +25,7 @@ LABELS = {"app": "shop"}
 
 
 class Replacer:
-    """Replaces each watched object right after its k-th write, while the operator continues."""
+    """Does `kubectl replace` on each watched object right after chosen writes to it, while the operator continues."""
 
     def __init__(self, system: System) -> None:
         self.system = system
@@ -57,7 +57,7 @@ class Replacer:
         self.status_codes.append(code)
 
     async def replace_remaining(self) -> None:
-        """Replaces the objects that had fewer writes."""
+        """Replaces the objects that never reached one of their write numbers."""
         for item, after in self.pending.values():
             if after:
                 await self._replace(item)

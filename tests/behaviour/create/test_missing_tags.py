@@ -88,7 +88,7 @@ async def test_a_rule_is_found_by_name_content_and_time_after_a_lost_response(ed
     ("delay", "properties"),
     [(0, {"port": "22"}), (0, {"direction": "Ingress"}), pytest.param(70, {}, marks=pytest.mark.quick)],
 )
-async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: int, properties: dict) -> None:
+async def test_a_rule_of_somebody_else_is_not_adopted_after_a_lost_post(delay: int, properties: dict) -> None:
     async with running_system() as system:
         await apply_with_dropped_post(system, "before")
         await system.annotate(RULE, RULE_NAME, suspend="true")
@@ -101,7 +101,7 @@ async def test_a_rule_of_somebody_else_is_not_taken_after_a_lost_request(delay: 
         assert [rule["id"] for rule in await system.resources(RULE)] == [foreign_id]
 
 
-async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> None:
+async def test_an_ambiguous_rule_that_is_confirmed_with_resource_id_is_deleted_with_its_object() -> None:
     async with running_system() as system:
         await system.set_quirks(omitted=[{"kind": RULE, "member": "metadata.creationDate"}])
         await apply_with_dropped_post(system, "after")
@@ -114,7 +114,7 @@ async def test_a_rule_that_a_person_confirms_is_deleted_with_its_object() -> Non
 
 
 @pytest.mark.parametrize("metadata", [{"name": "another-rule"}, {"name": RULE_NAME, "tags": ["k8s-aaaaaaaaaaaaaaaa"]}])
-async def test_a_response_that_names_another_resource_is_not_believed(metadata: dict) -> None:
+async def test_the_id_in_a_create_response_that_names_another_resource_is_ignored(metadata: dict) -> None:
     """The response has another name, or the owner tag of another object."""
     async with running_system() as system:
         wrong = {"status": 201, "body": {"metadata": {"id": "0" * 24, **metadata}}, "work": True}
@@ -132,7 +132,7 @@ async def test_a_forged_created_id_gives_no_existing_rule_to_a_namespace_that_ma
         await system.apply(item)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "AdoptionNotAllowed"))
         uid = (await kinds.live_subject(system, RULE))["metadata"]["uid"]
-        # The operator's records end with the object's UID.
+        # The annotations that the operator writes for itself end with the object's UID.
         await system.annotate(RULE, RULE_NAME, created_id=f"{foreign_id} {uid}")
         await asyncio.sleep(60)
         await delete_subject(system, RULE)
@@ -161,7 +161,7 @@ async def test_a_rule_counts_as_created_after_the_loss_of_the_cluster(source: st
             assert (await first.resources(RULE), len(await kinds.create_requests(first, RULE))) == ([], 1)
 
 
-async def test_the_advice_for_a_rule_whose_records_are_lost_keeps_it_managed() -> None:
+async def test_following_the_advice_for_an_existing_rule_adopts_it_and_deletes_it_with_its_object() -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, RULE)
         earlier = await create_rule_in_console(system)

@@ -1,4 +1,4 @@
-"""A reference may omit its Namespace, a spec may omit its Project, and a rule may have a group as its target."""
+"""A reference may omit its Namespace, a spec may omit its Project, and a SecurityRule may target a SecurityGroup."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ import pytest
 
 from hooks.aruba.manifests.samples import shorten_references
 from tests.support import kinds
-from tests.support.apply_and_delete import until_all_deleted
-from tests.support.checks import assert_no_rejected_writes
+from tests.support.apply_and_delete import until_all_deleted  # also checks the cloud for leftovers
+from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
 from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import running_system
@@ -55,7 +55,7 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
     ("tenant", "allowed_from", "reason"),
     [(OWN_TENANT, "net", "ReferenceNotPermitted"), (OTHER_TENANT, "*", "TenantNotAllowed")],
 )
-async def test_an_inherited_project_needs_the_same_permissions(tenant: str, allowed_from: str, reason: str) -> None:
+async def test_an_inherited_project_is_authorized_like_a_named_one(tenant: str, allowed_from: str, reason: str) -> None:
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT, allow_references_from=allowed_from)
         await system.annotate("Namespace", "net", tenants=OWN_TENANT, allow_references_from="app")

@@ -141,7 +141,7 @@ async def test_a_forged_id_in_a_real_deletion_deletes_nothing(kind: str) -> None
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-async def test_a_forged_status_that_says_deleted_releases_nothing(kind: str) -> None:
+async def test_a_forged_status_that_says_deleted_removes_no_finalizer(kind: str) -> None:
     """The body says that the DELETE was sent or that the resource is gone. The real object keeps its finalizer."""
     async with forger_without_effect(kind) as forger:
         parent = with_deletion_timestamp(await forger.live_object())
@@ -219,7 +219,7 @@ async def test_forged_annotations_have_no_effect(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_forged_references_create_nothing(kind: str) -> None:
-    """The body shows the parents of a new object with the IDs of somebody else's resources."""
+    """In the body, the objects that a new object refers to have the ID of somebody else's resource."""
     async with forger_before_create(kind) as caller:
         system = caller.system
         foreign_id = (await system.status("Project", "victim"))["resourceID"]
@@ -250,7 +250,7 @@ async def until_about_to_create(caller: Forger) -> None:
 
 @asynccontextmanager
 async def forger_before_create(kind: str) -> AsyncIterator[Forger]:
-    """Applies the subject and waits until the operator has recorded its intention. The next call creates."""
+    """Applies the subject and waits until the operator has set create-pending. The next call sends the POST."""
     async with running_system() as system:
         await system.apply(cloud_object("Project", "victim", {"tenant": OWN_TENANT}))
         item = await kinds.create_prerequisites(system, kind)
@@ -301,7 +301,7 @@ async def test_a_body_that_hides_a_protection_deletes_nothing(kind: str, annotat
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_finalizer_of_the_go_operator_deletes_nothing(kind: str) -> None:
-    """It would make an adopted resource look like a created one, which is deleted with its object."""
+    """The finalizer would make an adopted resource look like a created one, which is deleted with its object."""
     async with running_system() as system:
         await adopt_subject(system, kind)
         await asyncio.sleep(70)
@@ -343,8 +343,8 @@ async def test_the_uid_of_another_object_deletes_nothing(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
-async def test_an_outdated_object_gets_a_429(kind: str) -> None:
-    """The response would overwrite later changes."""
+async def test_a_call_with_an_outdated_object_gets_a_429(kind: str) -> None:
+    """A status computed from the outdated object would overwrite later changes."""
     async with running_system() as system:
         system.net.cut(HOOKS)
         system.start_hooks(FORGER_HOST)
@@ -430,7 +430,7 @@ async def test_a_forged_project_of_the_vpc_is_not_inherited() -> None:
         assert await kinds.create_requests(system, "Subnet") == []
 
 
-async def test_a_forged_call_of_the_right_version_changes_no_metadata() -> None:
+async def test_a_forged_call_with_the_current_resource_version_changes_no_metadata() -> None:
     async with forger_without_effect("ElasticIP") as forger:
         parent = await forger.live_object()
         unlabelled = with_metadata(parent, labels={})
@@ -442,7 +442,7 @@ async def test_a_forged_call_of_the_right_version_changes_no_metadata() -> None:
 
 @pytest.mark.parametrize("policy", [{"suspend": "true"}, {"mode": "observe"}], ids=["suspend", "observe"])
 @pytest.mark.parametrize("write", ["POST", "PUT"])
-async def test_a_call_without_the_namespace_sends_nothing(policy: dict[str, str], write: str) -> None:
+async def test_a_call_that_omits_the_namespace_obeys_its_policies(policy: dict[str, str], write: str) -> None:
     """The current policies of the Namespace count, whatever a stale or forged call shows of them."""
     async with manual_calls("VPC", settled=write == "PUT") as caller:  # settled: the VPC is already Active
         system = caller.system

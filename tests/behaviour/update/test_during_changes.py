@@ -53,9 +53,9 @@ async def is_applied(system: System, kind: str, resource_id: str, field: str, va
 @pytest.mark.every_kind("CloudServer")
 @pytest.mark.parametrize(("kind", "field"), FIELDS_OF_KINDS_WITH_STATE)
 async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> None:
-    """The platform is changing the resource. The operator waits and sends the edit in one request afterwards.
+    """The cloud is changing the resource. The operator waits and sends the edit in one request afterwards.
 
-    An action may be rejected once, since there is no read before it. A Project shows no state.
+    The cloud may reject an action once, since no read precedes it. Kinds without a state, like Project, are left out.
     """
     value = edit_values(kind, field)[0]  # a new value for the field, from the kind's test data
     async with running_system() as system:
@@ -83,14 +83,14 @@ async def write_methods(system: System, kind: str, resource_id: str) -> list[str
 
 
 def two_new_values(kind: str, field: str) -> tuple[Any, Any]:
-    """Returns two values. The second differs from the subject's."""
+    """Returns two valid values for the field. The second differs from the subject's initial value."""
     first_value, second_value = edit_values(kind, field)[:2]
     return (second_value, first_value) if second_value == initial_value(kind, field) else (first_value, second_value)
 
 
 @pytest.mark.parametrize(("kind", "field"), EDITABLE_FIELDS)
 async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: str) -> None:
-    """The first edit comes during the POST, the second while the platform is still creating the resource.
+    """The first edit comes during the POST, the second while the cloud is still creating the resource.
 
     The resource is created with the original value and then updated once, to the last value.
     """
@@ -152,7 +152,7 @@ INVALID_REQUEST = {
 
 
 def match_update_request(kind: str, field: str, resource_id: str) -> Object:
-    """Matches the request that changes a field, for faults."""
+    """Returns the `match` of a fault rule for the request that changes the field."""
     if field in ACTION_BY_REFERENCE_FIELD:
         return {"method": "POST", "path": f"/{resource_id}/{ACTION_BY_REFERENCE_FIELD[field].name}$"}
     if field == "powerState":
@@ -231,7 +231,7 @@ async def test_an_attachment_that_is_undone_before_the_next_read_is_detached(fie
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
-async def test_a_resource_that_got_the_tag_of_another_object_is_not_changed(kind: str) -> None:
+async def test_a_resource_that_got_the_owner_tag_of_another_object_is_not_changed(kind: str) -> None:
     """Before a change, the operator reads again who owns the resource, since its last lookup may be minutes old."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)

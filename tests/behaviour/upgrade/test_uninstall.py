@@ -46,7 +46,7 @@ async def test_deletions_wait_while_the_operator_is_not_installed() -> None:
 
 @pytest.mark.field_case(107)
 async def test_the_deletion_of_all_crds_keeps_all_resources() -> None:
-    """All objects are removed without a DELETE. An Event says that the resource is kept."""
+    """All objects are removed without a DELETE to the cloud. An Event says that the resource is kept."""
     async with running_system() as system:
         await system.apply_until_active(*stack_of("full"))
         ids = {item["status"]["resourceID"] for item in await system.objects()}

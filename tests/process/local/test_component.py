@@ -20,7 +20,7 @@ def _is_running(pid: int) -> bool:
     return stat.exists() and stat.read_text().rpartition(")")[2].split()[0] != "Z"  # Z is a zombie process
 
 
-def test_the_printed_commands_work_and_no_process_outlives_a_kill(tmp_path: Path) -> None:
+def test_the_printed_commands_work_and_no_render_worker_survives_a_kill_of_local_mode(tmp_path: Path) -> None:
     local = LocalModeProcess(tmp_path, "--operator", "component")
     assert "operator is up" in local.welcome  # the first line of output
     assert set(local.endpoints) == {"kubernetes", "hooks", "metrics", "kubeconfig", "pid"}

@@ -32,7 +32,7 @@ class Deployed(NamedTuple):
 
 @pytest.fixture
 def deploy(tmp_path, monkeypatch, capsys):
-    """Writes files (a Path is a link) and runs `deploy`. If the expected exit `code` is not 0, returns only stderr."""
+    """Writes files (a Path is a symlink) and runs `deploy`. If the expected exit `code` is not 0, returns stderr."""
     monkeypatch.chdir(tmp_path)
 
     def run(files, *arguments, folder="app", code=0):
@@ -57,7 +57,7 @@ def deploy(tmp_path, monkeypatch, capsys):
 
 
 @pytest.mark.parametrize("line", [*VALUES_BY_ARGUMENT, *ERROR_BY_ARGUMENT], ids=lambda line: line[:20])
-def test_set_is_read_as_helm_does(line, tmp_path):
+def test_the_option_set_is_parsed_as_helm_does(line, tmp_path):
     """Each --set adds its values to those of the file `VALUES`, or fails with its error."""
     (file := tmp_path / "values.yaml").write_text(VALUES)
     if line in VALUES_BY_ARGUMENT:
@@ -76,16 +76,14 @@ def test_values_are_merged_in_the_order_of_helm(deploy):
     assert component["values"] == {"a": None, "m": {"x": 1, "z": 2}, "b": "è", "c": "1", "d": "one\ntwo\n"}
 
 
-@pytest.mark.parametrize(
-    "options", VALUES_BY_SET_VARIANT, ids=lambda options: options[0][:20]
-)  # each with its expected values
-def test_json_and_literals_are_read_as_helm_does(options, deploy):
+@pytest.mark.parametrize("options", VALUES_BY_SET_VARIANT, ids=lambda options: options[0][:20])
+def test_set_json_and_set_literal_are_parsed_as_helm_does(options, deploy):
     _, component, _ = deploy(CHART | {"v.yaml": VALUES}, "-f", "v.yaml", *options)
     assert component["values"] == yaml.safe_load(VALUES) | VALUES_BY_SET_VARIANT[options]
 
 
 @pytest.mark.parametrize("line", ["a=example", "a=NaN", "a=1e999", r'a="\ud800"', '{"a": "example"},b=1'])
-def test_what_is_not_json_is_refused_and_not_quoted(line, deploy):
+def test_invalid_set_json_is_refused_without_printing_the_value(line, deploy):
     output = deploy(CHART, "--set-json", line, code=2)  # "example" stands for a secret, which must not be printed
     assert ("--set-json: " in output, "example" in output) == (True, False)
 
@@ -99,7 +97,7 @@ def test_an_option_of_helm_is_accepted_or_names_its_equivalent(deploy, capsys):
         assert (equivalent in output, "example-word" in output) == (True, False)
 
 
-def test_abbreviations_keep_their_meaning_beside_the_options_of_helm(deploy, capsys):
+def test_accepting_the_options_of_helm_makes_no_abbreviated_option_ambiguous(deploy, capsys):
     _, component, _ = deploy(CHART, "--hist", "2", "--a", "--ser", "me", "--kube", "file")  # --a: --auto-rollback
     assert (component["rollback"], component["serviceAccountName"]) == ({"history": 2, "automatic": True}, "me")
     with pytest.raises(SystemExit):
@@ -175,7 +173,7 @@ def test_the_files_of_a_chart_are_packed_byte_for_byte(deploy):
     assert set(component) == {"sourceRef", "digest"}
 
 
-def test_what_is_ignored_is_named_and_not_even_read(deploy):
+def test_ignored_files_are_reported_and_not_read(deploy):
     ignored = {"app/.helmignore": "old/\n", "app/.component-ignore": "*.env\n", "app/a.env": "", "app/old/b": Path("x")}
     git = {"app/.git/config": "", "app/sub/.git": "", "app/link": Path(".git")}
     packed, _, output = deploy(CHART | ignored | git)
@@ -191,7 +189,7 @@ def test_links_are_followed_with_a_note(deploy):
 
 
 @pytest.mark.parametrize("files", [CHART, {"app/a.yaml": config_map("a")}], ids=["chart", "plain"])
-def test_a_file_that_cannot_be_read_is_not_taken_for_removed(deploy, files):
+def test_an_unreadable_file_is_an_error_instead_of_being_left_out(deploy, files):
     Path("app").mkdir()
     os.mkfifo("app/pipe.yaml")
     output = deploy(files | {"app/gone.yaml": Path("nowhere"), "app/loop": Path()}, code=2)
@@ -199,7 +197,7 @@ def test_a_file_that_cannot_be_read_is_not_taken_for_removed(deploy, files):
     assert [line.split()[3] for line in output.splitlines()] == ["app/gone.yaml:", "app/loop:", "app/pipe.yaml:"]
 
 
-def test_a_packed_chart_keeps_what_its_helmignore_names(deploy):
+def test_the_helmignore_inside_a_chart_archive_excludes_no_file(deploy):
     packed, _, _ = deploy({"app.tgz": pack(CHART | {"app/.helmignore": "a.yaml"})}, folder="app.tgz")
     assert set(packed) == {"Chart.yaml", "templates/a.yaml"}
 

@@ -28,7 +28,7 @@ async def test_the_clock_follows_the_server_but_not_small_differences(skew, offs
         assert await _offset_after(skew) == 0
 
 
-async def test_the_offset_does_not_change_within_a_second():
+async def test_the_offset_ignores_a_jitter_of_one_second():
     first = await _offset_after(30)
     assert await _offset_after(30, 31, 29, 30) == first
 
