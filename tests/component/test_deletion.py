@@ -20,14 +20,13 @@ REMOVE_FINALIZERS = {"metadata": {"finalizers": None}}
 @pytest.mark.quick
 @pytest.mark.component_scenario(71)
 async def test_a_foreign_instance_of_a_crd_blocks_the_deletion(user) -> None:
-    await foreign_instance(user)
+    await foreign_instance(user)  # the scenario: a custom object that the Component does not manage
 
 
 @pytest.mark.component_scenario(74)
 async def test_a_crd_that_is_left_behind_can_be_deleted_by_hand(user) -> None:
-    await crd_is_kept_until_component_is_deleted(
-        user
-    )  # a finalizer keeps the deleted CRD until its Component is deleted
+    # A finalizer keeps the deleted CRD until its Component is deleted.
+    await crd_is_kept_until_component_is_deleted(user)
 
 
 async def existing_config_maps(user: User, *names: str) -> list[str]:
@@ -94,7 +93,7 @@ async def test_an_instance_of_an_additional_managed_type_blocks_the_deletion(use
     assert await user.get("Flat", "flat")
 
 
-async def test_a_wildcard_does_not_select_the_component_itself(user) -> None:
+async def test_a_wildcard_in_additional_managed_types_does_not_select_the_component_itself(user) -> None:
     await user.install(additionalManagedTypes=[{"group": "*.sap.com", "kind": "*"}])
     await user.delete_and_wait("Component", "app")
 
@@ -171,7 +170,7 @@ async def test_the_namespace_of_the_component_is_not_pruned_but_is_deleted_with_
     await user.until_gone("Namespace", "shop")
 
 
-async def test_a_namespace_that_is_deleted_by_hand_takes_its_component_along_or_is_created_again(user) -> None:
+async def test_a_deleted_namespace_deletes_the_component_in_it_and_is_recreated_if_another_needs_it(user) -> None:
     await user.apply(*component_in_shop(config_map("inside"), config_map("outside", namespace="other")))
     await user.until(lambda: user.get("ConfigMap", "outside", namespace="other"))
     await user.install(config_map("two", namespace="other"), requeueInterval="10s")

@@ -24,7 +24,7 @@ TEMPLATES_PAGE = Path(__file__).parents[2] / "docs/reference/component-operator/
 
 @pytest.mark.parametrize("path", ["", "apps/shop"])
 @pytest.mark.component_scenario(34)
-async def test_an_ignored_file_can_only_be_read(user, path) -> None:
+async def test_an_ignored_file_is_not_rendered_but_a_template_can_read_it(user, path) -> None:
     files = {
         ".component-ignore": "/data/",
         "data/a.yaml": "{{ broken",
@@ -70,7 +70,7 @@ async def test_templates_can_look_up_objects(user) -> None:
     [({"tokenFile": "/etc/hostname"}, "'tokenFile' names a file"), ({"exec": {"command": "id"}}, "'exec' is not")],
 )
 @pytest.mark.component_scenario(38)
-async def test_a_kubeconfig_may_not_use_this_machine(user, credentials, text) -> None:
+async def test_the_kubeconfig_of_a_lookup_may_not_name_a_local_file_or_command(user, credentials, text) -> None:
     await user.deploy(
         config_map_template('lookupWithKubeConfig "v1" "Secret" "a" "b" .k'),
         values={"k": remote.kubeconfig(**credentials)},
@@ -93,7 +93,7 @@ async def test_variables_are_replaced(user) -> None:
 
 @pytest.mark.quick
 @pytest.mark.component_scenario(40)
-async def test_images_and_patches_follow_the_substitution(user) -> None:
+async def test_images_and_patches_are_applied_after_variables_are_substituted(user) -> None:
     patch = {"target": {"name": "web"}, "patch": "- {op: replace, path: /spec/replicas, value: 3}"}
     changes = {
         "substitute": {"NAME": "web"},
@@ -126,7 +126,7 @@ async def test_encrypted_files_are_applied_only_with_the_right_key(user) -> None
     await user.until_live("ConfigMap", "a", lambda live: live["data"] == {"text": "hidden"})
 
 
-async def test_each_function_has_an_example_with_the_right_result(cluster, user) -> None:
+async def test_the_manual_has_a_correct_example_of_each_template_function(cluster, user) -> None:
     results = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", TEMPLATES_PAGE.read_text(), re.MULTILINE))
     assert set(template_functions(RenderContext({}), {})) - set(re.findall(r"\w+", " ".join(results))) == set()
     files = {f"{number}.yaml": config_map_template(example, f"n{number}") for number, example in enumerate(results)}

@@ -55,7 +55,7 @@ async def test_failures_come_first_and_a_component_has_only_its_own_objects_and_
         assert "keeps no history" in (await read("details", "default/app"))["history"]["note"]
 
 
-async def test_the_details_have_the_history_and_the_live_edits_without_values() -> None:
+async def test_the_details_show_the_revisions_and_the_manual_edits_but_no_secret_values() -> None:
     async with running_user() as user, live_page(user) as read:
         await deploy_versions(user, count=1)  # deploys revision 1 and waits until it is Ready
         await user.deploy(

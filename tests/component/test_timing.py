@@ -41,7 +41,7 @@ async def test_the_time_between_passes_follows_the_intervals_in_the_spec(cluster
     assert all(seconds <= gap <= 1.051 * seconds for gap in seconds_between_passes(cluster)[-2:])  # up to 5% of jitter
 
 
-async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> None:
+async def test_the_interval_of_readiness_polls_keeps_growing_across_a_restart(cluster, user) -> None:
     await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
     await user.deploy(gate("slow"))  # an object that never becomes ready in this test
     await asyncio.sleep(50)
@@ -55,7 +55,7 @@ async def test_polls_become_slower_also_with_a_new_replica(cluster, user) -> Non
 
 
 @pytest.mark.component_scenario(82)
-async def test_the_timeout_starts_with_the_first_objects(user) -> None:
+async def test_the_timeout_starts_when_the_first_objects_are_applied(user) -> None:
     """Waiting for a Secret does not count."""
     await user.deploy(deployment("web"), valuesFrom=VALUES_FROM, timeout="5m")
     await asyncio.sleep(540)  # longer than the timeout

@@ -1,4 +1,4 @@
-"""Compares `import --flux` with Flux's CRDs, and the Components that it writes with `flux build`."""
+"""Compares the fields that `import --flux` knows with Flux's CRDs, and what its Components render with `flux build`."""
 
 from __future__ import annotations
 

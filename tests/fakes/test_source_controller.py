@@ -1,4 +1,4 @@
-"""The fake source controller never publishes a part of the files, which would prune objects."""
+"""The fake source controller never publishes an incomplete repository, from which a Component would prune objects."""
 
 from __future__ import annotations
 

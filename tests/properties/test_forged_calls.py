@@ -1,4 +1,4 @@
-"""No forged hook call, a recorded call with random changes, causes a 5xx or a write to the cloud."""
+"""A forged call is a recorded webhook call with random changes. None may cause a 5xx or a write to the cloud."""
 
 from __future__ import annotations
 

@@ -10,7 +10,7 @@ from tools.release.architectures import find_missing_wheel
 from tools.release.release import ReleaseError
 
 
-def test_a_tag_of_another_version_is_refused():
+def test_a_release_tag_that_differs_from_the_version_of_the_project_is_refused():
     with pytest.raises(ReleaseError, match="but the project's version is"):
         publish.check_tag(REPO_ROOT, "v99.0.0")
 

@@ -29,7 +29,7 @@ def test_the_model_exports_exactly_the_promised_declarations():
     assert all(hasattr(model, name) for name in PROMISED_EXPORTS)
 
 
-def test_every_class_of_the_declaration_modules_is_exported():
+def test_every_public_class_of_the_modules_kind_and_marks_is_exported():
     defined = {name for module in ("kind", "marks") for name in classes(REPO_ROOT / f"hooks/aruba/model/{module}.py")}
     assert defined <= set(PROMISED_EXPORTS)
 

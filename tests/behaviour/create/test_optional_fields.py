@@ -47,7 +47,7 @@ async def create_with_spec(system: System, kind: str, **spec: Any) -> Object:
         ({"type": None, "cidr": None}, ("Basic", "192.168.0.0/24")),
     ],
 )
-async def test_type_and_dhcp_follow_from_the_range(spec: Object, expected: tuple[str, str]) -> None:
+async def test_the_cidr_implies_the_subnet_type_and_dhcp_is_on(spec: Object, expected: tuple[str, str]) -> None:
     async with running_system() as system:
         status = (await create_with_spec(system, "Subnet", dhcp=None, **spec))["status"]
         assert (properties_in_cloud(system, "Subnet")["type"], status["cidr"]) == expected
@@ -120,7 +120,7 @@ async def test_import_finds_the_values_of_optional_fields() -> None:
     async with running_system() as lost:  # a cluster that is then lost, while its resources remain
         await lost.apply(*(with_spec(item, **unusual.get(item["kind"], {})) for item in stack_of("server")))
         await lost.until(lambda: all_active_and_ready(lost))
-        await assert_no_rejected_writes(lost)
+        await assert_no_rejected_writes(lost)  # the cloud has accepted all writes
         assert properties_in_cloud(lost, "BlockStorage")["dataCenter"] is None
     async with running_system(seed=1) as system:  # another seed gives the objects other UIDs
         system.net.hosts |= {CLOUD: lost.simulator.app, CLOUD_FOR_TESTS: lost.simulator.app}  # the same cloud account
@@ -151,7 +151,7 @@ async def test_an_incremental_backup_waits_for_a_full_one() -> None:
         assert is_active_and_ready(await live_subject(system, "Backup"))
 
 
-async def test_a_new_network_is_neither_the_default_nor_filled_by_the_platform() -> None:
+async def test_a_new_network_is_not_marked_as_default_and_gets_no_preset_resources_from_the_cloud() -> None:
     """The simulated cloud takes an omitted flag for true, so the operator must send each flag as false."""
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
@@ -163,7 +163,7 @@ async def test_a_new_network_is_neither_the_default_nor_filled_by_the_platform()
 
 @pytest.mark.quick
 async def test_the_boot_volume_is_kept_when_its_server_is_deleted() -> None:
-    """It has an object of its own, with its own policies."""
+    """The volume has an object of its own, with its own policies."""
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
         before = [row["id"] for row in await system.resources("BlockStorage")]

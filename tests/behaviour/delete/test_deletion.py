@@ -49,7 +49,7 @@ GONE_RESPONSES: dict[str, Callable[[Object], Object]] = {
     "empty": lambda body: {"status": 404},
     "Deleted": lambda body: {"status": 200, "body": {**body, "status": {"state": "Deleted"}}},
 }
-"""The responses to a GET that mean that the resource is gone, as functions of its usual body."""
+"""The responses to a GET that mean "gone", as functions of its usual body. `problem` has a JSON problem document."""
 ALREADY_IN_DELETION = {"title": "Bad Request", "detail": "The resource is already in deletion", "status": 400}
 DELETE_RESPONSES: dict[str, Object] = {
     "202": {"status": 202},
@@ -62,11 +62,11 @@ RESPONSE_PAIRS = [("202", "problem"), ("204", "empty"), ("404", "Deleted"), ("40
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restore_kinds
-@pytest.mark.needs_tags_or_region
+@pytest.mark.not_for_restore_kinds  # a restore is repeated only with a new consent of the user
+@pytest.mark.needs_tags_or_region  # leaves out the kinds whose API has neither
 @pytest.mark.field_case(6)
 async def test_every_form_in_which_the_cloud_reports_a_deleted_resource_is_understood(kind: str) -> None:
-    """The operator understands each response to the DELETE and the next GET. It reads before it judges a 400."""
+    """Tries each pair of responses to the DELETE and the next GET. After a 400, the GET shows if it was an error."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         outcomes = {}
@@ -225,7 +225,7 @@ async def test_a_resource_that_is_deleted_outside_of_kubernetes_is_not_replaced_
         await system.until(lambda: has_ready_status(system, kind, "False"), within=30)
         await asyncio.sleep(40)
         assert (await system.status(kind, kinds.name(kind)))["resourceID"] == resource
-        await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(kind)})
+        await system.admin("POST", f"resources/{resource}", {"state": kinds.final_state(kind)})  # such as Active
         await system.until(lambda: has_ready_status(system, kind, "True"), within=40)
         await system.admin("POST", f"resources/{resource}", {"state": "Deleting"})
         await system.until(lambda: has_ready_status(system, kind, "False"), within=30)
@@ -247,7 +247,7 @@ async def has_ready_status(system: System, kind: str, status: str) -> bool:
 
 @pytest.mark.quick
 async def test_a_new_resource_is_deleted_although_reads_lag_and_its_annotations_are_lost() -> None:
-    """A listing has shown the resource, but later reads do not yet. Only the status still says how young it is."""
+    """A listing has shown the resource, but later reads do not yet. Only the status records that it is new."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(30)  # all reads show the project
@@ -259,7 +259,7 @@ async def test_a_new_resource_is_deleted_although_reads_lag_and_its_annotations_
         assert await system.resources("ElasticIP") == []
 
 
-async def test_a_replaced_object_finds_its_tag_although_lists_omit_it() -> None:
+async def test_after_kubectl_replace_the_owner_tag_is_found_although_listings_omit_tags() -> None:
     """`kubectl replace` removes the record of the create, so only the tag proves whose the resource is."""
     async with running_system() as system:
         await system.set_quirks(listsOmitTags=True)

@@ -38,7 +38,7 @@ async def has_status(system: System, kind: str, wanted: tuple[str, str, str, str
 
 
 async def assert_survives_empty_tenant(system: System, kind: str, variant: str) -> None:
-    """Makes the tenant look empty for a while. Checks that the object shows it and that nothing is written."""
+    """Makes the tenant look empty for a while. Checks that Ready is Unknown and that the cloud gets no write."""
     since = await last_call_number(system)
     await system.inject_faults(*EMPTY_TENANT_FAULTS[variant])
     unknown = ("Active", "Unknown", expected_reason(variant), "False")
@@ -108,7 +108,7 @@ async def collection_writes(system: System, kind: str, since: int) -> list[tuple
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_restore_kinds
 async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: str) -> None:
-    """The rest of the project still responds. The policy of the kind decides, and at most one resource is created."""
+    """The rest of the project still responds. The kind's default for on-external-delete decides on a new create."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         item = await create_in_nonempty_project(system, kind, another_project())
         resource = item["status"]["resourceID"]

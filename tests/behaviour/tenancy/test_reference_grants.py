@@ -1,4 +1,4 @@
-"""Tests references from a guest Namespace to a host Namespace, if the settings require the host's permission."""
+"""Tests references into another Namespace, when that must permit them with its annotation allow-references-from."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ TAGGED_CHILDREN = [kind for kind in kinds.WITH_EDITABLE_TAGS if kind != "Project
 
 
 async def apply_without_permission(system: System, kind: str) -> Object:
-    """Creates the subject in team-green, without permission for its references. Waits until it is rejected."""
+    """Creates the subject in team-green, without permission for its references. Waits for the reason `DENIED`."""
     await kinds.create_prerequisites(system, kind)
     await system.apply(in_namespace(kinds.subject(kind), GUEST_NAMESPACE))
     return await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE)
@@ -70,7 +70,7 @@ def message_of(item: Object) -> str:
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> None:
-    """It is the same whether the object is missing, Active or being deleted."""
+    """The message is the same whether the referenced object is missing, Active or being deleted."""
     async with running_system(environ=POLICY_GRANTED) as system:
         await system.annotate("Namespace", HOST_NAMESPACE, tenants=None)  # only creates the Namespace
         await system.apply(in_namespace(kinds.subject(kind), GUEST_NAMESPACE))
@@ -85,7 +85,7 @@ async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> 
 
 
 async def test_the_message_does_not_reveal_tenant_or_region() -> None:
-    """Rules that compare the two objects must not run without permission."""
+    """Without permission, the operator must not compare tenant and region with those of the referenced object."""
     async with running_system(environ=POLICY_GRANTED) as system:
         await kinds.create_prerequisites(system, "Subnet")
         item = in_namespace(kinds.subject("Subnet", tenant=OTHER_TENANT, region="ITBG-Elsewhere"), GUEST_NAMESPACE)
@@ -116,7 +116,7 @@ async def test_without_permission_there_is_no_owner(kind: str) -> None:
 @pytest.mark.parametrize("allowed", [GUEST_NAMESPACE, "*", f"team-red, {GUEST_NAMESPACE}"])
 @pytest.mark.not_for_restore_kinds
 async def test_the_object_continues_after_the_permission(kind: str, allowed: str) -> None:
-    """A change of the Namespace's annotation triggers a reconcile."""
+    """Granting the permission triggers a pass of the refused object, which then becomes Active."""
     async with running_system(environ=POLICY_GRANTED) as system:
         await apply_without_permission(system, kind)
         await asyncio.sleep(30)
@@ -135,7 +135,6 @@ async def until_not_denied(system: System, kind: str) -> None:
 
 @pytest.mark.parametrize("allowed", ["team-gree", "team-red", "", "team-green2", "default"])
 async def test_a_permission_applies_only_to_the_named_namespaces(allowed: str) -> None:
-    """Parts of a name do not match."""
     async with running_system(environ=POLICY_GRANTED) as system:
         await system.annotate("Namespace", HOST_NAMESPACE, allow_references_from=allowed)
         await apply_without_permission(system, "VPC")
@@ -219,7 +218,7 @@ async def test_the_policy_same_tenant_allows_only_references_within_a_tenant() -
 
 
 async def test_the_policy_same_tenant_accepts_inherited_tenants() -> None:
-    """Children without a tenant use their Project's, even before anything is created."""
+    """Children without `spec.tenant` use that of their Project, even before the Project exists in the cloud."""
     async with two_tenants(**POLICY_SAME_TENANT) as system:
         await kinds.inject_create_fault(system, "Project", {"status": 503, "body": {}})
         await system.apply(kinds.subject("Project"), *(kinds.subject(kind, tenant="") for kind in ("VPC", "Subnet")))
@@ -229,7 +228,7 @@ async def test_the_policy_same_tenant_accepts_inherited_tenants() -> None:
 
 
 async def test_the_policy_same_tenant_uses_the_recorded_tenant() -> None:
-    """If the spec has no tenant, the one that created the resource counts, not that of the Project."""
+    """Without `spec.tenant`, the VPC has the tenant in its annotation resource-tenant, not its Project's."""
     async with two_tenants(**POLICY_SAME_TENANT) as system:
         await system.apply_until_active(kinds.subject("Project"), kinds.subject("VPC", tenant=""))
         uid = (await system.get("VPC", "shop") or {})["metadata"]["uid"]

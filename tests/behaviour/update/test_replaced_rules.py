@@ -124,7 +124,7 @@ async def test_another_edit_ends_a_replacement_that_has_failed(port: str) -> Non
     async with running_system() as system:
         await kinds.create_subject(system, "SecurityRule")
         [old_port] = await ports(system)
-        await system.set_quirks(createFails="SecurityRule")
+        await system.set_quirks(createFails="SecurityRule")  # new rules end in a failed state
         await edit(system, port=22)
         assert "Revert or correct the edit" in (await until_rule_has_reason(system, "CloudFailed"))["message"]
         await system.set_quirks(createFails=None)
@@ -134,7 +134,7 @@ async def test_another_edit_ends_a_replacement_that_has_failed(port: str) -> Non
         assert await ports(system) == [wanted]
 
 
-async def test_another_spelling_or_other_tags_replace_nothing() -> None:
+async def test_another_spelling_of_the_target_or_other_tags_do_not_replace_the_rule() -> None:
     async with running_rule() as (system, old_id):
         await edit(system, target={"value": "0.0.0.1/0"}, tags=["other"])  # the same range as 0.0.0.0/0
         assert (await until_rule_has_reason(system))["resourceID"] == old_id
@@ -170,7 +170,7 @@ async def test_a_lost_request_or_response_causes_no_second_replacement(match: Ob
 @pytest.mark.parametrize("user_action", ["nothing", "replace", "delete"])
 @pytest.mark.parametrize("write", range(1, 9))
 async def test_a_replacement_survives_a_kill_after_any_write(write: int, user_action: str) -> None:
-    """The writes are those to the cloud, and the patches of the object."""
+    """Kills the operator after its nth write, to the cloud or to the object. `replace` is `kubectl replace`."""
     async with running_rule() as (system, old_id):
         writes, killed = count(1), asyncio.Event()
 
@@ -260,7 +260,7 @@ async def test_after_the_old_rule_is_deleted_the_create_is_retried_each_minute_a
     ],
     ids=["billing", "busy", "forbidden", "invalid target", "another port"],
 )
-async def test_a_refusal_for_another_reason_keeps_the_old_rule(spec: Object, then: Object) -> None:
+async def test_a_create_refused_without_a_port_conflict_keeps_the_old_rule(spec: Object, then: Object) -> None:
     async with running_rule(oneRulePerPort=True) as (system, old_id):
         await system.inject_faults({"match": RULE_CREATES, "then": then})
         await edit(system, **spec)
@@ -291,7 +291,7 @@ async def test_the_old_rule_is_kept_if_a_third_rule_also_blocks_the_port() -> No
 
 
 @pytest.mark.parametrize("scope", ["any", "none"])  # the Namespaces that may adopt: all, or none
-async def test_a_revert_before_the_deletion_keeps_the_old_rule(scope: str) -> None:
+async def test_reverting_the_edit_before_the_old_rule_is_deleted_keeps_that_rule(scope: str) -> None:
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": scope}) as system:
         await system.set_quirks(oneRulePerPort=True, uniqueNames=True)
         await kinds.create_subject(system, "SecurityRule")
@@ -380,7 +380,7 @@ async def test_the_old_rule_is_deleted_after_an_outage_although_the_status_has_l
         assert await ports(system) == ["443"]
 
 
-async def test_a_cloud_that_shows_other_values_causes_no_endless_replacement() -> None:
+async def test_a_rule_is_not_replaced_if_its_port_differs_in_the_cloud_without_an_edit() -> None:
     async with running_rule() as (system, old_id):
         await system.admin("POST", f"resources/{old_id}", {"properties": {"port": "1-65535"}})
         assert (await until_rule_has_reason(system, "ChangeRefused"))["resourceID"] == old_id
@@ -457,7 +457,7 @@ async def test_a_rule_follows_an_elastic_ip_as_its_target_and_blocks_its_deletio
         assert await system.resources() == []
 
 
-async def test_a_rule_needs_to_name_only_its_group() -> None:
+async def test_a_rule_needs_no_reference_but_that_to_its_security_group() -> None:
     async with running_system() as system:
         *others, rule, _ = stack_of("rules")  # `others` ends with the group
         del rule["spec"]["vpcReference"], rule["spec"]["projectReference"], others[-1]["spec"]["projectReference"]

@@ -1,4 +1,4 @@
-"""The real kubectl, with validation on, works with the local API. `wd` is the short name of the kind Widget."""
+"""The real kubectl, with validation on, works with the fake Kubernetes API. `wd` is short for the kind Widget."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ async def test_server_side_apply_and_its_conflicts(tmp_path):
         assert (await tool.json("get", "widget", "one"))["spec"]["sizeGB"] == 6
 
 
-async def test_client_side_apply_hands_over_to_server_side(tmp_path):
+async def test_server_side_apply_takes_over_the_fields_of_client_side_apply(tmp_path):
     async with kubectl(tmp_path) as tool:
         await tool.ok("apply", "-f", "-", stdin=widget(sizeGB=5))
         await tool.ok("apply", "--server-side", "-f", "-", stdin=widget(sizeGB=5))
@@ -65,7 +65,7 @@ async def test_diff_is_a_dry_run(tmp_path):
         assert (await tool.json("get", "wd", "one"))["spec"]["sizeGB"] == 5
 
 
-async def test_get_in_every_form(tmp_path):
+async def test_get_supports_output_formats_categories_and_selectors(tmp_path):
     async with kubectl(tmp_path) as tool:
         await tool.ok("create", "-f", "-", stdin=widget(metadata={"labels": {"team": "a"}}))
         table = (await tool.ok("get", "wd")).splitlines()
@@ -206,7 +206,7 @@ async def test_version_api_resources_and_explain_work(tmp_path):
         assert "protobuf for Deployment in apps/v1 is not supported by this local Kubernetes API" in refused.err
 
 
-async def test_a_deployment_from_apply_to_the_next_version(tmp_path):
+async def test_a_deployment_can_be_applied_given_a_new_image_and_deleted(tmp_path):
     async with kubectl(tmp_path) as tool:
         body = manifest("Deployment", {**WORKLOAD_SPEC, "replicas": 2}, ready_after="300ms")
         assert await tool.ok("apply", "-f", "-", stdin=body) == "deployment.apps/web created\n"

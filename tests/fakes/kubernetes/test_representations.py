@@ -1,4 +1,4 @@
-"""Tables, partial metadata, discovery and OpenAPI documents."""
+"""Tests the tables, partial metadata, discovery and OpenAPI documents that the fake Kubernetes API serves."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ async def test_a_table_shows_the_printer_columns(client):
     assert one["rows"][0]["cells"][0] == "one"
 
 
-async def test_a_watch_can_be_of_tables(client):
+async def test_a_watch_can_return_its_objects_as_tables(client):
     await create_widget(client)
     async with client.stream("GET", WIDGETS, params={"watch": "1"}, headers=ACCEPT_TABLE) as response:
         line = await anext(response.aiter_lines())
@@ -92,7 +92,7 @@ class TestDiscovery:
         assert GROUP in [group["name"] for group in groups]
         assert (await client.get(f"/apis/{GROUP}")).json()["preferredVersion"]["version"] == "v1"
 
-    async def test_the_aggregated_form_says_the_same_in_one_answer(self, client):
+    async def test_aggregated_discovery_lists_groups_and_resources_in_one_response(self, client):
         accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
         response = await client.get("/apis", headers=accept)
         assert response.headers["content-type"] == accept["accept"]
@@ -102,7 +102,7 @@ class TestDiscovery:
         core = (await client.get("/api", headers=accept)).json()["items"]
         assert [item["versions"][0]["version"] for item in core] == ["v1"]
 
-    async def test_the_aggregated_form_is_sent_again_only_if_it_changed(self, client):
+    async def test_aggregated_discovery_is_sent_again_only_if_its_etag_has_changed(self, client):
         accept = {"accept": "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList"}
         for path in ("/api", "/apis"):
             first = await client.get(path, headers=accept)
@@ -114,7 +114,7 @@ class TestDiscovery:
         assert changed.status_code == 200
         assert GROUP not in changed.text
 
-    async def test_what_is_not_there_is_404(self, client):
+    async def test_unknown_groups_versions_and_endpoints_return_404(self, client):
         for path in ("/apis/nope", "/apis/nope/v1", "/api/v2", "/openapi/v2", "/metrics"):
             assert (await client.get(path)).status_code == 404, path
 
@@ -123,7 +123,7 @@ class TestDiscovery:
         for path in ("/healthz", "/livez", "/readyz"):
             assert (await client.get(path)).text == "ok"
 
-    async def test_schemas_carry_kinds_and_name_the_validation_parameter(self, client):
+    async def test_openapi_documents_name_the_kind_and_the_parameter_field_validation(self, client):
         index = (await client.get("/openapi/v3")).json()["paths"]
         document = (await client.get(index[f"apis/{GROUP}/v1"]["serverRelativeURL"])).json()
         kind = {"group": GROUP, "version": "v1", "kind": "Widget"}
@@ -182,6 +182,6 @@ def test_json_paths_select_values(path, found):
     assert compile_path(path)(value) == found
 
 
-def test_a_path_that_is_not_understood_is_refused():
+def test_an_unsupported_json_path_is_refused():
     with pytest.raises(ValueError, match="unrecognized JSONPath"):
         compile_path(".a[?(@.b<3)]")

@@ -30,7 +30,7 @@ LIST_PREFIX = "apiVersion: v1\nkind: List\nitems:\n-"
 METACONTROLLER_CRDS = (REPO_ROOT / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml").read_text()
 
 
-def test_local_mode_writes_all_endpoints(local: LocalModeProcess) -> None:
+def test_local_mode_reports_its_urls_its_kubeconfig_and_its_pid(local: LocalModeProcess) -> None:
     assert set(local.endpoints) == {
         "kubernetes", "hooks", "metrics", "cloud", "token", "admin", "kubeconfig", "pid",
     }  # fmt: skip

@@ -1,4 +1,4 @@
-"""The client with the Kubernetes API of local mode. Both were written independently, from the same documentation."""
+"""Tests `KubeClient` against the fake Kubernetes API. Both were written independently, from the same documentation."""
 
 from __future__ import annotations
 
@@ -78,7 +78,7 @@ async def test_a_patch_with_another_uid_is_stale_even_with_the_right_version():
     assert isinstance(result, Stale)
 
 
-async def test_a_kind_that_is_not_served_is_a_failure_and_proves_no_absence():
+async def test_reading_a_kind_that_is_not_served_returns_a_failure_and_not_a_missing_object():
     kube, _, deadline = await _start_api()
     assert isinstance(await kube.get_object("subnets", "team-blue", "net-a", deadline), KubeFailure)
 
@@ -107,7 +107,7 @@ def _record_requests(client, get_delay=0.0):
     return urls
 
 
-async def test_readers_share_a_request_but_never_one_that_was_already_sent():
+async def test_concurrent_reads_of_an_object_share_a_request_but_never_one_that_was_already_sent():
     kube, client, deadline = await _start_api()
     urls = _record_requests(client, get_delay=2)
     early = asyncio.gather(*(kube.get_shared("vpcs", "team-blue", "net-a", deadline) for _ in range(5)))
@@ -120,8 +120,8 @@ async def test_readers_share_a_request_but_never_one_that_was_already_sent():
 
 
 @pytest.mark.parametrize(("unselected", "requests"), [(1, 2), (2 * OBJECTS_PER_REQUEST, 5)])
-async def test_selectors_share_one_list_only_while_the_kind_is_small(unselected, requests):
-    """A small kind needs one list in each round. A large one needs one list to find that out, and one per selector."""
+async def test_label_selectors_share_one_list_request_only_while_the_kind_has_few_objects(unselected, requests):
+    """With few objects, each round needs one list. With many, one list finds that out, then each selector needs one."""
     kube, client, deadline = await _start_api()
     for number in range(unselected):
         await _create(client, f"a-{number}")

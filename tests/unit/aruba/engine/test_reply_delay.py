@@ -33,7 +33,7 @@ async def delayed_reply(delayer: ReplyDelayer, call: SyncCall, reply: SyncReply 
     ("related_phase", "replied_phase", "delayed_count"),
     [("Creating", "Pending", MAX_WAITING_WORKERS // 2), ("Creating", "Failed", 0), ("Failed", "Pending", 0)],
 )
-async def test_only_a_few_unchanged_replies_wait_for_changing_objects(
+async def test_only_a_few_replies_that_change_no_status_are_delayed_while_a_related_object_changes(
     related_phase: str, replied_phase: str, delayed_count: int
 ) -> None:
     meta = {"name": "net", "namespace": "default", "uid": "u-1"}
@@ -42,7 +42,7 @@ async def test_only_a_few_unchanged_replies_wait_for_changing_objects(
     call = SyncCall.model_validate({"parent": parent, "related": others})
     reply = SyncReply(status={"phase": replied_phase}, resyncAfterSeconds=30)
     delayer = ReplyDelayer(asyncio.sleep, replicas=2)  # each replica may delay half of MAX_WAITING_WORKERS
-    for _ in range(2):  # the second round shows that the waiting places are free again
+    for _ in range(2):  # the second round shows that finished delays no longer count towards the limit
         calls = [asyncio.ensure_future(delayed_reply(delayer, call, reply)) for _ in range(30)]
         _, pending = await asyncio.wait(calls, timeout=0.01)
         assert len(pending) == delayed_count
@@ -72,7 +72,7 @@ async def test_the_reply_for_a_suspended_object_does_not_wait() -> None:
 @pytest.mark.parametrize(
     ("reason", "due_in", "extra_passes"), [("Synchronizing", 0.25, 2), ("Synchronizing", 2, 0), ("Failed", 0.25, 0)]
 )
-async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(
+async def test_a_few_calls_wait_for_polls_of_the_cloud_that_are_about_to_be_due(
     reason: str, due_in: float, extra_passes: int
 ) -> None:
     status = {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}
@@ -80,7 +80,7 @@ async def test_a_few_calls_wait_for_lookups_that_are_about_to_be_due(
     call, delayer = SyncCall.model_validate({"parent": parent}), ReplyDelayer(asyncio.sleep, replicas=1)
     reconcile = always_replying(SyncReply(status=status, resyncAfterSeconds=due_in))
     await asyncio.gather(*(delayer.reconcile_through_polls(call, reconcile) for _ in range(30)))
-    # A lookup is the next poll of the cloud. A call waits 0.6 s at most, enough for two lookups 0.25 s apart.
+    # A call waits 0.6 s at most, enough for two polls 0.25 s apart.
     assert reconcile.await_count == 30 + MAX_POLL_WAITERS * extra_passes
 
 

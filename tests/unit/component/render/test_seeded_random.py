@@ -1,4 +1,4 @@
-"""Random functions repeat their results, and these are as good as Helm's."""
+"""The random functions of templates return the same results for the same seed, in the formats that Helm has."""
 
 from __future__ import annotations
 
@@ -66,7 +66,7 @@ def test_each_call_has_its_own_result():
     assert len(set(texts(chart(a=looping, b=looping)))) == 8  # four calls in each of two files
 
 
-def test_other_calls_and_lines_do_not_change_a_password():
+def test_adding_other_calls_and_lines_to_a_chart_does_not_change_a_password():
     helper = '{{ define "password" }}{{ randAlpha 9 }}{{ end }}'
     admin, guest = (
         config_map_template(f'include "password" (dict "key" "{key}" "context" $)') for key in ("admin", "guest")
@@ -115,5 +115,5 @@ def test_a_certificate_is_renewed_in_time_and_the_old_ca_accepts_it():
         ('genSignedCert "a" nil nil 1 nil', "genSignedCert: the CA must come from genCA or buildCustomCert"),
     ],
 )
-def test_wrong_arguments_are_named(pipeline, message):
+def test_the_error_for_a_wrong_argument_names_the_function_and_the_line(pipeline, message):
     assert render_error(chart(a=config_map_template(pipeline))) == f"templates/a.yaml, line 5: {message}"
