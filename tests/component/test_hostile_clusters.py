@@ -30,19 +30,19 @@ from tests.unit.test_transport import OK, answering  # a status line, and a loca
 
 LOOKUP = config_map_template('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')  # `.far`: a kubeconfig
 REFUSED_KUBECONFIGS = {
-    "wide": ("[" + "a," * 60_000 + "]", "few entries"),
-    "deep": ("[" * 3000, "few entries|not a valid"),
-    "number": ("1" + ":1" * 60_000, "a single value"),  # a YAML number in base 60
-    "tag": ("!!bool x", "not a valid"),
-    "host": (kubeconfig("a..b"), "not a valid"),
-    "query": (kubeconfig("metadata.test/credentials?"), "query"),
-    "fragment": (kubeconfig("metadata.test/credentials#"), "fragment"),
+    "long list": ("[" + "a," * 60_000 + "]", "few entries"),
+    "deeply nested list": ("[" * 3000, "few entries|not a valid"),
+    "huge number": ("1" + ":1" * 60_000, "a single value"),  # a YAML number in base 60
+    "invalid YAML tag": ("!!bool x", "not a valid"),
+    "invalid host name": (kubeconfig("a..b"), "not a valid"),
+    "query in the URL": (kubeconfig("metadata.test/credentials?"), "query"),
+    "fragment in the URL": (kubeconfig("metadata.test/credentials#"), "fragment"),
 }
 """Kubeconfigs that are costly to parse or would redirect a request, with a pattern of each error message."""
 
 
 @pytest.mark.parametrize("case", REFUSED_KUBECONFIGS)
-def test_a_kubeconfig_cannot_block_the_process_or_choose_the_path(case: str) -> None:
+def test_a_kubeconfig_cannot_block_the_process_or_choose_the_request_path(case: str) -> None:
     text, message = REFUSED_KUBECONFIGS[case]
     with pytest.raises(KubeconfigError, match=message):
         parse_untrusted(text)
@@ -74,10 +74,10 @@ async def test_an_endless_list_cannot_fill_the_memory() -> None:
         assert (len((await client.get("/")).headers), len(client.cookies)) == (0, 0)  # neither is stored
 
 
-async def test_a_queued_event_is_small() -> None:
+async def test_an_event_is_small_even_if_its_object_has_a_huge_uid() -> None:
     involved = {"kind": "ConfigMap", "metadata": {"name": "a", "uid": "u" * 100_000}}
     content = EventContent(warning=False, reason="Created", message="")
-    assert len(str(build_event(involved, content, "test", LoopClock().now()))) < 2000  # the long UID is cut
+    assert len(str(build_event(involved, content, "test", LoopClock().now()))) < 2000
 
 
 @pytest.mark.parametrize(

@@ -73,7 +73,7 @@ async def test_the_first_operation_continues_the_release(
     assert runs.take_started() == ["upgrade"]
 
 
-async def test_a_release_for_another_namespace_and_kept_objects_do_not_count(user, runs) -> None:
+async def test_install_hooks_run_despite_a_kept_object_and_another_namespaces_release(user, runs) -> None:
     kept = with_helm_annotations(config_map("kept"), resource_policy="keep")
     await apply_as_helm(user, kept, release_secret(revision=1, state="deployed", namespace="other"))
     await user.install_files(HELM_CHART | chart(kept=kept), values={"n": 1})
@@ -114,6 +114,7 @@ async def test_passwords_are_kept_also_if_helm_has_managed_the_objects_in_betwee
 
 
 async def test_a_generated_value_that_cannot_be_kept_stops_the_takeover(user) -> None:
+    """The Secret has the password only as a part of a URL."""
     files = HELM_CHART | chart(db=PASSWORD_TEMPLATE.replace("password: {{ $password }}, ", ""))
     await apply_as_helm(user, before := secret("db", url="db:example"), release_secret(1, "deployed", files))
     await user.deploy_files(files, values={"n": 1})
@@ -140,7 +141,7 @@ async def test_objects_restored_from_another_cluster_make_the_first_operation_an
     assert runs.take_started() == ["upgrade"]
 
 
-async def test_the_records_are_found_in_the_storage_namespace_of_the_helm_release(user, runs):
+async def test_helms_release_secrets_are_found_in_the_storage_namespace_of_the_helm_release(user, runs):
     await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "records"}})
     stored = release_secret(revision=1, state="deployed")
     stored["metadata"]["namespace"] = "records"

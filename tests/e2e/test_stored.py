@@ -52,16 +52,16 @@ BROKEN = [
     _broken("Project", "not-a-tenant", f"{INVALID}: [TenantMustBeAName]", tenant="../t-200"),
     _broken("Project", "tags-of-text", f"{UNREADABLE}tags", tags="blue-tag"),
     _broken("VPC", "without-project", f"{UNREADABLE}projectReference", projectReference=OMITTED),
-    _broken("VPC", "half-a-reference", f"{UNREADABLE}projectReference.name", projectReference={"namespace": "shop"}),
+    _broken("VPC", "nameless-reference", f"{UNREADABLE}projectReference.name", projectReference={"namespace": "shop"}),
     _broken("VPC", "text-for-reference", f"{UNREADABLE}projectReference", projectReference="shop"),
     _broken("VPC", "short-tag", f"{INVALID}: [TagsFit]", tags=["ab"]),
     _broken(
         "VPC",
-        "leads-nowhere",
+        "unknown-project",
         "WaitingForReferences: Project default/nowhere does not exist",
         projectReference=ref("nowhere"),
     ),
-    _broken("Subnet", "no-range", f"{UNREADABLE}cidr", cidr="10.0.0.0"),
+    _broken("Subnet", "cidr-without-prefix", f"{UNREADABLE}cidr", cidr="10.0.0.0"),
     _broken("Subnet", "public-range", f"{INVALID}: [CidrMustBeValid] spec.cidr 8.8.8.0/24", cidr="8.8.8.0/24"),
     _broken("Subnet", "unknown-type", f"{UNREADABLE}type", type="Fancy"),
     _broken("SecurityGroup", "another-tenant", "TenantMismatch: [TenantMustMatchProject]", tenant="t-200"),
@@ -113,7 +113,7 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
         await _label_all(system)
         await system.assert_idle()
         assert await _have_expected_statuses(system)
-        await delete_all(system, seeded_random(113))  # any seed; it chooses the order
+        await delete_all(system, seeded_random(113))  # the seed only chooses the order of the deletions
         created = {f"{row['kind']} {row['name']}" for row in await system.resources(include_deleted=True)}
         assert created == {f"{item['kind']} {name_of(item)}" for item in good}
         # Without the call that attaches the data volume.
@@ -183,7 +183,7 @@ async def install_strict_crds(kube: AsyncClient) -> None:
 
 
 async def _install(kube: AsyncClient, definitions: list[Object], probe_status: int) -> None:
-    """Applies the CRDs and waits until the API server uses them, which a test request shows."""
+    """Applies the CRDs and waits until a dry-run create with `INVALID_SPEC` gets the status `probe_status`."""
     for item in definitions:
         await apply(kube, COLLECTION_PATHS["CustomResourceDefinition"], item)
     for kind, plural in PLURALS.items():

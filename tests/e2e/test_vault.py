@@ -24,7 +24,7 @@ OTHER_PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {
 
 
 async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path: Path) -> None:
-    """The cluster has no secret of Vault. The API server rejects a tenant that the Namespace does not allow."""
+    """The cluster stores no Vault credential. The API server rejects a tenant that the Namespace does not allow."""
     (tmp_path / "bao").mkdir()
     with running_dev_server(tmp_path / "bao") as server:
         async with install_environment(tmp_path) as env:

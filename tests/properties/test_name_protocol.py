@@ -1,4 +1,4 @@
-"""The exhaustive search of identity by name: with the engine as it is, and without each of its rules.
+"""Searches exhaustively for faults in how objects find resources by name: with all rules, and without each in turn.
 
 Databases and their users have no tags, so an object finds its resource by name. A `Scenario` runs with up to `depth`
 disturbances, such as a kill, or a *person* who takes the name in the console. The *fence* is the patch before a POST.
@@ -32,7 +32,7 @@ async def test_no_resource_from_the_console_is_changed_and_no_own_resource_is_le
 
 
 def live_with_id_ignoring(part: str):
-    """Returns `ByName.live` with an ID that does not depend on the path, or on the date."""
+    """Returns `ByName.live` with an ID that does not depend on the path, or on the creation date."""
     real_live = ByName.live
 
     def live(shape, path, body):
@@ -45,12 +45,12 @@ def live_with_id_ignoring(part: str):
 
 RULES = {
     "the path is part of the ID": (TWO_SERVICES, ByName, "live", live_with_id_ignoring("path")),
-    "the date is part of the ID": (DATABASE, ByName, "live", live_with_id_ignoring("date")),
+    "the creation date is part of the ID": (DATABASE, ByName, "live", live_with_id_ignoring("date")),
     "the older object has priority": (SAME_SERVICE, name_checks, "_has_priority", lambda *_: False),
     "the name is free just before the fence": (USER, create, "check_name_free", NO_CHECK),
     "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", NO_CHECK),
-    "found data does not count as created": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
-    "only the time of the request counts": (USER, ownership, "_fits_attempt_time", lambda *_: True),
+    "adopted data does not count as created": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
+    "an own resource was created near the time of the POST": (USER, ownership, "_fits_attempt_time", lambda *_: True),
 }
 """For each rule: a scenario that needs it, and the arguments of `monkeypatch.setattr` that remove it."""
 

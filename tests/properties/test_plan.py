@@ -1,8 +1,8 @@
 """The output of `plan` matches what then happens: the same calls in the same order per object, and the same results.
 
-Random sets of manifests are applied to random initial states: nothing exists, everything exists, or resources of others
-exist. Calls that the cloud rejects for a short time, such as a group in a VPC that is being changed, are repeated, so
-only accepted calls are compared.
+Random sets of manifests are applied to random initial states: nothing exists, everything exists, a part exists, or only
+the cloud resources exist. Calls that the cloud rejects for a short time, such as the create of a security group in a
+busy VPC, are repeated, so only accepted calls are compared.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack_samples
-from hooks.aruba.model.published import unpublished as fields_not_in_catalog
+from hooks.aruba.model.published import unpublished as fields_with_unpublished_values
 from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simulate
 from hooks.aruba.planning.simulation import ShadowClock
@@ -192,8 +192,7 @@ async def test_a_plan_matches_the_changes_of_a_cluster_and_a_database_server() -
         first = await make_plan(system, deepcopy(items))
         assert {final.phase for final in first.final_statuses} == {"Active"}
         assert "nodePools[jobs].flavorName" in first.report()
-        # This catalog is the list of published values for spec fields, not the result of discover().
-        assert [field for item in items for field in fields_not_in_catalog(item["spec"])] == []
+        assert [field for item in items for field in fields_with_unpublished_values(item["spec"])] == []
         await system.apply_until_active(*items)
         cluster = (await system.status("KaaS", "shop"))["resourceID"]
         await system.admin("POST", f"resources/{cluster}/pools", {"name": "theirs"})  # a pool from the console

@@ -1,4 +1,4 @@
-"""User data reaches the cloud and nothing else. Only Secrets that were made for it can supply it."""
+"""User data reaches the cloud and nothing else. Only Secrets of the type arubacloud.com/user-data can supply it."""
 
 from __future__ import annotations
 
@@ -61,11 +61,11 @@ async def test_inline_data_is_not_shown_even_if_the_cloud_quotes_it() -> None:
         await assert_user_data_not_reported(system)
 
 
-async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
+async def test_only_a_secret_of_the_user_data_type_in_the_servers_namespace_is_used() -> None:
     async with running_system(environ={"ARUBA_LOG_LEVEL": "debug"}) as system:
         sent = record_user_data(system)
         await create_secret(system, "default", "Opaque")
-        await create_secret(system, "kube-system", USER_DATA)  # the Secret type arubacloud.com/user-data
+        await create_secret(system, "kube-system", USER_DATA)
         source = {"secretKeyRef": {"name": "init", "key": "text", "namespace": "kube-system"}}
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer", userDataFrom=source))
         waiting = await until_subject_has_reason(system, "CloudServer", "DependencyNotReady")
@@ -78,7 +78,7 @@ async def test_only_a_secret_of_the_type_in_the_own_namespace_is_used() -> None:
         await assert_user_data_not_reported(system)
 
 
-async def test_no_server_starts_with_an_empty_secret_or_without_a_named_volume() -> None:
+async def test_no_server_is_created_with_empty_user_data_or_while_a_referenced_volume_is_missing() -> None:
     async with running_system() as system:
         sent = record_user_data(system)
         await create_secret(system, "default", USER_DATA)

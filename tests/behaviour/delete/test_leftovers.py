@@ -19,8 +19,7 @@ from tests.support.shop import resource_ids
 from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System, running_system
 
-FOREVER = 1e6
-"""Seconds for which a part lingers, so that the cloud never deletes it during a test."""
+FOREVER = 1e6  # seconds for the quirk `partsLinger`, so that the cloud never deletes a part during a test
 
 
 async def left_behind_messages(system: System) -> list[str]:
@@ -82,7 +81,7 @@ async def test_the_mirror_in_another_project_is_deleted() -> None:
 
 
 @pytest.mark.kinds("KaaS", *SERVER_KINDS)
-async def test_a_volume_and_a_part_in_use_are_kept_and_named() -> None:
+async def test_a_clusters_volume_and_its_part_in_use_are_kept_and_named_in_an_event() -> None:
     async with running_system() as system:
         await system.set_quirks(partsLinger=FOREVER, clusterLeavesVolume=True)
         await kinds.create_subject(system, "KaaS")
@@ -110,7 +109,7 @@ async def test_the_presets_of_a_created_project_are_deleted(stack: str, lists_om
         assert await system.resources() == []
 
 
-async def test_a_preset_with_a_tag_that_lists_omit_is_kept() -> None:
+async def test_a_preset_that_a_person_has_tagged_is_kept_even_if_listings_omit_tags() -> None:
     async with running_system() as system:
         await system.set_quirks(projectPreset=True, listsOmitTags=True)
         await system.apply_until_active(*stack_of("address"))  # a Project and an ElasticIP, but no VPC

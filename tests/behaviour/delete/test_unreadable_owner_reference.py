@@ -1,4 +1,4 @@
-"""An object that no longer names its owner does not wait for that owner, which would wait for it in turn."""
+"""The deletions of an owner and its child do not wait for each other if the child no longer names that owner."""
 
 import asyncio
 

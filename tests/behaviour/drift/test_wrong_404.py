@@ -62,7 +62,7 @@ async def test_a_404_is_not_believed_while_the_inventory_lists_the_resource(kind
 
 
 @pytest.mark.kinds("DBaaSUser")
-async def test_a_user_is_not_left_behind_while_its_busy_server_returns_404() -> None:
+async def test_a_database_user_is_not_left_behind_while_its_updating_dbaas_returns_404() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
         server = f"resources/{(await system.status('DBaaS', 'shop'))['resourceID']}"

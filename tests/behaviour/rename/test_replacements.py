@@ -1,4 +1,4 @@
-"""A rename before or during a replacement: the old resource is kept until the new one is ready, and none is left."""
+"""An object is renamed before or while its resource is replaced. The old resource is kept until the new is ready."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ async def test_plan_shows_the_move_and_the_replacement() -> None:
 @pytest.mark.parametrize(
     ("kind", "reverted"), [pytest.param(RULE, False, marks=pytest.mark.quick), (RULE, True), (JOB, False), (JOB, True)]
 )
-async def test_the_old_resource_is_kept_while_the_new_one_is_refused(kind: str, reverted: bool) -> None:
+async def test_the_old_resource_is_kept_while_the_cloud_refuses_the_new_one(kind: str, reverted: bool) -> None:
     async with running_with_subject(kind) as (system, old):
         await system.inject_faults({"match": CREATE_REQUESTS, "then": REFUSAL})
         await edit_to_replace(system, kind)
@@ -107,7 +107,7 @@ async def test_the_old_resource_is_kept_while_the_new_one_is_refused(kind: str, 
             await assert_replaced_once(system, kind, old)
 
 
-async def test_the_old_object_waits_for_a_slow_successor() -> None:
+async def test_the_old_object_waits_for_a_suspended_successor() -> None:
     async with running_with_subject(RULE) as (system, old):
         await system.inject_faults({"match": CREATE_REQUESTS, "then": REFUSAL})
         await edit_to_replace(system, RULE)
@@ -158,7 +158,7 @@ async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
 
 
 @pytest.mark.parametrize("kind", EDITS)
-async def test_the_new_object_finds_the_result_of_a_lost_response(kind: str) -> None:
+async def test_the_new_object_finds_the_resource_whose_create_response_was_lost(kind: str) -> None:
     async with running_with_subject(kind, adoption_scope="any") as (system, old):
         await system.set_quirks(uniqueNames=False)
         lost = {"match": CREATE_REQUESTS, "times": 1, "then": {"delay": 2, "drop": "after"}}  # the response is lost

@@ -134,7 +134,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         assert f"'{OTHER_TENANT}' is not allowed" in item["status"]["message"]
         assert "delete-policy=orphan" in item["status"]["message"]
         await asyncio.sleep(60)
-        later = await requests_since(system, since)  # what the subject needs is still read from time to time
+        later = await requests_since(system, since)  # the subject's prerequisites are still read periodically
         assert {(call["method"], call["clientId"]) for call in later} <= {("GET", "one")}
         assert [call for call in later if kinds.KINDS[kind].collection.name in call["path"]] == []
         assert system.vault.all_calls[reads:] == []
@@ -148,7 +148,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(3)
 async def test_forged_annotations_on_a_new_object_give_no_access(kind: str) -> None:
-    """They claim an earlier create and an ID to adopt, under a tenant that is not allowed."""
+    """The annotations claim an earlier create and an ID to adopt, under a tenant that is not allowed."""
     async with two_tenants(**BY_NAMESPACE) as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT)
         item = await kinds.create_prerequisites(system, kind)
@@ -233,8 +233,7 @@ async def test_an_invalid_tenant_that_bypassed_the_schema_is_not_used(kind: str,
 
 
 @pytest.mark.field_case(3)
-def test_only_plain_names_are_valid_tenants() -> None:
-    """Everybody who builds a path from a tenant uses this rule."""
+def test_a_valid_tenant_is_a_plain_name_that_is_safe_in_a_path() -> None:
     assert not any(map(is_valid_tenant, (*INVALID_TENANTS, "a..b", "..", ".a", "-a", "a/b", "a\n", "ä")))
     assert all(is_valid_tenant(name) for name in ("", "ARU-000001", "t-100", "a.b_c-D", "9", "x" * 127))
 
@@ -332,7 +331,7 @@ async def test_a_projects_tenant_cannot_be_changed() -> None:
 
 @pytest.mark.field_case(81)
 async def test_a_project_needs_a_tenant_in_vault_mode() -> None:
-    """The Project reports it and its children wait."""
+    """The Project reports the missing tenant, and its children wait."""
     async with two_tenants() as system:
         await system.apply(kinds.subject("Project", tenant=""), kinds.subject("VPC", tenant=""))
         item = await until_subject_has_reason(system, "Project", "IntentionValidationFailed")
@@ -419,7 +418,7 @@ async def test_a_deletion_uses_the_tenant_of_the_creation(kind: str, reason: str
 
 
 async def test_objects_survive_the_change_from_direct_mode_to_vault_mode() -> None:
-    """They were created without a tenant. When their Project has one, they continue with its credentials."""
+    """The objects were created without a tenant. Once their Project names a tenant, they use its credentials."""
     async with running_system() as system:
         await system.apply(cloud_object("Project", "shop-prod", {}))
         await system.apply_until_active(cloud_object("VPC", "shop-net", {"projectReference": ref("shop-prod")}))

@@ -69,8 +69,7 @@ def test_a_transition_rule_needs_an_old_value():
     assert validation_errors(schema, "a", "b") == ['f: Invalid value: "string": no']
 
 
-def test_with_an_optional_old_self_it_runs_always():
-    """With `optionalOldSelf`, a transition rule also runs for a new object."""
+def test_a_transition_rule_with_optional_old_self_also_runs_for_a_new_object():
     rule = {"rule": "oldSelf.hasValue() ? oldSelf.value() == self : self == 'new'", "optionalOldSelf": True}
     schema = Schema({"type": "object", "properties": {"f": {"type": "string", "x-kubernetes-validations": [rule]}}})
     assert validation_errors(schema, "new") == []
@@ -99,8 +98,7 @@ def test_the_error_of_a_rule_without_a_message_quotes_the_rule():
     assert validation_errors(schema, 0) == ['f: Invalid value: "integer": failed rule: self > 1']
 
 
-def test_rules_of_untouched_values_do_not_block():
-    """Validation ratcheting: an update may keep a value that violates a rule."""
+def test_ratcheting_lets_an_update_keep_a_value_that_violates_a_rule():
     schema = Schema(
         {
             "type": "object",

@@ -1,4 +1,4 @@
-"""Watches and lists: versions, selectors, bookmarks, pages."""
+"""Watches and lists of the fake Kubernetes API: resource versions, selectors, bookmarks, pages."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ async def test_a_deletion_carries_the_last_state_under_a_new_version(client):
         assert int(gone["object"]["metadata"]["resourceVersion"]) > int(created["metadata"]["resourceVersion"])
 
 
-async def test_an_object_that_leaves_the_selection_is_deleted_to_the_watcher(client):
+async def test_an_object_that_stops_matching_the_selector_is_reported_as_deleted(client):
     await create_widget(client, "one", metadata={"labels": {"team": "a"}})
     async with watching(client, labelSelector="team=a") as watch:
         assert type_and_name(await watch.next()) == ("ADDED", "one")
@@ -154,7 +154,7 @@ async def test_lists_are_sorted_selected_and_paged(client):
     assert first["kind"] == "WidgetList"
 
 
-async def test_a_watch_that_is_over_takes_no_more_changes():
+async def test_a_watch_that_has_timed_out_is_unsubscribed_from_the_store():
     store = Store()
     by_plural, query = {resource.plural: resource for resource in builtin_kinds()}, {"timeoutSeconds": "5"}
     watch = Watch(store, by_plural["configmaps"], namespace="", name="", query=query, rng=seeded_random(7))

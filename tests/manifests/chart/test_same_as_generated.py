@@ -70,9 +70,9 @@ def roles(found):
 
 def test_the_roles_are_the_generated_ones(catalog):
     found = roles(render(MINIMAL_VALUES))
-    account, hooks, binding = webhooks_rbac(operator_names(catalog))
-    (metacontroller,) = metacontroller_rbac(operator_names(catalog))
-    for expected in (hooks, metacontroller, metacontroller_secrets(operator_names(catalog))):
+    account, webhooks_role, binding = webhooks_rbac(operator_names(catalog))
+    (metacontroller_role,) = metacontroller_rbac(operator_names(catalog))
+    for expected in (webhooks_role, metacontroller_role, metacontroller_secrets(operator_names(catalog))):
         assert found[expected["metadata"]["name"]] == expected["rules"]
     created = only("ClusterRoleBinding", render(MINIMAL_VALUES))
     assert created["roleRef"] == binding["roleRef"]
@@ -80,7 +80,7 @@ def test_the_roles_are_the_generated_ones(catalog):
     assert only("ServiceAccount", render(MINIMAL_VALUES))["metadata"]["name"] == account["metadata"]["name"]
 
 
-def test_metacontroller_reads_secrets_only_if_a_controller_names_one():
+def test_metacontroller_reads_secrets_only_if_a_composite_controller_names_a_secret():
     assert "aruba-cloud-operator-metacontroller-secrets" not in roles(render(INSTALLATIONS["no authentication"]))
     assert "aruba-cloud-operator-metacontroller-secrets" in roles(render(INSTALLATIONS["client certificate"]))
 
@@ -124,7 +124,7 @@ def test_the_configuration_of_kube_state_metrics_is_the_generated_one_and_covers
     assert kinds == {str(kind) for kind in catalog}
 
 
-def test_the_versions_match_the_project():
+def test_the_chart_has_the_version_in_pyproject_toml():
     chart = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
     version = tomllib.loads((REPO_ROOT / "pyproject.toml").read_text())["project"]["version"]
     assert chart["version"] == chart["appVersion"] == version

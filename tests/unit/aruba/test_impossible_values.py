@@ -1,4 +1,7 @@
-"""The warnings at apply agree with the operator's own checks. tests/e2e gives the same cases to a real API server."""
+"""The admission policy warns of *impossible* spec values, in agreement with the operator's own checks.
+
+tests/e2e gives the same cases to a real API server.
+"""
 
 from __future__ import annotations
 
@@ -14,7 +17,7 @@ def sample_with_defaults(kind, change):
     return item | {"spec": CATALOG[kind].spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)}
 
 
-def test_each_impossible_value_is_named_and_no_other():
+def test_each_impossible_value_gets_a_warning_and_no_valid_value_does():
     warned_texts = set()
     for kind, change, field in CASES:  # `field` is the impossible field, or empty for a valid change
         item = sample_with_defaults(kind, change)
@@ -28,7 +31,7 @@ def test_each_impossible_value_is_named_and_no_other():
 
 
 def test_each_kind_with_checks_has_warnings():  # `kind.impossible` declares the warnings
-    """Only a new user needs a password, and the admission policy cannot know whether an object adopts one by name."""
+    """Only a new user needs a password, and the admission policy cannot know if an object adopts a user by name."""
     assert [str(kind) for kind in CATALOG if len(kind.impossible) < len(kind.checks)] == ["DBaaSUser"]
 
 

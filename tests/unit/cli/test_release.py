@@ -68,7 +68,7 @@ async def release(system: System, *operators: ActiveOperator, apply: bool = True
     return await release_object(api_client(system), ReleaseTarget(VPC, VPC_PATH, operators), apply)
 
 
-async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> None:
+async def test_all_metadata_of_this_operator_and_the_go_operator_is_removed_and_nothing_else() -> None:
     async with system_without_operator(vpc_with_operator_metadata("other.io/keep")) as system:
         report = await release(system)
         assert report.succeeded
@@ -80,7 +80,7 @@ async def test_all_traces_of_the_operators_are_removed_and_nothing_else() -> Non
         assert await system.calls() == []
 
 
-async def test_without_yes_the_changes_are_only_shown() -> None:
+async def test_without_the_option_yes_the_changes_are_only_shown() -> None:
     async with system_without_operator(vpc_with_operator_metadata()) as system:
         before = await system.get("VPC", "net-a")
         report = await release(system, apply=False)
@@ -113,7 +113,7 @@ async def test_an_object_that_remains_is_not_released_while_an_operator_runs(del
         assert await system.get("VPC", "net-a") == before
 
 
-async def test_an_object_without_traces_is_not_changed() -> None:
+async def test_an_object_without_operator_metadata_is_not_changed() -> None:
     async with system_without_operator(vpc()) as system:
         before = await system.get("VPC", "net-a")
         report = await release(system, RUNNING_OPERATOR)
@@ -238,7 +238,7 @@ async def test_active_operators_are_found() -> None:
     ]
 
 
-async def test_an_operator_counts_as_possible_if_its_lookup_fails() -> None:
+async def test_an_operator_counts_as_possibly_running_if_its_lookup_fails() -> None:
     installation = InstalledCluster()
     installation.paths["/apis/metacontroller.k8s.io/v1alpha1/compositecontrollers"] = api_error(403, "not you")
     installation.paths[DEPLOYMENTS] = api_error(403, "not you")
@@ -262,7 +262,7 @@ async def test_an_operator_counts_as_possible_if_its_lookup_fails() -> None:
         (["vpc", "a/b", "--kubeconfig", "/nonexistent"], "/nonexistent"),
     ],
 )
-def test_invalid_arguments_end_with_2_and_one_line(
+def test_invalid_arguments_exit_with_code_2_and_one_error_line(
     words: list[str], text: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert main(["release", *words]) == 2
@@ -278,7 +278,7 @@ def test_the_page_of_commands_lists_every_annotation_that_release_removes() -> N
     assert [name for name in OPERATOR_ANNOTATIONS if f"`{name.partition('/')[2]}`" not in section] == []
 
 
-def test_a_released_volume_names_no_user_any_more() -> None:
-    """Otherwise the admission policy would refuse its deletion for ever."""
+def test_release_removes_the_used_by_annotation_of_a_volume() -> None:
+    """Otherwise the admission policy would refuse the volume's deletion for ever."""
     operator_metadata = read_metadata(KINDS["BlockStorage"], {"metadata": {"annotations": {USED_BY: "shop/web"}}})
     assert operator_metadata.annotations == (USED_BY,)

@@ -43,17 +43,18 @@ def plain_error_body(detail: str) -> Object:
 
 
 REGION_ERROR = "Name: Location Value: string not found."  # the API's words for the unknown region "string"
+STATUS_ERROR = "Status: Invalid status"
 SHAPES = {
-    "1": ([{"field": "Name", "message": "Location Value: string not found."}], Cause.SEMANTIC, REGION_ERROR),
-    "2": ([{"fieldName": "Status", "errorMessage": "Invalid status"}], Cause.NOT_READY, "Status: Invalid status"),
-    "3": (
+    "field": ([{"field": "Name", "message": "Location Value: string not found."}], Cause.SEMANTIC, REGION_ERROR),
+    "fieldName": ([{"fieldName": "Status", "errorMessage": "Invalid status"}], Cause.NOT_READY, STATUS_ERROR),
+    "propertyName": (
         [{"propertyName": "CronExpression", "errorMessage": "invalid cron format"}],
         Cause.SEMANTIC,
         "CronExpression: invalid cron format",
     ),
-    "4": ({"Tag": ["length must be at least 4"]}, Cause.SEMANTIC, "Tag: length must be at least 4"),
+    "map": ({"Tag": ["length must be at least 4"]}, Cause.SEMANTIC, "Tag: length must be at least 4"),
 }
-"""By the number of the recorded shape: the member `errors`, the expected cause, and the expected text."""
+"""By the key that names the faulty field, or "map": the member `errors`, the expected cause, and the expected text."""
 
 
 @pytest.mark.parametrize("shape", SHAPES)
@@ -100,7 +101,7 @@ CASES_BY_STATUS = {
 
 
 @pytest.mark.parametrize("example", CASES_BY_STATUS)
-def test_recorded_bodies_of_other_codes(example: str) -> None:
+def test_recorded_bodies_of_statuses_other_than_400(example: str) -> None:
     body, cause, text, sent = CASES_BY_STATUS[example]
     failure = classify(body)
     assert (failure.cause, failure.text, failure.sent) == (cause, text, sent)
@@ -128,7 +129,7 @@ KNOWN_MESSAGES = (
 
 
 @pytest.mark.parametrize("message", KNOWN_MESSAGES)
-def test_known_messages_without_errors_are_retried_as_not_ready(message: str) -> None:
+def test_a_known_message_that_names_no_field_has_the_cause_not_ready(message: str) -> None:
     failure = classify(plain_error_body(message))
     assert (failure.cause, failure.title, failure.detail) == (Cause.NOT_READY, "Bad Request", message)
     assert failure.text == f"Bad Request: {message} (HTTP 400, trace {TRACE})"
@@ -136,7 +137,7 @@ def test_known_messages_without_errors_are_retried_as_not_ready(message: str) ->
 
 
 @pytest.mark.parametrize("message", KNOWN_MESSAGES)
-def test_the_same_message_about_a_field_is_an_error_in_the_spec(message: str) -> None:
+def test_a_known_message_about_a_field_is_an_error_in_the_spec(message: str) -> None:
     failure = classify(validation_error_body([{"field": "Thing", "message": message}]))
     assert (failure.cause, failure.detail) == (Cause.SEMANTIC, f"Validation: Thing: {message}")
 
@@ -156,7 +157,7 @@ MEMBER_NAMES = (  # the keys for the field and for the message in an entry of `e
 
 
 @pytest.mark.parametrize(("field", "message", "cause"), FIELD_ERRORS)
-def test_known_messages_about_a_field_have_one_class_in_every_shape(field: str, message: str, cause: Cause) -> None:
+def test_known_messages_about_a_field_have_one_cause_in_every_shape(field: str, message: str, cause: Cause) -> None:
     shapes: list[Any] = [[{field_key: field, message_key: message}] for field_key, message_key in MEMBER_NAMES]
     failures = [classify(validation_error_body(errors)) for errors in [*shapes, {field: [message]}, {field: message}]]
     assert {(failure.cause, failure.detail) for failure in failures} == {(cause, f"Validation: {field}: {message}")}
@@ -170,9 +171,9 @@ def test_an_invalid_status_with_another_error_is_an_error_in_the_spec() -> None:
 
 
 @pytest.mark.parametrize("status", [401, 403, 404, 405, 409, 422, 429, 500, 503])
-def test_the_http_status_decides_the_class_and_the_body_gives_the_text(status: int) -> None:
+def test_the_http_status_decides_the_cause_and_the_body_gives_the_text(status: int) -> None:
     """The body says 400, as if a gateway had changed the status of the response."""
-    failure = classify(validation_error_body(SHAPES["1"][0]), status)  # the errors with REGION_ERROR
+    failure = classify(validation_error_body(SHAPES["field"][0]), status)  # the errors with REGION_ERROR
     expected = {
         401: Cause.CREDENTIALS,
         403: Cause.FORBIDDEN,

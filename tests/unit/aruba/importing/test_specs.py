@@ -87,11 +87,9 @@ def test_protocol_and_port_of_a_rule_are_converted_to_the_specs_values(shown, ex
     assert result["target"] == {"type": "Ip", "value": ANYWHERE["value"]}
 
 
-def test_a_target_group_is_written_as_the_operators_path():
-    target = {
-        "kind": "securityGroup",
-        "value": SECURITY_GROUP.replace("securityGroups", "securitygroups"),
-    }  # the URI of g1
+def test_the_uri_of_a_rules_target_security_group_gets_the_operators_spelling():
+    lower_case_uri = SECURITY_GROUP.replace("securityGroups", "securitygroups")
+    target = {"kind": "securityGroup", "value": lower_case_uri}
     result = imported_spec(import_shop_with(found_resource("SecurityRule", "r1", RULE | {"target": target})), "r1")
     assert result["target"] == {"type": "SecurityGroup", "value": SECURITY_GROUP}
 
@@ -105,6 +103,7 @@ def test_old_billing_periods_are_converted_and_empty_descriptions_omitted():
 
 
 def test_owner_tags_are_not_part_of_the_spec():
+    """`take_over` also imports resources that the objects of another cluster have created."""
     tag = owner_tag("some-uid")
     rows = shop() | {"k1": found_resource("KeyPair", "k1", {"value": "ssh-rsa A"}, tags=["shop", tag, "k8s-other"])}
     result = build_import(CATALOG, list(rows.values()), ImportTarget("shop", take_over=True))
@@ -116,7 +115,7 @@ def test_owner_tags_are_not_part_of_the_spec():
     assert "arubacloud.com/adoption-policy" not in manifests(result)["v1"]["metadata"]["annotations"]
 
 
-def test_a_missing_region_comes_from_related_resources_but_no_zone():
+def test_a_missing_region_comes_from_related_resources_but_a_missing_zone_stays_empty():
     rows = {key: row for key, row in shop().items() if row.kind.names.kind != "CloudServer"}
     rows["v1"] = found_resource("VPC", "v1", region="ITMI-Milan")
     result = import_resources(rows)
@@ -137,7 +136,7 @@ def test_the_tenant_is_set_only_if_it_is_given():
     assert not any("tenant" in item.manifest["spec"] for item in import_resources(shop()).imported)
 
 
-def test_resources_that_the_platform_creates_get_a_remark():
+def test_resources_that_the_cloud_itself_creates_get_a_remark():
     rule = found_resource("SecurityRule", "r1", RULE, data={"private": {"unremovable": True}})
     rows = shop() | {
         "g1": found_resource("SecurityGroup", "g1", {"default": True}),

@@ -1,4 +1,4 @@
-"""A busy process checks its mounted settings less often."""
+"""`SettingsWatcher.refresh` limits how often it checks the mounted settings when it is called many times."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ def test_the_examples_of_the_reference_page():
     assert {text: expand(text, VARIABLES) for text in rows} == rows
 
 
-def test_characters_count_instead_of_bytes():
+def test_lengths_and_offsets_count_characters_instead_of_bytes():
     assert expand("${#utf8} ${utf8:2:1} ${utf8^^}", VARIABLES) == "5 ö GRÖßE"
 
 
@@ -42,7 +42,7 @@ def test_a_malformed_pattern_removes_nothing(pattern):
         ("${v:-x", "is incomplete"),
         ("${v/x}", "has no / before the replacement"),
         ("${v:0:-1}", "has a negative length"),
-        pytest.param("${v:-" * 1000, "has more than 50 levels", id="deep"),
+        pytest.param("${v:-" * 1000, "has more than 50 levels", id="deeply nested"),
     ],
 )
 def test_errors_name_the_line(text, problem):
