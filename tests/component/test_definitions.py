@@ -13,7 +13,9 @@ GROUP = "shop.example.com"
 WIDGET_CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
 
 
-async def test_a_definition_that_moved_to_another_component_does_not_block_the_old_one(user) -> None:
+async def test_a_definition_that_moved_to_another_component_does_not_block_the_deletion_of_the_old_component(
+    user,
+) -> None:
     await user.apply(blueprint("old", crd_manifest(GROUP), config_map("old")), component("old"))
     await user.until_state("Ready", "old")
     await user.apply(blueprint("new", crd_manifest(GROUP), custom_object(GROUP, "one")))  # the Widget `one`
@@ -26,7 +28,7 @@ async def test_a_definition_that_moved_to_another_component_does_not_block_the_o
     )
 
 
-async def test_a_definition_whose_label_was_removed_is_kept_and_can_be_deleted_by_hand(user) -> None:
+async def test_a_definition_whose_owner_label_was_removed_is_kept_and_can_be_deleted_by_hand(user) -> None:
     await user.install(crd_manifest(GROUP))
     await user.patch(*WIDGET_CRD, {"metadata": {"labels": {OWNER_ID: None}}})
     await user.delete_and_wait("Component", "app")
@@ -69,6 +71,6 @@ async def test_a_foreign_object_with_a_copied_owner_label_is_not_deleted(user) -
     await user.delete("Component", "app")
     await user.until_state("Deleting", "app", "Widget default/copied")
     assert "deletionTimestamp" not in (await user.live("Widget", "copied"))["metadata"]
-    assert await user.get("ConfigMap", "controller"), "the object may need it for its finalizers"
+    assert await user.get("ConfigMap", "controller"), "the Widget may need it for its finalizers"
     await user.delete("Widget", "copied")
     await user.until_gone("Component", "app")

@@ -1,4 +1,4 @@
-"""Tests `deploy` and `remove` with Git and a fake of Flux's source controller. The helpers return the exit code."""
+"""Tests `deploy` and `remove` with Git and a fake of Flux's source controller. `deploy*` return the exit code."""
 
 from __future__ import annotations
 
@@ -38,6 +38,7 @@ async def running_source_controller():
                     await flux.set_status("app", "GitRepository", "default", lastHandledReconcileAt=request)
 
         task = asyncio.create_task(fetch_on_request())
+        # `release` puts these files into the fake Git repository, under the tag v1.
         await flux.release(GIT_SOURCE, "v1", pack({"prod/a.yaml": config_map("a", text="{{ one }}")}))
         try:
             yield flux
@@ -45,12 +46,12 @@ async def running_source_controller():
             task.cancel()
 
 
-async def test_each_run_waits_for_the_files_that_flux_fetches_for_it(capsys):
+async def test_each_deploy_waits_for_the_files_that_flux_fetches_for_it(capsys):
     async with running_source_controller() as flux:
         user = flux.user
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod", "--git-secret", "login") == 0
         assert await config_map_text(user) == "{{ one }}"  # the file is not rendered as a template
-        await flux.release(GIT_SOURCE, "v2", pack({"prod/a.yaml": config_map("a", text="two")}))  # a new tag in Git
+        await flux.release(GIT_SOURCE, "v2", pack({"prod/a.yaml": config_map("a", text="two")}))
         assert await deploy_git(user, URL, "--branch", "main", "--path", "prod") == 0
         assert await config_map_text(user) == "two"
         assert (await user.live("GitRepository", "app"))["spec"]["secretRef"] == {"name": "login"}

@@ -1,7 +1,7 @@
 """Tests which changes wake a Component, that is, start a pass at once, and which do not.
 
-DecoratorControllers watch workloads and sources, and wake a Component by changing one of its labels. The "older
-controllers" are the CompositeControllers alone, which use Metacontroller's related resources instead.
+DecoratorControllers watch workloads and sources, and wake a Component by changing one of its labels. Without
+them (`composite_controllers`), Metacontroller's related resources do that. A Lease reveals a workload's deletion.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
 
 
 @pytest.mark.parametrize("scenario", [scenarios.a_deleted_workload_comes_back, scenarios.a_chain_and_a_cycle])
-async def test_the_older_controllers_keep_working(scenario) -> None:
+async def test_the_composite_controllers_also_work_alone(scenario) -> None:
     async with running_components(controllers=composite_controllers) as cluster:
         await scenario(cluster.user(), within=5)
 
@@ -194,7 +194,7 @@ async def test_templates_do_not_see_the_wake_up_labels(user) -> None:
     assert await config_map_text(user, "copy") == "0"
 
 
-async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes(user) -> None:
+async def test_a_dependency_that_was_replaced_without_its_labels_still_wakes_the_waiting_component(user) -> None:
     await user.deploy(deployment("web"))
     await user.apply(*component_depending_on("later", "app"))
     await user.until_state("Pending", "later", "is not ready")
@@ -211,7 +211,7 @@ async def test_a_new_dependency_wakes_those_that_waited_for_it(user) -> None:
     await user.until_state("Pending", "later", "is not ready", within=0.5)
 
 
-async def test_a_dependency_that_fails_reaches_its_dependers(cluster, user) -> None:
+async def test_a_component_becomes_pending_at_once_when_its_dependency_fails(cluster, user) -> None:
     await user.apply(*component_depending_on("later", "app"))
     await deploy_ready_workload(cluster)
     await user.until_state("Ready", "later", within=0)
@@ -219,7 +219,7 @@ async def test_a_dependency_that_fails_reaches_its_dependers(cluster, user) -> N
     await user.until_state("Pending", "later", "is not ready", within=0.5)
 
 
-async def test_dependencies_are_polled_if_the_labels_are_refused(cluster, user) -> None:
+async def test_dependencies_are_polled_if_the_operator_may_not_label_components(cluster, user) -> None:
     refuse(cluster, "PATCH", "/components/")
     await user.deploy(deployment("web"))
     await user.apply(*component_depending_on("later", "app"))
@@ -242,7 +242,7 @@ async def test_a_blueprint_wakes_only_its_own_components(cluster, user, selectab
     assert count_passes(cluster) == before + 2  # two passes apply the new version of `a`, and `b` has none
 
 
-async def test_the_search_for_users_of_a_source_skips_those_of_a_namesake_in_another_namespace(user) -> None:
+async def test_the_search_for_a_sources_components_skips_a_source_of_that_name_in_another_namespace(user) -> None:
     await scenarios.only_the_users_of_a_source_are_read(user)
 
 
@@ -261,7 +261,7 @@ async def test_a_source_of_flux_wakes_its_components_once_for_each_version() -> 
         assert count_passes(cluster) == before + 2  # two passes apply the new version
 
 
-async def test_a_component_that_ignores_a_new_version_is_woken_only_once(cluster, user) -> None:
+async def test_a_component_that_is_suspended_is_woken_only_once_for_a_changed_blueprint(cluster, user) -> None:
     await user.install(config_map("a"))
     await user.patch("Component", "app", {"spec": {"suspend": True}})
     await asyncio.sleep(QUIET_AFTER)
@@ -271,7 +271,7 @@ async def test_a_component_that_ignores_a_new_version_is_woken_only_once(cluster
     assert [method for method, path in cluster.requests if path.endswith("/components/app")].count("PATCH") == 1
 
 
-async def test_a_user_of_a_source_that_the_first_search_misses_is_found_later() -> None:
+async def test_a_component_that_a_stale_list_omits_is_woken_later_for_its_changed_source() -> None:
     async with running_components(controllers=controllers_with_flux) as cluster:
         flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await deploy_from_git(flux, "app")
@@ -294,7 +294,6 @@ async def test_a_blueprint_that_is_back_with_the_same_generation_wakes_its_waiti
 
 
 async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed(cluster, user) -> None:
-
     async def create_blueprint(app, *request) -> None:
         injection.remove()
         await user.set_manifests(config_map("a"))
@@ -307,7 +306,7 @@ async def test_a_blueprint_that_is_created_during_the_first_pass_is_noticed(clus
     await user.until_ready(within=2)
 
 
-async def test_a_blueprint_in_use_is_kept_although_the_cache_shows_no_user(cluster, user) -> None:
+async def test_a_blueprint_in_use_is_kept_although_a_stale_list_shows_no_component(cluster, user) -> None:
     await user.install(config_map("a"))
     hide_components_from_cached_lists(cluster)
     await user.delete("Blueprint", "app")
@@ -315,7 +314,7 @@ async def test_a_blueprint_in_use_is_kept_although_the_cache_shows_no_user(clust
     assert "Deletion blocked" in (await user.live("Blueprint", "app"))["status"]["message"]
 
 
-async def test_a_lease_that_loses_its_component_is_replaced(cluster, user) -> None:
+async def test_a_lease_that_loses_the_owner_reference_to_its_component_is_replaced(cluster, user) -> None:
     await deploy_ready_workload(cluster)
     (meta,) = (lease["metadata"] for lease in await list_watch_leases(cluster))
     workload_owner, _component_owner = meta["ownerReferences"]
@@ -420,7 +419,7 @@ async def test_a_deletion_removes_only_its_own_leases_and_before_the_workloads(c
     assert lease["metadata"]["annotations"] == {WATCHES_DELETION: "default/other/Deployment/other"}
 
 
-async def test_copied_labels_wake_nobody(cluster, user) -> None:
+async def test_a_copied_owner_label_and_forged_leases_wake_no_component(cluster, user) -> None:
     await deploy_ready_workload(cluster)
     before = count_passes(cluster)
     live = await user.live("Deployment", "web")
@@ -445,6 +444,6 @@ async def test_the_mode_observe_writes_nothing(cluster, user) -> None:
 
 
 @pytest.mark.parametrize("body", [{}, {"object": []}, {"object": {"kind": "Deployment", "metadata": {"name": 1}}}])
-async def test_an_invalid_call_is_refused(cluster, body) -> None:
+async def test_the_wake_webhook_refuses_an_invalid_body_and_does_not_exist_for_blueprints(cluster, body) -> None:
     assert (await cluster.client.post(f"http://{HOOKS}/v2/components/wake", json=body)).status_code == 400
     assert (await cluster.client.post(f"http://{HOOKS}/v2/blueprints/wake", json=body)).status_code == 404

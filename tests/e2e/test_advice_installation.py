@@ -117,7 +117,7 @@ async def refusal_problem(
 
 @asynccontextmanager
 async def auth_provider_problem(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
-    """kubectl's provider `oidc` sends its stored token while that is valid."""
+    """Runs `doctor` with an `auth-provider` in the kubeconfig. kubectl's provider `oidc` sends its stored token."""
     env, proxies, kubeconfig = ENVIRONMENT.get(), [], ["provider"]  # `kubeconfig` has the file now in use
     config = yaml.safe_load((await env.cluster.account_kubeconfig("default", "default")).read_text())
     login = {"id-token": config["users"][0]["user"]["token"], "idp-issuer-url": env.cloud, "client-id": "test"}
@@ -169,7 +169,7 @@ kubectl -n ops patch secret component-hook-token -p "stringData: {{token: t$(ope
 kubectl delete pods {SELECTOR} && kubectl rollout status {WEBHOOKS}
 aruba-hooks reconcile component/shop --no-wait
 """
-"""Metacontroller keeps sending the old token."""
+"""Changes the token of the webhooks and restarts them, while Metacontroller keeps sending the old token."""
 LITTLE_MEMORY = "metacontroller.memoryLimit=32Mi,metacontroller.memoryRequest=16Mi"
 # `install` must refuse to overwrite an edit by hand.
 EXPECT_CONFLICT = "(aruba-hooks install 2>&1 || true) | grep 'add --force-conflicts'"
@@ -186,20 +186,20 @@ UNSERVED_GROUP = """aruba-hooks install --operator aruba --registry registry.exa
   --client-id-file client-id --client-secret-file client-secret --set enableGroups.keys=true
 kubectl -n aruba-system set env deployment/aruba-cloud-operator-hooks ARUBA_KIND_GROUPS=none"""
 """Enables the group `keys` in the chart, and then turns all groups off in the webhooks alone."""
-SEQUENCES = {  # see `finding` and `refusal` for the order of the arguments
+SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `doctor_problem` or `refusal_problem`
     "other context": [
-        finding(remedies.RUN_HELM, "setting", f"{HELM},options.mode=observe\n{OTHER_CONTEXT}", OBSERVING.symptom,
+        finding(remedies.RUN_HELM, "observe mode", f"{HELM},options.mode=observe\n{OTHER_CONTEXT}", OBSERVING.symptom,
               flags="--kubeconfig other --context prod"),
         finding(remedies.RUN_INSTALL, "edited", f"aruba-hooks install\n{EDITED.command}", EDITED.symptom),
     ],
     "helm": [
         finding(remedies.RUN_HELM, "edited", f"{HELM}\n{EDITED.command}", EDITED.symptom),
         finding(remedies.RUN_HELM, "stopped", *STOPPED),
-        finding(remedies.RUN_HELM, "paused", f"{HELM},controller.replicas=0", STOPPED.symptom),
-        finding(remedies.RUN_HELM, "role", *NO_ROLE),
-        finding(remedies.RUN_HELM, "inactive", f"{HELM},compositeControllers.enabled=false",
+        finding(remedies.RUN_HELM, "no replicas in the values", f"{HELM},controller.replicas=0", STOPPED.symptom),
+        finding(remedies.RUN_HELM, "no ClusterRoleBinding", *NO_ROLE),
+        finding(remedies.RUN_HELM, "no CompositeControllers", f"{HELM},compositeControllers.enabled=false",
                 "Controller .* is missing"),
-        finding(remedies.RUN_HELM, "flags", f"{HELM},metacontroller.requestLimit=5", "requests per second to the"),
+        finding(remedies.RUN_HELM, "rate limit", f"{HELM},metacontroller.requestLimit=5", "requests per second to the"),
         finding(remedies.RUN_HELM, "memory", f"{HELM},{LITTLE_MEMORY}", "may not start"),
         finding(remedies.RUN_HELM, "teams", f"{HELM},options.defaultServiceAccount=deployer",
                 "Teams are not separated"),
@@ -207,10 +207,11 @@ SEQUENCES = {  # see `finding` and `refusal` for the order of the arguments
         finding(remedies.SCALE, "go", START_GO_OPERATOR, "Go operator is running", flags="--operator aruba"),
         Case(shared.START_PROXY, "oidc", auth_provider_problem),
     ],
-    "uninstall": [
-        refusal(remedies.KEEP_OPERATOR, "hook", f"{HELM} --wait\n{DEPLOY_SHOP}", UNINSTALL, HELM),
-        refusal(remedies.REMOVE_FINALIZERS, "hook", "", UNINSTALL, "kubectl delete component shop --timeout=90s"),
-        refusal(remedies.DELETE_COMPONENTS, "hook", f"{HELM} --wait\n{DEPLOY_SHOP}", UNINSTALL, UNINSTALL),
+    "uninstall": [  # KEEP_OPERATOR advises `helm rollback` after a refused uninstallation
+        refusal(remedies.KEEP_OPERATOR, "Components exist", f"{HELM} --wait\n{DEPLOY_SHOP}", UNINSTALL, HELM),
+        refusal(remedies.REMOVE_FINALIZERS, "Components exist", "", UNINSTALL,
+                "kubectl delete component shop --timeout=90s"),
+        refusal(remedies.DELETE_COMPONENTS, "Components exist", f"{HELM} --wait\n{DEPLOY_SHOP}", UNINSTALL, UNINSTALL),
         refusal(remedies.KEEP_EXTRA_OBJECTS, "namespace",
                 f"{ADD_EXTRAS % ''}\n{INSTALL} --values extra-objects.yaml",
                 "aruba-hooks uninstall", "aruba-hooks uninstall && kubectl -n extra create configmap kept",
@@ -218,16 +219,16 @@ SEQUENCES = {  # see `finding` and `refusal` for the order of the arguments
         finding(remedies.INSTALL, "uninstalled", "", "operators are not installed", flags=""),
     ],
     "install": [
-        finding(remedies.RUN_INSTALL, "setting", f"{INSTALL}\n{DEPLOY_SHOP}{OBSERVING.command}\n{EXPECT_CONFLICT}",
+        finding(remedies.RUN_INSTALL, "observing", f"{INSTALL}\n{DEPLOY_SHOP}{OBSERVING.command}\n{EXPECT_CONFLICT}",
                 OBSERVING.symptom),
         finding(remedies.RUN_INSTALL, "stopped", *STOPPED),
         finding(remedies.RUN_INSTALL, "metacontroller", "kubectl -n ops delete sts metacontroller", "was not found"),
         finding(remedies.DESCRIBE_PODS, "image", *NO_IMAGE, shows="ImagePull", repair=f"{INSTALL} --force-conflicts"),
         finding(remedies.RESTART, "token", ROTATE_TOKEN, "no status for"),
         finding(remedies.READ_LOG, "token", ROTATE_TOKEN, "no status for", shows='"serving"', repair=RESTART),
-        finding(doctor.RESTRICT, "open", "", "are not restricted"),
-        finding(doctor.ADD_QUOTA, "team", "", "no quota limits"),
-        finding(remedies.RUN_INSTALL, "group", UNSERVED_GROUP, "does not serve it", flags="--operator aruba"),
+        finding(doctor.RESTRICT, "unrestricted Components", "", "are not restricted"),
+        finding(doctor.ADD_QUOTA, "no quota", "", "no quota limits"),
+        finding(remedies.RUN_INSTALL, "unserved group", UNSERVED_GROUP, "does not serve it", flags="--operator aruba"),
     ],
 }  # fmt: skip
 CASES = [case for sequence in SEQUENCES.values() for case in sequence]

@@ -35,7 +35,7 @@ CRD_CASES = [  # the file of a CRD, a valid spec, and a text field of the status
 
 
 class StoredObject:
-    """One object, and the ways in which programs write to it."""
+    """An object of a copied CRD, with methods that write it as a GitOps tool and Metacontroller do."""
 
     def __init__(self, kube: AsyncClient, definition: Object, spec: Object) -> None:
         names = definition["spec"]["names"]
@@ -114,7 +114,7 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
             await kube.delete(f"{COLLECTION_PATHS['CustomResourceDefinition']}/{definition['metadata']['name']}")
 
 
-async def test_an_immutable_field_can_be_edited_only_while_the_cloud_has_another_value(cluster: ControlPlane) -> None:
+async def test_an_immutable_field_can_be_edited_only_while_it_differs_from_the_cloud(cluster: ControlPlane) -> None:
     kind = discover()["CloudServer"]
     async with cluster.client() as kube:
         definition = await install_crd_copy(kube, yaml.safe_dump(crds([kind])[0]))

@@ -1,4 +1,4 @@
-"""The CRDs are valid for Kubernetes, structural, and match the declarations of the kinds."""
+"""The CRDs are valid for Kubernetes, have structural schemas, and match the declarations of the kinds."""
 
 from __future__ import annotations
 

@@ -24,7 +24,7 @@ def test_every_requirements_file_is_installed_with_hashes(tmp_path):
     assert all("--require-hashes" in line for line in installs)
 
 
-def test_the_commands_run_the_checkout_that_uses_the_environment(tmp_path):
+def test_a_command_in_a_shared_venv_runs_the_code_of_the_checkout_in_its_path(tmp_path):
     venv, other = tmp_path / "venv", tmp_path / "other checkout"
     (venv / "bin").mkdir(parents=True)
     (venv / "bin" / "python").symlink_to(sys.executable)

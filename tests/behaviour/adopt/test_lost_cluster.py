@@ -129,7 +129,7 @@ async def test_a_restored_connection_secret_is_taken_over():
 @pytest.mark.parametrize("source", SOURCES)
 @pytest.mark.sample(1)
 async def test_a_renamed_volume_comes_back_with_its_backup(source):
-    """The cloud still has the old name, and so does the reference of the Backup."""
+    """The resource in the cloud still has the volume's old name, and so does the reference of the Backup."""
     async with running_system() as first:
         await apply_and_wait(first, PROJECT, *volume_and_backup())
         manifests = [PROJECT, renamed(VOLUME, "files", moved_from="shop"), BACKUP]
@@ -173,7 +173,7 @@ async def test_each_message_first_names_the_advice_that_keeps_the_data(source):
             assert message.index(command) < message.index("new, empty resource")
 
 
-async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_the_cloud_name():
+async def test_a_restore_creates_no_empty_volume_for_a_manifest_whose_name_differs_from_the_resource_name():
     async with running_system() as first:
         await apply_and_wait(first, PROJECT, VOLUME)
         await lose_cluster(first)
@@ -188,7 +188,7 @@ async def test_a_restore_creates_no_empty_volume_for_a_manifest_that_has_lost_th
 
 
 @pytest.mark.parametrize("new_name_first", [False, True])
-async def test_a_backup_from_between_a_rename_and_its_prune_is_restored_without_a_write(new_name_first):
+async def test_objects_saved_in_the_middle_of_a_rename_are_restored_without_a_cloud_write(new_name_first):
     async with running_system() as first:
         await apply_and_wait(first, PROJECT, *volume_and_backup())
         await first.apply(renamed(VOLUME, "files", moved_from="shop"))

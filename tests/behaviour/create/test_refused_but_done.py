@@ -71,7 +71,7 @@ async def test_the_resource_of_a_refused_create_is_deleted_with_its_object(
 async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_request_late(
     action: str, refusal: str
 ) -> None:
-    """A refusal that names no field needs a list from 15 s later as its proof. Here, lists lag by 12 s."""
+    """If a refusal names no field, only a list from 15 s later proves that nothing was created. Lists lag by 12 s."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(20)  # what the object needs is visible by now
@@ -133,7 +133,7 @@ async def test_the_operator_waits_for_a_new_resource_that_is_invisible_for_80_se
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.sample(1)
 async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kind: str) -> None:
-    """The untagged resource may be the object's, so the operator asks and sends no second request."""
+    """The untagged resource may be the object's, so the operator asks the user and sends no second request."""
     async with running_system() as system:
         await apply_with_create_fault(system, kind, {"drop": "after"}, times=1)  # the response is lost
         await system.until(lambda: kinds.resources_ever_created(system, kind), within=20, every=0.1)
@@ -147,7 +147,7 @@ async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kin
 
 
 async def test_the_result_of_a_refused_create_is_found_long_before_the_next_attempt() -> None:
-    """The twelfth attempt has an effect. The next attempt would follow it after 40 minutes."""
+    """The twelfth request is refused but creates the VPC. The next attempt would follow it after 40 minutes."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "VPC")
         match, refusal = {"method": "POST", "path": "vpcs$"}, {"status": 422, "body": {"title": "No", "status": 422}}

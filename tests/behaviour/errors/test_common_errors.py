@@ -34,7 +34,7 @@ async def test_a_429_pauses_the_requests(kind: str) -> None:
     """The operator sends nothing until the time in `Retry-After` is over, and then continues."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await asyncio.sleep(2)  # a volume reads which server uses it
+        await asyncio.sleep(2)  # lets a volume finish reading which server uses it
         await kinds.inject_create_fault(
             system, kind, {"status": 429, "headers": {"Retry-After": str(RETRY_AFTER)}}, times=1
         )
@@ -115,7 +115,7 @@ async def test_a_create_waits_while_the_cloud_is_unreachable(kind: str) -> None:
 
 
 async def test_readyz_shows_rejected_credentials() -> None:
-    """`/readyz` still responds with 200, with the reason."""
+    """`/readyz` still responds with 200, and gives the reason under `peers`."""
     async with running_system() as system:
         hooks = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}")
 

@@ -1,4 +1,4 @@
-"""Faults: which requests they affect, and whether the request is still processed."""
+"""The simulated cloud's fault rules: which requests they affect, and whether the request is still processed."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ async def test_a_fault_can_let_the_request_be_processed(cloud: CloudClient) -> N
     assert len(await cloud.resources()) == 1
 
 
-async def test_a_status_alone_has_no_body(cloud: CloudClient) -> None:
+async def test_a_fault_with_only_a_status_returns_an_empty_body(cloud: CloudClient) -> None:
     await add_project_fault(cloud, {"status": 503})
     response = await cloud.call("POST", "/projects", PROJECT)
     assert (response.status_code, response.content) == (503, b"")

@@ -30,7 +30,7 @@ from tests.fakes.aruba_cloud.harness import (
         ({"image": "LU24-001"}, "Image"),  # only a bootable volume has an image
     ],
 )
-async def test_a_wrong_volume_is_refused(changes: Any, field: str) -> None:
+async def test_a_volume_with_an_invalid_property_is_refused(changes: Any, field: str) -> None:
     cloud, project = await empty_project()
     body = {"metadata": {"name": "disk", **LOCATION}, "properties": VOLUME | changes}
     response = await cloud.call("POST", f"{project.storage}/blockStorages", body)  # `storage` is a path prefix
@@ -38,7 +38,7 @@ async def test_a_wrong_volume_is_refused(changes: Any, field: str) -> None:
     assert [error["field"] for error in response.json()["errors"]] == [field]
 
 
-async def test_a_volume_grows_but_changes_nothing_else() -> None:
+async def test_an_update_can_grow_a_volume_but_not_change_its_type_zone_or_image() -> None:
     cloud, project = await project_with_prerequisites()  # of a server; project["data"] is the URI of a data volume
 
     async def put(**properties: Any) -> Any:
@@ -81,7 +81,7 @@ async def test_a_snapshot_blocks_the_deletion_of_its_volume() -> None:
     assert (await cloud.call("DELETE", project["data"])).status_code == 202
 
 
-async def test_a_project_is_there_at_once_without_a_state(cloud: CloudClient) -> None:
+async def test_a_project_has_no_status_and_is_created_changed_and_deleted_at_once(cloud: CloudClient) -> None:
     body = {"metadata": {"name": "demo", "tags": ["demo-tag"]}, "properties": {"description": "text"}}
     response = await cloud.call("POST", "/projects", body)
     resource = response.json()
@@ -116,7 +116,7 @@ async def test_a_project_cannot_be_deleted_while_it_has_resources() -> None:
     assert (await cloud.call("DELETE", project.uri)).status_code == 204
 
 
-async def test_deleted_resources_are_returned_on_request() -> None:
+async def test_deleted_resources_are_returned_only_with_a_query_parameter() -> None:
     cloud, project = await project_with_prerequisites()
     for name, flag in (("data", "includeDeleted"), ("ip", "ignoreDeletedStatus")):
         await cloud.call("DELETE", project[name])

@@ -1,4 +1,4 @@
-"""Customize and related objects (metacontroller.md §2.2, §4)."""
+"""How the fake Metacontroller calls `customize`, and watches the related objects (metacontroller.md §2.2, §4)."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ def related_names(harness, group="Vpc.net.example.com/v1"):
     ],
 )
 async def test_what_a_rule_selects(rule, expected):
-    """metacontroller.md §4.2, for version v2. A rule that selects nothing still has its group."""
+    """metacontroller.md §4.2, for hooks of version v2. `related` has a key for the kind even if nothing matches."""
     harness = await harness_with_vpcs(VPCS | rule)
     await harness.run_for(1)
     assert related_names(harness) == expected
@@ -70,7 +70,7 @@ async def test_what_a_rule_selects(rule, expected):
 
 
 async def test_related_objects_are_grouped_by_kind_and_keyed_by_namespace_and_name():
-    """metacontroller.md §2.2: the keys of groups and objects."""
+    """metacontroller.md §2.2."""
     harness = await harness_with_vpcs(
         VPCS | {"namespace": "a", "names": ["one"]},
         VPCS | {"namespace": "b", "names": ["three", "absent"]},
@@ -87,7 +87,7 @@ async def test_related_objects_are_grouped_by_kind_and_keyed_by_namespace_and_na
     assert related["Vpc.net.example.com/v1"]["a/one"]["spec"] == {"size": 1}
 
 
-async def test_the_customize_request_has_two_fields():
+async def test_the_customize_request_has_only_the_controller_and_the_parent():
     harness = await harness_with_vpcs(VPCS)
     await harness.run_for(1)
     assert set(harness.calls_to("customize")[0].body) == {"controller", "parent"}
@@ -109,7 +109,7 @@ async def test_a_related_kind_that_nobody_serves_blocks_the_parent():
     assert "can't find resource unicorns" in harness.events()[0]["message"]
 
 
-async def test_a_kind_that_is_not_listed_yet_is_waited_for_without_an_event():
+async def test_sync_waits_for_the_first_list_of_a_related_kind_without_an_event():
     """metacontroller.md §2.6: backoff without an Event."""
     harness = await harness_with_vpcs(VPCS)
     harness.kube.failures = [("GET", "/v1/vpcs", 503)]  # fails one request: method, end of the path, status
@@ -141,7 +141,7 @@ async def test_customize_is_asked_once_a_generation():
         assert harness.metacontroller.calls["subnets", "customize"] == 3
 
 
-async def test_the_rules_of_a_generation_last_20_minutes():
+async def test_the_rules_of_a_generation_are_cached_for_20_minutes():
     harness = await harness_with_vpcs(VPCS | {"namespace": "a"})
     async with harness.running():
         for n in range(14):  # 1400 s, so the rules expire once
@@ -223,7 +223,7 @@ async def test_a_wake_up_is_lost_when_customize_fails():
     assert harness.events() == []
 
 
-async def test_a_slow_customize_delays_every_controller_of_that_kind():
+async def test_a_slow_customize_delays_every_controller_that_watches_the_related_kind():
     """`customize` runs while the shared cache delivers an event, so later events wait for it."""
     harness = MetacontrollerHarness(
         composite_manifest("subnets", hooks=("sync", "customize")), composite_manifest("vpcs", hooks=("sync",))

@@ -16,10 +16,7 @@ pytestmark = pytest.mark.real_time
 
 
 class Variant(NamedTuple):
-    """One way to connect.
-
-    `chain` has the server's certificates. If the kubeconfig must be refused, `refusal` is a part of our message.
-    """
+    """One way to connect. `chain` has the server's certificates, and `refusal` a part of our error, if any."""
 
     config: str = kubeconfig()
     refusal: str = ""
@@ -77,14 +74,14 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
     "an intermediate as the CA": trusting(INTERMEDIATE.pem, chain=(SERVER_OF_INTERMEDIATE,)),
     "an intermediate from the server": Variant(chain=(SERVER_OF_INTERMEDIATE, INTERMEDIATE)),
     "a self-signed server as the CA": trusting(SELF_SIGNED.pem, chain=(SELF_SIGNED,)),
-    "a CA of version 1": trusting(X509_V1_CA.pem, chain=(issue("apiserver", X509_V1_CA, hosts=HOSTS),)),
-    "a bundle with other things": trusting(
+    "an X.509 v1 CA": trusting(X509_V1_CA.pem, chain=(issue("apiserver", X509_V1_CA, hosts=HOSTS),)),
+    "a CA bundle with a comment, a broken certificate and a key": trusting(
         "# è\n", BROKEN_PEM, INTERMEDIATE.key(), CLIENT_CA.pem, CA.pem.replace("\n", "\r\n")
     ),
     "a CA that is no certificate": trusting(BROKEN_PEM, refusal="no certificate in PEM format"),
     "wrapped base64": Variant(kubeconfig({CA_DATA: encodebytes(CA.pem.encode()).decode()})),
     "an expired server": Variant(refusal="has expired", chain=(issue("a", CA, hosts=HOSTS, years=(2020, 2021)),)),
-    "another name": Variant(refusal="is for another name", chain=(DNS_ONLY_CERT,)),
+    "a certificate for another host": Variant(refusal="is for another name", chain=(DNS_ONLY_CERT,)),
     "tls-server-name": Variant(kubeconfig({"tls-server-name": "kube.test"}), chain=(DNS_ONLY_CERT,)),
     "an absolute tls-server-name": Variant(kubeconfig({"tls-server-name": "kube.test."}), chain=(DNS_ONLY_CERT,)),
     "a token and a key without a certificate": Variant(
@@ -101,8 +98,8 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
         CLIENT_OF_INTERMEDIATE.key("TraditionalOpenSSL"),
     ),
     "a PKCS#1 key": with_certificate(RSA_CLIENT.pem.strip(), RSA_CLIENT.key("TraditionalOpenSSL")),
-    "a client of version 1": with_certificate(X509_V1_CLIENT.pem, X509_V1_CLIENT.key()),
-    "another key": with_certificate(CLIENT.pem, X509_V1_CLIENT.key(), refusal="cannot be used with its key"),
+    "an X.509 v1 client certificate": with_certificate(X509_V1_CLIENT.pem, X509_V1_CLIENT.key()),
+    "a mismatched key": with_certificate(CLIENT.pem, X509_V1_CLIENT.key(), refusal="cannot be used with its key"),
     "no key": with_certificate(CLIENT.pem, "", refusal="cannot be used with its key"),
     "a path prefix": Variant(kubeconfig({"server": "https://127.0.0.1:$PORT/k8s/clusters/c-1/?a=b"})),
     "a port that is too large": Variant(kubeconfig({"server": "https://127.0.0.1:99999"}), "not a valid URL"),
@@ -110,7 +107,7 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
     "credentials without TLS": Variant(kubeconfig({"server": "http://127.0.0.1:$PORT"}, plugin()), chain=()),
     "a token file": Variant(kubeconfig(user={"tokenFile": "token", "token": "old"}), files={"token": "new\n"}),
     "a missing token file": Variant(kubeconfig(user={"tokenFile": "token"}), "tokenFile"),
-    "a token for a missing token file": Variant(kubeconfig(user={"tokenFile": "token", "token": "old"})),
+    "a token as the fallback": Variant(kubeconfig(user={"tokenFile": "token", "token": "old"})),
     "a token of two lines": Variant(kubeconfig(user={"token": "made-up\nmade-up"}), "not one line"),
     "a password": Variant(kubeconfig(user={"username": "me", "password": "made-up"})),
     "impersonation": Variant(kubeconfig(user={"token": "t"} | IMPERSONATION)),
@@ -120,9 +117,9 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
         plugin_script(f"{V1}beta1", token="p"), apiVersion=f"{V1}beta1", interactiveMode=""
     ),
     "a plugin of v1alpha1": with_plugin(plugin_script(token="p"), "exec.apiVersion", apiVersion=f"{V1}alpha1"),
-    "a plugin of another version": with_plugin(plugin_script(f"{V1}beta1", token="made-up"), "exec.apiVersion"),
+    "a plugin's wrong version": with_plugin(plugin_script(f"{V1}beta1", token="made-up"), "exec.apiVersion"),
     "a plugin's certificate": with_plugin(plugin_script(clientCertificateData=CLIENT.pem, clientKeyData=CLIENT.key())),
-    "a plugin that needs the cluster": Variant(
+    "a plugin with provideClusterInfo": Variant(
         kubeconfig(EXTENSION, plugin(provideClusterInfo=True)),
         files={"login": plugin_script(V1, CHECK_EXEC_INFO, token="p")},
     ),
@@ -130,7 +127,7 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
     "a plugin that is missing": with_plugin("", "see the wiki", command="./other", installHint="see the wiki"),
     "a plugin that fails": with_plugin("#!/bin/sh\necho made-up; exit 3", "exit code 3"),
     "a plugin that prints nonsense": with_plugin("#!/bin/sh\necho made-up", "printed no token"),
-    "a token before a plugin": Variant(kubeconfig(user=plugin() | {"token": "t"})),
+    "a token overrides a plugin": Variant(kubeconfig(user=plugin() | {"token": "t"})),
     "an HTTP proxy": with_proxy(PROXY),
     "an HTTPS proxy": with_proxy(f"https://{PROXY_LOGIN}@$TLS_PROXY"),
     "a proxy that refuses": with_proxy(
@@ -140,7 +137,7 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
     "a SOCKS proxy with a password": Variant(kubeconfig({"proxy-url": f"socks5://{PROXY_LOGIN}@$SOCKS"})),
     "a SOCKS proxy that refuses": with_proxy("socks5://you:made-up@$SOCKS", "Invalid username/password"),
     "an invalid proxy": with_proxy("ftp://you:made-up@$HTTP", "proxy-url is not the address of a proxy"),
-    "HTTPS_PROXY before https_proxy": with_variables(HTTPS_PROXY="socks5://$SOCKS", https_proxy=PROXY),
+    "HTTPS_PROXY overrides https_proxy": with_variables(HTTPS_PROXY="socks5://$SOCKS", https_proxy=PROXY),
     "https_proxy without a scheme": with_variables(https_proxy=f"{PROXY_LOGIN}@$HTTP", NO_PROXY=f"{ANY_ADDRESS}:1"),
     "other proxy variables": with_variables(HTTP_PROXY=PROXY, ALL_PROXY=PROXY),
     "no proxy for loopback": with_variables("127.0.0.1", HTTPS_PROXY=PROXY),
@@ -150,7 +147,7 @@ VARIANTS = {  # `workstation` replaces $DIR, $PORT, and the addresses of its pro
     "empty, missing and repeated files": with_two_files(
         f":$DIR/missing:{BOTH_FILES}::{BOTH_FILES}", "# nothing\n", kubeconfig()
     ),
-    "the first entry wins as a whole": with_two_files(
+    "users of the same name are not merged": with_two_files(
         BOTH_FILES, kubeconfig(), kubeconfig(user={"token": "u", "as": "root"})
     ),
     "the first current context wins": with_two_files(

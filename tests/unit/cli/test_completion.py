@@ -17,7 +17,7 @@ from hooks.cli.completion.lookup import find_names
 
 
 @pytest.fixture(autouse=True)
-def _no_other_cluster(tmp_path, monkeypatch):
+def _hide_the_developers_cluster(tmp_path, monkeypatch):
     monkeypatch.setenv("KUBECONFIG", str(tmp_path / "kubeconfig"))
     monkeypatch.setenv("HOME", str(tmp_path))
     for name in ("KUBERNETES_SERVICE_HOST", "HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"):
@@ -53,7 +53,7 @@ def complete(capfd, monkeypatch):
         ("kubectl_complete-aruba -n tree plan -o ", "text json markdown :4"),
     ],
 )
-def test_commands_options_and_choices(line, offered, complete):
+def test_commands_options_and_choices_are_offered(line, offered, complete):
     assert complete(line) == offered
 
 
@@ -119,7 +119,7 @@ def test_a_plugin_that_hangs_is_ended_silently(write_kubeconfig, tmp_path, compl
         assert output.read() == ""
 
 
-def test_the_lookup_does_not_load_the_kinds():
+def test_the_name_lookup_does_not_import_the_operators_models():
     script = "import sys, hooks.cli.completion.lookup; print(*sys.modules)"
     imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
     assert [name for name in imported if name.startswith(("hooks.aruba", "hooks.component.model.spec"))] == []

@@ -12,7 +12,7 @@ from hooks.cli.shared import progress
 
 
 class FakeStderr(io.StringIO):
-    """`counted` is set when the expected count is written."""
+    """Records the output, and sets the event `counted` when the expected count is written."""
 
     def __init__(self, terminal=True):
         super().__init__()
@@ -46,7 +46,7 @@ def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
 
 
 @pytest.mark.parametrize("case", ["pipe", "quick", "without rich"])
-def test_a_pipe_a_quick_command_and_an_image_without_the_library_get_nothing(case, monkeypatch):
+def test_no_progress_is_shown_in_a_pipe_for_a_quick_command_or_without_rich(case, monkeypatch):
     if case == "without rich":
         monkeypatch.setitem(sys.modules, "rich", None)
     monkeypatch.setattr(progress, "START_DELAY", 3600)

@@ -1,4 +1,4 @@
-"""Every reader of users' files gives the same for a file that a Windows editor or PowerShell has saved."""
+"""Every reader of users' files gives the same result for a file that a Windows editor or PowerShell has saved."""
 
 from __future__ import annotations
 
@@ -43,13 +43,13 @@ def save(as_windows_saves, tmp_path):  # writes a file as Windows does, and retu
     return write
 
 
-def test_settings_and_keys(save):
+def test_settings_are_read_without_byte_order_marks_and_line_ends(save):
     folder = save("client-id", "me\n").parent
     settings = SettingsWatcher(Settings, None, folder, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}).current
     assert (settings.client_id, settings.client_secret) == ("me", "example")
 
 
-def test_the_api_key_of_install(save, as_windows_saves):
+def test_install_reads_the_api_key_from_a_secret_a_file_and_a_variable(save, as_windows_saves):
     key = Credential("me", "example")
     assert from_secret({"client-id": as_windows_saves("me\n"), "client-secret": as_windows_saves("example")}) == key
     assert read_offered_key(str(save("id", "me\n")), None, {"ARUBA_CLIENT_SECRET": "\ufeffexample\r"}) == key
@@ -71,13 +71,13 @@ def test_a_kubeconfig_and_the_files_that_it_names(save, as_windows_saves):
     assert parse_untrusted(decode_text(as_windows_saves(inline))).authority == CA
 
 
-def test_a_certificate_and_timings(save, capsys):
+def test_a_ca_file_and_the_simulators_timings_are_read(save, capsys):
     assert main(["controllers", "--base-url", "https://hooks.test", "--ca-file", str(save("ca", f"# è\n{CA}"))]) == 0
     assert "\\r" not in capsys.readouterr().out  # YAML would escape a carriage return
-    assert load_timings(str(save("t", "VPC: {create: 3 reads}\n"))) != load_timings("fast")  # the simulator's timings
+    assert load_timings(str(save("t", "VPC: {create: 3 reads}\n"))) != load_timings("fast")
 
 
-def test_journals_saved_on_windows_are_read(save, tmp_path):
+def test_the_journals_of_probe_and_undelete_are_read(save, tmp_path):
     probe = ProbeJournal.begin("account", EPOCH)
     assert ProbeJournal.load(save("probe.json", probe.model_dump_json(indent=2))) == probe
     journal = UndeleteJournal("server", {"XDG_STATE_HOME": str(tmp_path)})
@@ -96,7 +96,7 @@ SOURCES = {
         "b.yaml": "[",
         "c.json": "{}",
     },
-    "settings": {
+    "folder with a configuration file": {
         "a.yaml.t": config_map_template(".a"),
         ".component-config.yaml": "templateSuffix: .t\nvalues: {a: 1}\n",
     },

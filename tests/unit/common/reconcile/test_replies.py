@@ -1,4 +1,4 @@
-"""Whether a call shows the status of the last reply (CURRENT), the one before (BEHIND), or needs a read (UNKNOWN)."""
+"""Whether a webhook call has the status of our last reply (CURRENT) or the previous status (BEHIND), or is UNKNOWN."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def test_after_a_lost_reply_at_most_one_call_counts_as_behind() -> None:
     assert replies.classify(parent_in_call(version="1", phase="Pending")) is CallFreshness.UNKNOWN
 
 
-def test_the_same_status_in_another_version_may_have_overwritten_a_newer_one() -> None:
+def test_the_same_status_in_another_resource_version_may_have_overwritten_a_newer_one() -> None:
     replies = ReplyCache(lambda: 0.0)
     replies.record(parent_in_call(version="2", phase="Creating"), CREATING_REPLY)
     assert replies.classify(parent_in_call(version="2", phase="Creating")) is CallFreshness.CURRENT
@@ -48,7 +48,7 @@ def test_the_same_status_in_another_version_may_have_overwritten_a_newer_one() -
     ("requeue", "lag", "freshness"),  # a reply may be lost after half its requeue time, or after 10 s at most
     [(30, 9, CallFreshness.BEHIND), (8, 7.9, CallFreshness.UNKNOWN), (300, 11, CallFreshness.UNKNOWN)],
 )
-def test_a_slow_cache_needs_no_read_unless_the_call_may_be_the_requeue(
+def test_a_call_with_the_old_status_is_behind_only_until_the_reply_may_have_been_lost(
     requeue: int, lag: float, freshness: CallFreshness
 ) -> None:
     now = 0.0

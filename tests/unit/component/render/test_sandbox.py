@@ -1,4 +1,4 @@
-"""Hostile charts and kustomizations get a clear error, and harm nobody else."""
+"""Hostile charts and kustomizations get a clear error, and do not affect other renders."""
 
 from __future__ import annotations
 
@@ -42,8 +42,8 @@ def kustomization(text, **more):
 
 REFUSED = {
     "recursion": (chart(a='{{ define "a" }}{{ include "a" . }}{{ end }}\n{{ include "a" . }}'), "templates/a.yaml"),
-    "environment": (chart(a='{{ env "HOME" }}'), 'templates/a.yaml, line 1: function "env" not defined'),
-    "aliases": (chart(a=ALIAS_BOMB), "templates/a.yaml, document 1: document contains excessive aliasing"),
+    "environment variable": (chart(a='{{ env "HOME" }}'), 'templates/a.yaml, line 1: function "env" not defined'),
+    "YAML alias bomb": (chart(a=ALIAS_BOMB), "templates/a.yaml, document 1: document contains excessive aliasing"),
     "gzip bomb": (chart() | {"charts/a.tgz": gzip.compress(bytes(2**22))}, "charts/a.tgz: "),
     "list of values": (chart() | {"values.yaml": "- a"}, "values.yaml: this is a list, but an object is needed"),
     "missing subchart": (chart(meta={"dependencies": [{"name": "db"}]}), '"db" is not in the folder charts'),
@@ -53,9 +53,9 @@ REFUSED = {
         kustomization(f"configMapGenerator: [{{name: a, files: [t={TOKEN_PATH}]}}]"),
         f'kustomization.yaml, line 2: "{TOKEN_PATH}" in configMapGenerator.files is outside the source',
     ),
-    "base": (kustomization("resources: [../../etc]"), "is outside the source"),
+    "base outside the source": (kustomization("resources: [../../etc]"), "is outside the source"),
     "URL": (kustomization(f"resources: ['{URL}']"), "is a remote address"),
-    "URL in other letters": (kustomization(f"Patches: [{{PATH: '{URL}'}}]"), "is a remote address"),
+    "URL under keys in upper case": (kustomization(f"Patches: [{{PATH: '{URL}'}}]"), "is a remote address"),
     "URL in a base": (kustomization("bases: [b]", **{"b/Kustomization": f"crds: ['{URL}']"}), "is a remote address"),
     "URL in a plugin": (kustomization("transformers: [p]", p=URL_PLUGIN), "is a remote address"),
     "URL in an inline plugin": (kustomization(f"transformers: [{json.dumps(URL_PLUGIN)}]"), "is a remote address"),
@@ -75,7 +75,7 @@ REFUSED = {
     "plugins that need themselves": (kustomization("transformers: [.]"), "remove this cycle"),
     "file that looks like a URL": (kustomization("resources: ['http:a']", **{"http:a": ""}), "is a remote address"),
     "git": (kustomization("resources: ['git@example.org:a/b.git']"), "is a remote address"),
-    "program": (
+    "external plugin": (
         kustomization("generators: [p]", p="{apiVersion: a/v1, kind: Run, metadata: {name: a}}"),
         "does not run plugins such as Run",
     ),
@@ -83,7 +83,7 @@ REFUSED = {
 }
 MEMORY_ERROR = "rendering exceeded its memory limit, and stopped near templates/a.yaml, line 2"
 STOPPED_BY_LIMITS = {
-    "doubling": (chart(a='{{ $x := "x" }}\n{{ range 99 }}{{ $x = repeat 8 $x }}{{ end }}'), MEMORY_ERROR),
+    "growing text": (chart(a='{{ $x := "x" }}\n{{ range 99 }}{{ $x = repeat 8 $x }}{{ end }}'), MEMORY_ERROR),
     "one huge text": (chart(a='\n{{ repeat 9000000000 "x" }}'), MEMORY_ERROR),
     "huge in a function": (chart(a="\n{{ randBytes 9000000000 }}"), "line 2: randBytes: the result is too large"),
     "endless": (
@@ -115,7 +115,7 @@ def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
 @pytest.mark.sweep
 @pytest.mark.real_time
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because no other system limits the memory")
-async def test_the_workers_are_as_before_after_all_hostile_input():
+async def test_hostile_input_changes_neither_later_results_nor_the_memory_of_the_workers():
     workers = [WorkerProcess(), WorkerProcess()]
     normal = build_render_job(chart(a=config_map_template("bitwiseOr 1 2")))
     async with aclosing(WorkerPool(workers, seconds=120, trace=120)) as pool:  # `trace`: the run that finds the line
@@ -148,7 +148,7 @@ async def test_all_libraries_and_kustomize_work_inside_the_sandbox():
 
 @pytest.mark.sweep
 @pytest.mark.real_time
-async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped():
+async def test_a_health_check_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped():
     async def evaluate(pool, expression):
         rules = [{"apiVersion": "v1", "kind": "Thing", "current": expression}]
         spec = {"sourceRef": {}, "healthCheckExprs": rules}
@@ -163,7 +163,7 @@ async def test_an_expression_runs_inside_the_sandbox_and_a_costly_one_is_stopped
         assert await evaluate(WorkerPool(pool.workers, seconds=0.5, trace=0.5), endless) == TOO_COSTLY
 
 
-def test_a_schema_reads_no_other_document(tmp_path):
+def test_a_values_schema_loads_no_referenced_file_or_url(tmp_path):
     (tmp_path / "schema.json").write_text("false")
     schema = {
         "$schema": URL,

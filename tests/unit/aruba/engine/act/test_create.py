@@ -48,7 +48,7 @@ class ClockCorrectingKube:
 
 
 class CountingCloud(FakeCloud):
-    """Accepts every create and counts them, whatever its `leave_by`, the latest time to send a request."""
+    """Accepts and counts every create. It ignores `leave_by`, the latest time at which a request may be sent."""
 
     creates = 0
 
@@ -61,7 +61,7 @@ class CountingCloud(FakeCloud):
 
 
 @pytest.mark.parametrize(("clock_error", "creates"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])  # error in seconds
-async def test_nothing_is_sent_if_the_fence_shows_that_the_clock_was_wrong(clock_error: int, creates: int) -> None:
+async def test_no_create_is_sent_if_the_annotation_got_a_wrong_time(clock_error: int, creates: int) -> None:
     """The annotation would have the wrong age, so another replica could send a second request too early."""
     # "none UID" means that the object intends a create, but has not sent it.
     subject = object_under_test("VPC", annotations={"create-pending": f"none {UID}"})
