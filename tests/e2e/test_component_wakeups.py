@@ -1,4 +1,4 @@
-"""Checks what the watches of sources, and deletions that do not wait, assume of a real API server and a real Helm."""
+"""Checks with a real API server and Helm how sources are watched, and that a late update undoes no deletion."""
 
 from __future__ import annotations
 

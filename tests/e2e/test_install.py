@@ -59,12 +59,15 @@ async def _troubleshoot(env: InstallEnvironment) -> None:
         return ""
 
     await follow_page(
-        env, "docs/troubleshooting.md", ["The operator is down"], {" logs ": logs_as_get, "--raw": check_port}
+        env,
+        "docs/troubleshooting.md",
+        ["The operator is down"],
+        {" logs ": logs_as_get, "--raw": check_port},
     )
 
 
 @pytest.mark.field_case(61, 107)
-async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path: Path) -> None:
+async def test_an_upgrade_a_credential_rotation_and_a_reinstallation_lose_nothing(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
         printed = await install_with_helm(env)
         assert "fail" not in printed.partition("aruba-hooks doctor")[2]
@@ -80,8 +83,7 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
         assert await env.cloud_writes() == calls
         await env.sh(HELM_INSTALL)
         await env.sh("kubectl wait --for=delete -f tree.yaml --timeout=90s")
-        # The three objects of tree.yaml.
-        assert [call.split()[0] for call in (await env.cloud_writes())[len(calls) :]] == ["DELETE"] * 3
+        assert [call.split()[0] for call in (await env.cloud_writes())[len(calls) :]] == ["DELETE"] * 3  # of tree.yaml
         await create_project_tree(env)
         await follow_page(env, UNINSTALL_GUIDE, ["Aruba operator: delete the cloud resources"])
         assert await env.cloud_resources() == []
@@ -89,7 +91,7 @@ async def test_an_upgrade_a_rotation_and_a_reinstallation_lose_nothing(tmp_path:
 
 
 async def _rotate_credentials(env: InstallEnvironment) -> None:
-    """Follows the guide, and checks that the old token is rejected and that the operator works with the new token."""
+    """Rotates the API key and the webhook token. Checks that the old token is rejected and the new one works."""
     old = await read_hook_token(env)
     await follow_page(env, "docs/operate/rotate.md", ["The API key", "The webhook token"])
     await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=60s")

@@ -52,8 +52,8 @@ async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path:
 
 
 async def _install(env: InstallEnvironment) -> None:
-    async def replace_manifests(_command: str) -> str:
-        """The manifests are in a public repository, so they are replaced, with the page's flags."""
+    async def install_metacontroller_offline(_command: str) -> str:
+        """Installs Metacontroller with the page's flags, without fetching the manifests from its public repository."""
         (patch,) = yaml.safe_load((env.folder / "engine" / "kustomization.yaml").read_text())["patches"]
         await install_metacontroller(env, yaml.safe_load(patch["patch"])[0]["value"])
         return ""
@@ -65,7 +65,7 @@ async def _install(env: InstallEnvironment) -> None:
         ["1. Install the Aruba operator"],
         {"helm install": skip_command, "rollout status": skip_command},
     )
-    instead = {"kubectl apply -k engine": replace_manifests}
+    instead = {"kubectl apply -k engine": install_metacontroller_offline}
     printed = await follow_page(env, PAGE, SECTIONS, instead, lambda name, text: _with_simulator(env, name, text))
     assert "fail" not in printed.partition("aruba-hooks doctor")[2]
 
@@ -82,7 +82,6 @@ def _with_simulator(env: InstallEnvironment, name: str, text: str) -> str:
 
 
 def _leave_observe_mode(env: InstallEnvironment) -> None:
-    """Changes the mode as the page says."""
     file = env.folder / "aruba" / "kustomization.yaml"
     assert "mode: observe" in file.read_text()
     file.write_text(file.read_text().replace("mode: observe", "mode: manage"))
@@ -100,7 +99,7 @@ async def _add_groups(env: InstallEnvironment) -> None:
 
 
 async def _rotate_token(env: InstallEnvironment) -> None:
-    """Checks that the new token works and that the old one is rejected."""
+    """Rotates the webhook token, and checks that the webhooks accept the new token and reject the old one."""
     old = await read_hook_token(env)
     section = "Rotating the token with kustomize"
     without_helm = (step.text for step in steps(INSTALL_REFERENCE) if step.section == section)

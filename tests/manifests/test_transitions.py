@@ -31,7 +31,7 @@ OTHER_VALUES = {
 
 
 def rejected_fields(*arguments: Any) -> list[str]:
-    """Leaves out the rules about fields that exclude each other, since these tests change one field at a time."""
+    """Returns the fields whose CEL rules reject an update, except rules about fields that exclude each other."""
     return [
         path
         for path in objects.rejected_fields(*arguments)
@@ -40,7 +40,7 @@ def rejected_fields(*arguments: Any) -> list[str]:
 
 
 def active_object(kind: str, **status: Any) -> dict[str, Any]:
-    """Returns the full sample with this status. Its cloud resource exists only if it has a `resourceID`."""
+    """Returns the kind's sample with all fields, and this status. Its resource exists only with a `resourceID`."""
     item = samples(CATALOG[kind])["full"]
     return {**item, "status": {"phase": "Active", **status}}
 
@@ -105,7 +105,7 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
             if mutability_of(CATALOG[kind], field) in (Mutability.FREE, Mutability.REPLACES):
                 check_mutable(crd_of[kind], kind, field.name)
             elif field.to is not None:  # a reference
-                check_reference_can_be_renamed(crd_of[kind], kind, field.name)
+                check_reference_can_name_another_object(crd_of[kind], kind, field.name)
                 if field.optional and field.inherited is None:  # `inherited`: it defaults to that of another object
                     check_cannot_be_added_or_removed(crd_of[kind], kind, field.name)
             elif mutability_of(CATALOG[kind], field) in (Mutability.BOUND, Mutability.RESIZES):
@@ -129,7 +129,7 @@ def check_immutable_once_created(crd, kind, name):
         assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == refused
 
 
-def check_reference_can_be_renamed(crd, kind, name):
+def check_reference_can_name_another_object(crd, kind, name):
     old = with_field(active_object(kind, resourceID="abc"), name, {"name": "before"})
     assert rejected_fields(crd, old, with_field(old, name, OTHER_VALUES["object"])) == []
 

@@ -1,4 +1,4 @@
-"""Follows the advice of `release` and `probe`, and that of `doctor` about single objects."""
+"""Follows the advice of `finalizers --remove` (the module `release`), of `probe`, and of `doctor` about objects."""
 
 from __future__ import annotations
 
@@ -96,7 +96,7 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 @asynccontextmanager
 async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder:
-        # The CRDs of the release at this commit, which runs Helm hooks as waves.
+        # The CRDs of an earlier version of the operator, which would run the Helm hook again after a downgrade.
         older = _read_older_crds(str(extract_release("166ccbf", Path(folder), "component-operator/crds")))
     async with running_operator_and_job_recorder() as (user, _):
         await user.install_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
@@ -128,9 +128,9 @@ async def stuck_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
 
 CASES = [
-    Case(STOP_CONTROLLERS, "active", release_with_active_controllers, (Tool.HAND, Tool.FLUX)),
-    Case(CLEAN_UP, "time limit", unfinished_probe),
-    Case(doctor.SUSPEND, "upgrade hook", upgraded_chart),
+    Case(STOP_CONTROLLERS, "controllers still active", release_with_active_controllers, (Tool.HAND, Tool.FLUX)),
+    Case(CLEAN_UP, "probe timed out", unfinished_probe),
+    Case(doctor.SUSPEND, "a downgrade would run a Helm hook", upgraded_chart),
     Case(EXPLAIN, "unknown kind", stuck_component),
 ]
 

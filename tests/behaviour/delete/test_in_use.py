@@ -91,7 +91,7 @@ async def test_a_deletion_continues_when_the_server_detaches_the_resource(field:
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("field", sorted(DETACHABLE))
-async def test_a_resource_in_deletion_is_not_attached(field: str) -> None:
+async def test_a_resource_that_is_being_deleted_is_not_attached(field: str) -> None:
     """An edit names an address or volume that is being deleted. The server says so and keeps running."""
     kind, name = DETACHABLE[field]
     async with running_system() as system:
@@ -113,8 +113,7 @@ async def test_a_resource_in_deletion_is_not_attached(field: str) -> None:
         assert await system.writes(since) == []
 
 
-async def test_an_address_is_not_replaced_by_one_in_deletion() -> None:
-    """The server keeps its address until the new one can be attached."""
+async def test_an_elastic_ip_is_not_replaced_by_one_that_is_being_deleted() -> None:
     async with running_system() as system:
         await create_server_stack(system)
         [address] = [item for item in stack_of("full") if item["kind"] == "ElasticIP"]
@@ -150,7 +149,7 @@ async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
 
 @pytest.mark.quick
 async def test_volumes_and_addresses_name_their_users() -> None:
-    """The annotation is there when the server is Active, and disappears when its deletion starts."""
+    """The annotation `used-by` names the server once it is Active, and is removed when its deletion starts."""
     async with running_system() as system:
         await create_server_stack(system)
         for item in await system.objects():
@@ -178,7 +177,7 @@ async def test_a_volume_names_all_servers_that_want_it() -> None:
         assert await used_by(system, "BlockStorage", "shop-data") == f"CloudServer default/second, {SERVER}"
 
 
-async def test_state_and_user_are_shown_within_seconds() -> None:
+async def test_cloud_state_and_used_by_are_updated_within_seconds() -> None:
     """`kubectl get -o wide` shows which server uses a volume or address, and no server after a detach."""
     async with running_system() as system:
         await system.apply_until_active(*stack_of("full"))
@@ -206,7 +205,7 @@ async def has_detached_volumes(system: System) -> bool:
 
 
 async def test_used_objects_and_their_users_do_not_trigger_each_other_endlessly() -> None:
-    """Used objects and their users wake each other. After a change, no call follows until the next resync."""
+    """A change of a server starts passes of the objects that it uses, and the reverse. These passes must end."""
     async with running_system() as system:
         await create_server_stack(system)
         calls = system.metacontroller.calls.total()  # the number of webhook calls
@@ -216,7 +215,7 @@ async def test_used_objects_and_their_users_do_not_trigger_each_other_endlessly(
 
 
 async def test_the_deletion_of_a_volume_in_use_can_be_taken_back() -> None:
-    """As docs/troubleshooting.md says. The server runs on, and nothing is sent to the cloud."""
+    """Orphans the volume and adopts it again, as docs/troubleshooting.md says. Nothing is written to the cloud."""
     async with running_system() as system:
         since = await create_server_stack(system)
         [volume] = [item for item in stack_of("full") if item["metadata"]["name"] == "shop-data"]

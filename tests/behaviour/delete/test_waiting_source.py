@@ -1,4 +1,4 @@
-"""Tests that a waiting deletion of a volume or database keeps the backups that were deleted with it."""
+"""Tests that while the deletion of a volume or database waits, so does the deletion of its backups."""
 
 from __future__ import annotations
 
@@ -65,7 +65,7 @@ async def test_a_protected_backup_blocks_the_deletion_of_the_other_backups_of_it
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("deleted", ["all manifests", "adopted Project"])
-async def test_a_database_without_an_object_keeps_the_backups_of_its_server(deleted: str) -> None:
+async def test_a_database_without_an_object_blocks_the_deletion_of_dbaas_and_backups(deleted: str) -> None:
     async with running_system() as system:
         manifests, project = [*shop.database_server(), database_backup()], await adopted_project(system)
         await shop.apply_and_wait(system, project, *NETWORK, *manifests)
@@ -78,7 +78,7 @@ async def test_a_database_without_an_object_keeps_the_backups_of_its_server(dele
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("deleted", ["all manifests", "adopted Project"])
 @pytest.mark.parametrize("kind", ["Snapshot", "Backup"])
-async def test_a_copy_without_an_object_keeps_everything_that_was_deleted_with_its_volume(
+async def test_a_copy_without_an_object_blocks_the_deletion_of_its_volume_and_the_other_copies(
     kind: str, deleted: str
 ) -> None:
     async with running_system() as system:
@@ -121,7 +121,7 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
         await until_objects_are_gone(system, BACKUP, VOLUME)
 
 
-async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
+async def test_the_deletion_of_a_backup_waits_for_its_protected_volume_after_the_volume_is_renamed() -> None:
     async with running_system() as system:
         await shop.apply_and_wait(system, PROJECT, *shop.volume_and_backup())
         await system.apply(cloud_object("BlockStorage", "disk", shop.volume_and_backup()[0]["spec"], moved_from="shop"))
@@ -134,7 +134,7 @@ async def test_a_backup_finds_its_source_after_a_finished_rename() -> None:
         await until_objects_are_gone(system, BACKUP, ("BlockStorage", "disk"))
 
 
-async def test_an_adopted_project_checks_for_a_database_that_must_be_kept() -> None:
+async def test_a_database_with_the_orphan_policy_blocks_the_deletion_of_an_adopted_project() -> None:
     async with running_system() as system:
         await shop.apply_and_wait(
             system,

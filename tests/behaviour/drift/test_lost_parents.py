@@ -1,4 +1,4 @@
-"""Tests that the objects that depend on a lost resource read the cloud at once, and are recreated with it."""
+"""Tests that the children of a lost resource (deleted in the console) notice at once, and are recreated with it."""
 
 from __future__ import annotations
 
@@ -81,7 +81,7 @@ async def test_a_child_that_notices_the_loss_first_does_not_wait_for_its_backoff
 
 
 @pytest.mark.kinds("DBaaSGrant")
-async def test_nothing_inside_a_lost_server_stays_ready() -> None:
+async def test_no_database_user_or_grant_of_a_lost_dbaas_stays_ready() -> None:
     async with running_system() as system:
         await create_with_parents(system, "DBaaSGrant", annotations={})
         await delete_in_console(system, "DBaaS", noticed_by="DBaaS")

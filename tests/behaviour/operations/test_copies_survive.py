@@ -1,7 +1,8 @@
 """A copy (a backup or snapshot) of a BackupSchedule outlives its source, its schedule, its Namespace and its cluster.
 
-The numbers in `run_nights` and `copy_name` are days of July 2026. `schedule()` is named `nightly` and keeps two copies.
-`stem` is the schedule's name in the names of its copies. Within `RESYNC_SECONDS` seconds, every object gets a pass.
+Runs and copies are numbered by their day in July 2026. `schedule()` is named `nightly` and keeps two copies. `stem` is
+the schedule's name in the names of its copies. Within `RESYNC_SECONDS` seconds, every object gets a pass.
+`reason_and_message` reads a schedule's Ready reason and status message. *Saved objects* are a backup of the cluster.
 """
 
 from __future__ import annotations
@@ -64,8 +65,8 @@ async def end_restore(system):
     await system.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
 
 
-async def run_nights_in_both(first, second, *days):
-    """Lets the second cluster run on these nights. The cloud has the clock of the first cluster."""
+async def run_second_on_days(first, second, *days):
+    """Runs the second cluster's schedules on these days. The cloud has the clock of the first cluster."""
     for day in days:
         set_clock(first, f"2026-07-{day:02}T02:24:00Z")
         await run_on_july_days(second, day)
@@ -105,7 +106,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
             await end_restore(second)
             for kind in ("DBaaS", "DBaaSDatabase") if way == "saved" else ():  # as their messages advise
                 await second.annotate(kind, "shop", on_external_delete="recreate")
-            await run_nights_in_both(first, second, 5, 6, 7)
+            await run_second_on_days(first, second, 5, 6, 7)
             await until_all_ready(second)
             *_, create = await first.calls(method="POST", path="blockStorages")
             assert (await second.status("Backup", copy_name(4)))["resourceID"] in str(create["requestBody"])
@@ -118,8 +119,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
 
 @pytest.mark.parametrize("kind", [pytest.param("Backup", marks=pytest.mark.quick), "Snapshot", "DBaaSBackup"])
 @pytest.mark.sample(1)
-async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_that_was_kept(kind):
-    """The kept copy is that of day 2, which has deletion protection."""
+async def test_a_schedule_restored_from_git_applies_retention_to_its_copies_except_a_protected_one(kind):
     async with running_system() as first:
         await create_schedule(first, schedule(kind=kind))
         await run_on_july_days(first, 2)
@@ -133,7 +133,7 @@ async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_th
             await restore(second, *kinds.prerequisites(kind), requested)
             status = await second.status(SCHEDULE, "nightly")
             assert (status["copies"], status["lastCompleteCopy"]) == (2, copy_name(4))
-            await run_nights_in_both(first, second, 5)  # a copy that retention deletes during the restore stays deleted
+            await run_second_on_days(first, second, 5)  # a copy that retention deletes during the restore stays deleted
             assert await copy_names(second, kind) == copy_names_of_days(2, 4, 5)
             assert len(await resource_ids(first, kind)) == 3
             assert f"outside the retention, and are kept until you delete them: {kind} {copy_name(2)}" in str(
@@ -143,7 +143,7 @@ async def test_a_schedule_from_git_continues_with_its_copies_but_not_with_one_th
             await second.until(lambda: has_no_resources(first), within=900, every=5)
 
 
-async def test_a_schedule_is_not_ready_until_its_copies_are_reconnected():
+async def test_a_restored_schedule_is_not_ready_until_it_has_found_its_copies_in_the_cloud():
     async with running_system() as first:
         await create_schedule(first)
         await run_on_july_days(first, 2)
@@ -176,7 +176,7 @@ async def test_saved_copies_that_are_applied_after_their_schedule_keep_their_pro
             await databases.until_reason_message(second, "Backup", "DeletionBlocked", copy_name(2))
 
 
-async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentioned():
+async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_listed_in_its_message():
     """An earlier release wrote no such tags, and the cloud may drop those of a database backup."""
     async with running_system() as first:
         await first.set_quirks(databaseBackupDropsTags=True)
@@ -195,7 +195,7 @@ async def test_copies_without_the_tags_of_a_schedule_are_found_by_name_or_mentio
             assert await copy_names(second, "DBaaSBackup") == []
 
 
-async def test_an_orphaned_copy_is_mentioned_but_not_taken_back_and_other_teams_see_nothing():
+async def test_an_orphaned_copy_is_not_adopted_again_and_is_reported_only_in_its_own_namespace():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
         await create_schedule(system, schedule(keep=1))
         await system.annotate("Namespace", "default", allow_references_from="*")
@@ -232,7 +232,7 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
         async with new_cluster(first) as second:
             await restore(second, schedule(kind="DBaaSBackup", keep=1), saved=saved)
             await end_restore(second)
-            await run_nights_in_both(first, second, 4)
+            await run_second_on_days(first, second, 4)
             days = (2, 4) if cloud_shows_dates else (2, 3, 4)
             assert await copy_names(second, "DBaaSBackup") == copy_names_of_days(*days)
             _, message = await reason_and_message(second)
@@ -264,7 +264,7 @@ async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name(
 
 @pytest.mark.parametrize("protected", [pytest.param("BlockStorage", marks=pytest.mark.quick), "Namespace", "DBaaS"])
 @pytest.mark.sample(1)
-async def test_protection_reaches_the_copies_and_retention_continues(protected):
+async def test_copies_inherit_deletion_protection_but_retention_still_deletes_them(protected):
     kind = "DBaaSBackup" if protected == "DBaaS" else "Backup"
     async with running_system() as system:
         await create_schedule(system, schedule(kind=kind, keep=1))
@@ -279,7 +279,7 @@ async def test_protection_reaches_the_copies_and_retention_continues(protected):
         await system.until(lambda: has_no_resources(system, kind))
 
 
-async def test_the_protection_of_a_volume_also_reaches_the_copies_of_its_lost_data():
+async def test_the_protection_of_a_recreated_volume_also_covers_the_copies_of_the_lost_volume():
     async with running_system() as system:
         await create_schedule(system)
         await run_on_july_days(system, 2)

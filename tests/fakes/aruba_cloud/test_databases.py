@@ -1,4 +1,4 @@
-"""The simulated database service, with its databases, users and grants."""
+"""The simulated DBaaS, with databases, users and grants. hooks/fakes/aruba_cloud/quirks.py defines the quirks."""
 
 from __future__ import annotations
 

@@ -100,7 +100,7 @@ async def test_a_subnet_needs_a_private_network_of_its_own(network: str, message
     assert response.json()["errors"][0]["message"].startswith(message)
 
 
-async def test_the_platform_completes_a_basic_subnet() -> None:
+async def test_the_cloud_chooses_the_network_and_dhcp_range_of_a_basic_subnet() -> None:
     cloud, project = await project_with_prerequisites()
     for network in ("192.168.0", "192.168.1"):
         uri = await cloud.create(
@@ -155,13 +155,13 @@ async def test_dhcp_must_fit_the_network(dhcp: Any) -> None:
         ({"target": {"kind": "SecurityGroup", "value": "/x/y"}}, "Target.Value"),
     ],
 )
-async def test_a_wrong_rule_is_refused(changes: Any, field: str) -> None:
+async def test_an_invalid_security_rule_is_refused(changes: Any, field: str) -> None:
     cloud, project = await project_with_prerequisites()
     assert error_fields(await post(cloud, f"{project['group']}/securityRules", RULE | changes)) == [field]
 
 
 @pytest.mark.parametrize("port", ["22", "80-90", "*"])
-async def test_a_rule_comes_back_in_the_platforms_spelling(port: str) -> None:
+async def test_a_rule_is_returned_with_protocol_and_target_kind_in_upper_case(port: str) -> None:
     cloud, project = await project_with_prerequisites()
     response = await post(cloud, f"{project['group']}/securityRules", RULE | {"protocol": "tcp", "port": port})
     resource = response.json()["properties"]
@@ -184,7 +184,7 @@ async def test_a_rule_put_takes_no_location_and_answers_with_the_port_as_an_obje
     assert resource["properties"]["port"] == "22"
 
 
-async def test_a_group_with_rules_or_servers_cannot_be_deleted() -> None:
+async def test_a_security_group_with_rules_or_servers_cannot_be_deleted() -> None:
     cloud, project = await project_with_server()
     rule = await cloud.create(f"{project['group']}/securityRules", "ssh-in", RULE, has_location=False)
     assert "can't be deleted because" in (await cloud.call("DELETE", project["group"])).json()["errors"][0]["message"]

@@ -1,6 +1,6 @@
 """The quirks: settings of the simulator for behaviour of the real cloud that is not known for certain.
 
-The defaults follow reports from the live cloud (aruba-api.md §14).
+hooks/fakes/aruba_cloud/quirks.py defines each, in snake case. The defaults follow the live cloud (aruba-api.md §14).
 """
 
 from __future__ import annotations
@@ -70,7 +70,7 @@ async def test_a_list_may_show_less_than_a_get() -> None:
 
 
 @pytest.mark.parametrize(("keeps_range", "expected"), [(False, "192.168.0.0/24"), (True, "192.168.99.0/24")])
-async def test_the_platform_chooses_the_range_of_a_basic_subnet(keeps_range: bool, expected: str) -> None:
+async def test_a_basic_subnet_gets_the_requested_range_only_with_the_quirk(keeps_range: bool, expected: str) -> None:
     cloud, project = await project_with_prerequisites(basicKeepsRange=keeps_range)
     requested = {"type": "Basic", "network": {"address": "192.168.99.0/24"}}
     response = await post(cloud, f"{project['vpc']}/subnets", requested)
@@ -126,7 +126,7 @@ async def test_a_new_server_may_look_active_and_cloud_init_can_stop_it(plain_use
     assert (await cloud.get(uri))["status"]["state"] == final_state
 
 
-async def test_a_duplicate_name_and_a_second_association_may_be_refused() -> None:
+async def test_a_duplicate_name_and_associating_a_subnet_twice_may_be_refused() -> None:
     cloud, project = await project_with_server(refuseSecondAssociate=True)
     assert (await post(cloud, f"{project.network}/elasticIps", {}, "public-ip")).status_code == 400  # a taken name
     again = {"subnetsToAssociate": [project.ref("subnet")]}
@@ -135,7 +135,7 @@ async def test_a_duplicate_name_and_a_second_association_may_be_refused() -> Non
     assert {"name": "CSO1I1", "cpu": 1, "ram": 1} in catalog["values"]
 
 
-async def test_the_first_resources_may_become_defaults_and_a_server_may_take_its_volume() -> None:
+async def test_the_first_subnet_and_group_may_be_defaults_and_a_boot_volume_deleted_with_its_server() -> None:
     cloud, project = await project_with_server(
         firstSubnetDefault=True, firstGroupDefault=True, serverTakesVolumes="boot"
     )

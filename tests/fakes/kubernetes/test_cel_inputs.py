@@ -1,4 +1,4 @@
-"""A rule that has passed runs again when anything that it reads changes."""
+"""The fake API server evaluates a CEL rule that has passed again when anything that the rule reads changes."""
 
 from __future__ import annotations
 

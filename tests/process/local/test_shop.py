@@ -22,7 +22,7 @@ EXAMPLE = REPO_ROOT / "examples/shop"
 
 
 @pytest.mark.sweep
-def test_the_shop_becomes_ready_and_follows_its_files(new_reader: GuideReader) -> None:
+def test_the_shop_becomes_ready_and_edits_of_its_files_are_deployed(new_reader: GuideReader) -> None:
     start, apply = (step for step in steps(PAGE) if step.section.startswith("1."))
     new_reader.start(start.text)
     new_reader.follow(apply)
@@ -51,7 +51,7 @@ def test_copying_the_example_refuses_a_non_empty_folder(tmp_path: Path, capsys: 
     assert [file.read_text() for file in tmp_path.iterdir()] == ["mine"]
 
 
-def test_ignored_files_and_those_of_local_mode_are_not_served(tmp_path: Path) -> None:
+def test_the_served_repository_omits_gitignored_files_and_the_state_folder(tmp_path: Path) -> None:
     for name in (".git/HEAD", ".venv/pyvenv.cfg", "state/log", "states/a.yaml", ".gitignore"):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(".venv/")

@@ -1,4 +1,4 @@
-"""The hook routes: the form of their replies, the errors for invalid calls, and what they log and count."""
+"""The webhook routes: the form of their replies, the errors for invalid calls, and what they log and count."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ async def test_the_engine_gets_the_object_its_related_ones_and_a_deadline():
 
 
 @pytest.mark.parametrize(("delay", "header"), [(3, "3"), (0, "1"), (-4, "1"), (1.2, "2")])
-async def test_busy_becomes_a_429_with_whole_seconds_above_zero(harness, delay, header):
+async def test_retry_later_becomes_a_429_with_whole_seconds_above_zero(harness, delay, header):
     harness.engine.sync_reply = RetryLater(delay, "a create is pending")
     response = await harness.post("sync")
     assert (response.status_code, response.headers["retry-after"]) == (429, header)
@@ -96,11 +96,11 @@ def _bad_bodies():
         yield "no " + ".".join(path), json.dumps(hook_call(parent)).encode()
     for name, change in {
         "empty uid": {"metadata": {**vpc()["metadata"], "uid": ""}},
-        "uid number": {"metadata": {**vpc()["metadata"], "uid": 7}},
-        "labels list": {"metadata": {**vpc()["metadata"], "labels": ["a"]}},
-        "spec list": {"spec": []},
-        "spec null": {"spec": None},
-        "status text": {"status": "Active"},
+        "uid is a number": {"metadata": {**vpc()["metadata"], "uid": 7}},
+        "labels are a list": {"metadata": {**vpc()["metadata"], "labels": ["a"]}},
+        "spec is a list": {"spec": []},
+        "spec is null": {"spec": None},
+        "status is a string": {"status": "Active"},
         "another kind": {"kind": "Subnet"},
         "another version": {"apiVersion": "arubacloud.com/v9"},
         "another group": {"apiVersion": "example.com/v1alpha1"},
@@ -109,8 +109,8 @@ def _bad_bodies():
     whole = json.dumps(hook_call()).encode()
     yield from (("truncated", whole[:-20]), ("empty", b""), ("null", b"null"), ("a list", b"[]"), ("text", b"hello"))
     yield from (("not utf-8", whole.replace(b"net-a", b"net\xff")), ("too deep", _deeply_nested_call(100_000)))
-    yield "children null", json.dumps(hook_call(children=None)).encode()
-    yield "finalizing text", json.dumps(hook_call(finalizing="perhaps")).encode()
+    yield "children are null", json.dumps(hook_call(children=None)).encode()
+    yield "finalizing is a string", json.dumps(hook_call(finalizing="perhaps")).encode()
 
 
 INVALID_BODIES = dict(_bad_bodies())
@@ -134,7 +134,7 @@ async def test_customize_also_rejects_invalid_calls(harness, name):
 async def test_an_error_names_the_field_but_not_its_value(harness):
     response = await harness.post("sync", hook_call(vpc(spec="s3cr3t-value")))
     assert "parent.spec" in response.json()["error"]
-    assert "s3cr3t" not in response.text + harness.log_stream.getvalue()  # `lines` is the raw log
+    assert "s3cr3t" not in response.text + harness.log_stream.getvalue()
 
 
 async def test_moderate_nesting_is_accepted(harness):
@@ -191,13 +191,13 @@ async def test_a_reply_that_is_not_valid_json_gets_a_500(harness):
         ("POST", "/healthz", 405),
     ],
 )
-async def test_unknown_paths_and_methods_get_an_error_in_the_usual_form(method, path, status):
+async def test_unknown_paths_and_methods_get_a_json_error_with_a_hint(method, path, status):
     response = await WebhookHarness().client.request(method, path)
     assert response.status_code == status
     assert set(response.json()) == {"error", "hint"}
 
 
-async def test_each_pass_writes_one_log_line_and_one_sample(harness):
+async def test_each_pass_writes_one_log_line_and_is_counted_once_in_the_metrics(harness):
     creating = [{"type": "Creating", "status": "True", "reason": "Synchronizing"}]
     harness.engine.sync_reply = SyncReply(
         status={"phase": "Active", "conditions": [{"type": "Active", "status": "True", "reason": "Done"}]}

@@ -1,4 +1,4 @@
-"""The rows of a listing share their equal parts, and still say what the API said."""
+"""The rows of a listing share equal JSON values in memory, without any change to their content."""
 
 import json
 

@@ -86,7 +86,7 @@ async def test_an_old_credential_is_refreshed_in_the_background(harness: CacheHa
 
 
 @pytest.mark.field_case(75)
-async def test_during_an_outage_the_old_credential_serves_for_an_hour(harness: CacheHarness) -> None:
+async def test_during_a_vault_outage_the_cached_credential_is_used_for_an_hour(harness: CacheHarness) -> None:
     await harness.get_credential()
     harness.results["t-1"] = VAULT_SEALED
     for _ in range(3590):  # until just before the credential expires
@@ -123,7 +123,7 @@ async def test_a_missing_credential_is_looked_up_less_and_less_often() -> None:
 @pytest.mark.field_case(79)
 async def test_a_rejected_credential_is_looked_up_again_once(harness: CacheHarness) -> None:
     await harness.get_credential()
-    await asyncio.sleep(REJECTED_BACKOFF)  # the shortest time between two lookups after a rejection
+    await asyncio.sleep(REJECTED_BACKOFF)  # the shortest time between lookups when the cloud rejects a credential
     harness.results["t-1"] = successful_lookup(SECOND_KEY)
     for _ in range(100):
         harness.cache.report_rejected("t-1", FIRST_KEY)

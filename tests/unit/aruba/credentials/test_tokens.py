@@ -47,11 +47,11 @@ async def look_up_without_thread(look_up, tenant):
 
 @pytest.mark.field_case(79)
 async def test_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
-    """100 requests are in flight when the credential is replaced. None fails, and one lookup and one token suffice."""
+    """100 requests are in flight when the credential is replaced. None of them fails."""
     harness, vault = CloudHarness(), FakeVault(Credential("id-1", "secret-1"))
     cloud = harness.new_client(TenantCredentialCache(vault.look_up, CacheAges, harness.clock, look_up_without_thread))
     assert await cloud.write("t-100", CREATE, harness.deadline()) == Live({})  # success, with an empty body
-    await asyncio.sleep(REJECTED_BACKOFF)  # the shortest time between two lookups after a rejection
+    await asyncio.sleep(REJECTED_BACKOFF)  # the shortest time between Vault lookups that a 401 causes
     vault.credentials, harness.keycloak.clients = Credential("id-2", "secret-2"), {"id-2": "secret-2"}
     harness.api.handler = lambda request: Reply(401 if request.bearer_token == "token-1" else 200, {}, delay=0.02)
     responses = await asyncio.gather(*(cloud.write("t-100", CREATE, harness.deadline()) for _ in range(100)))

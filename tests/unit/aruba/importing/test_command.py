@@ -23,7 +23,7 @@ SECRET = "aruba-local-secret"
 
 
 class CloudWithProject:
-    """A project with resources, and the environment variables for the command."""
+    """A simulated cloud with one project and its resources. `admin` changes or reads them as the console would."""
 
     def __init__(self):
         self.simulator = Simulator(SystemClock())
@@ -87,7 +87,7 @@ def test_manifests_go_to_stdout_and_the_api_is_only_read(cloud, capsys):
     assert {call["method"] for call in cloud.calls()} == {"GET"}
 
 
-def test_left_out_resources_are_in_both_outputs_and_the_exit_code_is_1(cloud, capsys):
+def test_resources_that_cannot_be_imported_are_named_on_stdout_and_stderr_with_exit_code_1(cloud, capsys):
     cloud.admin("POST", f"resources/{cloud.foreign.id('KeyPair', 'Ops-Laptop')}", {"properties": {"value": None}})
     cloud.admin("POST", f"resources/{cloud.foreign.id('ElasticIP', 'Spare-Ip')}", {"state": "Failed"})
     code, out, err = run_import(capsys, "--project", cloud.project)
@@ -137,13 +137,13 @@ def test_an_invalid_output_directory_is_rejected(cloud, capsys, tmp_path):
 
 
 @pytest.mark.parametrize("project", ["f" * 24, "../secrets", "Shop Prod"])
-def test_an_unknown_project_ends_with_2_and_one_line(cloud, capsys, project):
+def test_an_unknown_project_gives_exit_code_2_and_one_error_line(cloud, capsys, project):
     code, out, err = run_import(capsys, "--project", project)
     assert (code, out, err.count("\n")) == (2, "", 1)
     assert project in err
 
 
-def test_the_message_about_an_unknown_project(cloud, capsys):
+def test_the_error_for_an_unknown_project_names_both_possible_causes(cloud, capsys):
     result = run_import(capsys, "--project", "f" * 24)
     assert "was not found: it does not exist, or this API key has no access to it" in result.err
 
@@ -157,7 +157,7 @@ def test_settings_can_come_from_files_as_for_serve(cloud, capsys, monkeypatch, t
     assert run_import(capsys, "--project", cloud.project, "--secret-dir", str(tmp_path)).code == 0
 
 
-def test_wrong_credentials_end_with_2_and_one_line(cloud, capsys, monkeypatch):
+def test_wrong_credentials_give_exit_code_2_and_one_error_line(cloud, capsys, monkeypatch):
     monkeypatch.setenv("ARUBA_CLIENT_ID", "nobody")
     code, out, err = run_import(capsys, "--project", cloud.project)
     assert (code, out, err.count("\n")) == (2, "", 1)
@@ -230,7 +230,7 @@ def printed_commands(err):
 
 
 @pytest.mark.parametrize("output", ["-", "imp"])
-def test_the_steps_allow_the_adoption_of_a_database_before_they_apply(cloud, capsys, monkeypatch, tmp_path, output):
+def test_the_printed_steps_allow_adopting_a_database_before_the_apply(cloud, capsys, monkeypatch, tmp_path, output):
     monkeypatch.chdir(tmp_path)
     add_database_server(cloud)
     code, _, err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--output", output)
@@ -263,13 +263,13 @@ def test_the_printed_steps_keep_the_existing_grants_of_the_namespaces(cloud, cap
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
 
 
-def test_without_manifests_it_advises_no_apply(cloud, capsys, tmp_path):
+def test_an_import_that_yields_no_manifests_prints_no_kubectl_command(cloud, capsys, tmp_path):
     cloud.admin("POST", f"resources/{cloud.project}", {"metadata": {"tags": [owner_tag("another-object")]}})
     code, _, err = run_import(capsys, "--project", cloud.project, "--output", str(tmp_path))
     assert (code, "nothing to apply" in err, "kubectl" in err) == (1, True, False)
 
 
-def test_without_the_cluster_there_are_manifests_and_an_exit_code_that_stops_scripts(
+def test_with_a_missing_kubeconfig_the_manifests_are_printed_but_the_exit_code_is_2(
     cloud, capsys, monkeypatch, tmp_path
 ):
     monkeypatch.setenv("KUBECONFIG", "/nowhere")

@@ -28,12 +28,12 @@ def test_yaml_files_below_the_path(path, names):
     assert [item["kind"] for item in render_objects(FILES, path=path)] == names
 
 
-def test_an_empty_source_is_an_empty_set():
+def test_an_empty_source_renders_no_objects():
     assert render_objects({}) == []
 
 
 @pytest.mark.parametrize("path", ["c", "b/a", "z.yaml", "b/cc"])
-def test_a_missing_folder_is_named(path):
+def test_the_error_names_a_missing_folder(path):
     with pytest.raises(BadInput, match=f'spec.path "{path}": no such folder in the source'):
         build_render_job(FILES, path=path)
 
