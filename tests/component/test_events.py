@@ -1,4 +1,4 @@
-"""Events on Components and on their objects."""
+"""Events on Components and on their dependents. The setting `events="all"` also reports progress and each write."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ async def test_ready_is_reported_again_after_an_error(cluster, user, replicas) -
     await user.install(config_map("a"), requeueInterval="10s")
     if replicas == 2:
         cluster.start_hooks()  # a second replica gets the calls for a while
-    fault = refuse(cluster, "GET", "/configmaps")
+    fault = refuse(cluster, "GET", "/configmaps")  # Kubernetes responds to the operator with 403
     await user.until_status("Error")
     assert metric_values(await scrape(cluster), "reconcile_errors_total", type="403")
     cluster.net.hosts[HOOKS] = cluster.operator.app  # back to the first replica
@@ -102,7 +102,7 @@ async def test_an_object_gets_an_event_for_each_write_and_one_for_all_equal_refu
         ),
     ],
 )
-async def test_steps_and_writes_get_events_only_on_request(
+async def test_progress_and_successful_writes_get_events_only_with_the_setting_all(
     setting: dict, component_reasons: str, object_reasons: str
 ) -> None:
     async with running_components(**setting) as cluster:
@@ -113,7 +113,7 @@ async def test_steps_and_writes_get_events_only_on_request(
         await user.until_status("Error")
         fault.remove()
         await user.until_ready(revision=2)
-        await user.remove()
+        await user.remove()  # deletes the Component and its Blueprint
         assert [reason for reason, _ in groupby(await reasons(user, "Component"))] == component_reasons.split()
         assert await reasons(user, "ConfigMap") == object_reasons.split()
 
@@ -144,7 +144,7 @@ async def test_an_account_that_may_not_write_events_costs_one_request_in_five_mi
         assert senders == ["system:serviceaccount:default:deployer"] * 2  # one before the sleep, and one after it
 
 
-async def test_a_cluster_that_hangs_gets_one_event_for_each_component_and_delays_no_others() -> None:
+async def test_a_hanging_remote_cluster_gets_one_event_per_component_and_delays_no_other_events() -> None:
     async with running_components(events="all") as cluster:
         user, _ = cluster.user(), add_cluster(cluster)
         remote_receiver = EventReceiver(cluster, "far.test", status=201, delay=30)

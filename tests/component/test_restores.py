@@ -29,7 +29,7 @@ async def test_only_the_secrets_and_the_lease_of_the_earlier_component_are_delet
 
     await user.install_files(chart(a=config_map("a"), bye=hook_job("bye", "pre-delete")), rollback={"history": 2})
     backed_up, (app,) = await secrets_and_leases(), await cluster.list(COMPONENT)
-    assert len(backed_up) == 3  # the history, the delete hooks and the Lease
+    assert len(backed_up) == 3  # the Secrets with the history and the delete hooks, and the Lease
     await user.delete_and_wait("Component", "app")
     await user.apply(component("other"))
     await asyncio.sleep(5)

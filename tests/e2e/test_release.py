@@ -116,7 +116,7 @@ async def test_a_published_release_has_images_that_serve_and_charts_that_name_th
     assert f"left out {image_prefix}/component-operator for arm64: " in checkout.make("release-charts")
     assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=published).count(": OK") == 7  # OCI-DIGESTS, no OCI archives
     assert f"## {__version__} " in (published / "NOTES.md").read_text()
-    # An attempt with another commit has left a chart under the version's name, and a draft.
+    # An attempt with another commit has left a chart with this version in the registry, and a draft release.
     earlier = f"oci-archive:{built}/component-operator-{__version__}.chart.oci.tar"
     target = f"docker://{image_prefix}/charts/component-operator:{__version__}"
     run("skopeo", "copy", "--dest-tls-verify=false", earlier, target)
@@ -173,7 +173,7 @@ def check_contents(container: str, operator: str, sbom: str) -> None:
 
 
 def check_publishing_again(checkout: Checkout, built: Path) -> None:
-    """The same images give the same files. Another commit is refused."""
+    """Checks that publishing the same images again keeps the release, and that another commit is refused."""
     assert f"kept the release {TAG}" in checkout.make("release-charts", "release-page")
     (checkout.folder / "README.md").write_text("changed")
     assert "only a commit can be published" in checkout.make("release-images", code=2)
@@ -197,7 +197,7 @@ async def check_image_serves(container: str, operator: str, mounts: Path) -> Non
         async with AsyncClient(base_url=await read_url(process), timeout=REAL_TIMEOUT) as client:
             assert (await client.get("/readyz")).status_code == 200
             plural = "projects" if operator == "aruba" else "components"
-            assert (await client.post(f"/v2/{plural}/sync", json={})).status_code == 400  # served, but empty
+            assert (await client.post(f"/v2/{plural}/sync", json={})).status_code == 400  # the body is invalid
     finally:
         with suppress(ProcessLookupError):
             os.kill(pid, signal.SIGTERM)

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.aruba.model.marks import CONNECTION
+from hooks.aruba.model.marks import CONNECTION  # the type of the Secrets that the Aruba operator writes
 from hooks.cli.local.repository import read_repository
 from hooks.cli.local.stack import serve_app, start_task
 from hooks.common.clock import SystemClock
@@ -19,7 +19,7 @@ from hooks.fakes.source_controller import SourceController
 from tests.e2e.flux.definitions import flux_definitions
 from tests.e2e.install_environment import FAST_METACONTROLLER_FLAGS, InstallEnvironment, install_environment
 from tests.e2e.pages import follow_page
-from tests.e2e.test_databases import DISABLE_DATABASES, KUBECTL_AS_OPERATOR
+from tests.e2e.test_databases import DISABLE_DATABASES, KUBECTL_AS_OPERATOR  # command lines of helm and kubectl
 from tests.e2e.test_install_command import API_KEY_FLAGS, write_settings_file
 from tests.support.pages import REPO_ROOT
 
@@ -49,7 +49,7 @@ async def install(env: InstallEnvironment, stack: AsyncExitStack) -> None:
     await follow_page(env, PAGE, ["2. Move it to a cluster", "Check the result"], instead)
 
 
-async def assert_the_access_to_secrets_is_narrow(env: InstallEnvironment) -> None:
+async def assert_operator_is_denied_other_secrets(env: InstallEnvironment) -> None:
     for write in ("create secret generic other", "annotate secret shop-password a=b", "delete secret shop-password"):
         assert f"only Secrets of the type {CONNECTION}" in await env.sh(
             f"{KUBECTL_AS_OPERATOR} -n shop-dev {write}", fails=True
@@ -71,7 +71,7 @@ async def until_component_state(env: InstallEnvironment, namespace: str, name: s
 
 
 async def prod_pod_images(env: InstallEnvironment) -> dict[str, str]:
-    """Returns the image of each Pod of prod that is not ending, by its name."""
+    """Returns the image of each Pod of prod that is not terminating, by the Pod's name."""
     items = (await env.kube.get("/api/v1/namespaces/shop-prod/pods")).json()["items"]
     live = (item for item in items if "deletionTimestamp" not in item["metadata"])
     return {item["metadata"]["name"]: item["spec"]["containers"][0]["image"] for item in live}
@@ -103,7 +103,7 @@ async def lose_and_restore_data(env: InstallEnvironment, project: str) -> None:
 async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env, AsyncExitStack() as stack:
         await install(env, stack)
-        await assert_the_access_to_secrets_is_narrow(env)
+        await assert_operator_is_denied_other_secrets(env)
         await env.sh("kubectl -n shop-dev annotate backupschedule nightly arubacloud.com/run-at=now")
         [project] = await resource_ids(env, "shop-prod", "projects")
         created, writes = await resources_of(env, project), await env.cloud_writes()

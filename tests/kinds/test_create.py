@@ -1,4 +1,4 @@
-"""Every kind: create and delete, missing references, flags, a crash after the create (create-protocol.md §15.2)."""
+"""Every kind: create, delete, missing references, boolean API options and a crash (create-protocol.md §15.2)."""
 
 from __future__ import annotations
 
@@ -28,7 +28,6 @@ async def create_until_active(system: System, items: list[Object]) -> Object:
 
 
 def expected_resource_count(items: list[Object]) -> int:
-    """Returns the number of cloud resources for these objects."""
     return sum(1 + kind_data(item["kind"]).extra_resources for item in items)  # the cloud adds resources to some kinds
 
 
@@ -45,8 +44,8 @@ async def test_an_object_is_created_and_deleted(kind: str, full: bool) -> None:
         sent_tags = {*row["tags"], *row.get("droppedTags", ())}  # the cloud drops the tags of a SecurityRule
         assert sent_tags - owner_tags(row) == set(live["spec"].get("tags", ()))
         assert len(await system.resources()) == expected_resource_count(items)
-        await assert_no_rejected_writes(system)
-        await delete_all(system, seeded_rng(1))  # in a random order
+        await assert_no_rejected_writes(system)  # the cloud has accepted every write
+        await delete_all(system, seeded_rng(1))  # in a random order; checks that the cloud has no leftovers
 
 
 @pytest.mark.quick
@@ -108,7 +107,7 @@ async def test_a_crash_after_the_post_creates_no_second_resource(kind: str) -> N
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_create_and_delete_contain_every_flag_that_the_api_declares(kind: str) -> None:
-    """The operator leaves no dangerous default to the cloud (aruba-api.md §8.10)."""
+    """The operator sends each boolean option, since the cloud's defaults can be dangerous (aruba-api.md §8.10)."""
     async with running_system() as system:
         since = await last_call_number(system)
         await kinds.create_subject(system, kind)

@@ -39,10 +39,10 @@ async def has_new_resource(system: System, kind: str, old_id: str) -> bool:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # a restore overwrites data, so it is repeated only with a new consent
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_recreated(kind: str) -> None:
-    """This is the default (`recreated`) if no data is lost with the resource. Other kinds need the annotation."""
+    """Kinds without data or an address do this by default (`recreated`). Others need `on-external-delete`."""
     async with running_system(environ=FAST_POLLING) as system:
         await create_with_policy(system, kind, on_external_delete="" if kind_data(kind).recreated else "recreate")
         lost_id = await delete_in_cloud(system, kind)
@@ -56,7 +56,7 @@ async def test_a_lost_resource_is_recreated(kind: str) -> None:
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.sample(6)
 async def test_a_lost_resource_is_reported(kind: str) -> None:
-    """The message has the lost ID and nothing is created. With the annotation, the operator creates a new resource."""
+    """The message has the lost ID and nothing is created. `on-external-delete: recreate` creates a resource."""
     async with running_system(environ=FAST_POLLING) as system:
         await create_with_policy(system, kind, on_external_delete="report" if kind_data(kind).recreated else "")
         writes = len(await system.writes())
@@ -79,7 +79,7 @@ async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> Non
         await create_with_policy(system, kind, on_external_delete="report")
         await delete_in_cloud(system, kind)
         await system.delete("Project", "shop")
-        await until_all_deleted(system)
+        await until_all_deleted(system)  # also checks that the cloud has no leftovers
 
 
 @pytest.mark.quick
@@ -99,7 +99,7 @@ async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
         await system.delete("CloudServer", "shop")
         await system.until(lambda: is_only_project_left(system), within=60)
         assert [row["kind"] for row in await system.resources()] == ["Project"]
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # the cloud has accepted every write
 
 
 async def is_only_project_left(system: System) -> bool:

@@ -35,7 +35,7 @@ def test_the_controller_of_a_kind_has_the_expected_resync_period_urls_and_timeou
     }
 
 
-def test_the_rights_of_the_hooks(catalog):
+def test_the_rbac_permissions_of_the_webhooks(catalog):
     account, role, binding = webhooks_rbac(operator_names(catalog))
     assert account["metadata"] == {"name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
     assert role["rules"] == [
@@ -54,7 +54,7 @@ def test_the_rights_of_the_hooks(catalog):
     assert binding["subjects"] == [{"kind": "ServiceAccount", **account["metadata"]}]
 
 
-def test_the_rights_of_metacontroller(catalog):
+def test_the_rbac_permissions_of_metacontroller(catalog):
     (role,) = metacontroller_rbac(operator_names(catalog))
     allowed = {(r["apiGroups"][0], name): set(r["verbs"]) for r in role["rules"] for name in r["resources"]}
     read = {"get", "list", "watch"}

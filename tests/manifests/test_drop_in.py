@@ -1,4 +1,4 @@
-"""The schemas accept every value that the Go operator's schemas accept. Its fields are listed here by hand."""
+"""The schemas accept every value that the Go operator's schemas accept. `crd_of` has our CRDs by kind."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from hooks.aruba.model.tenant import TENANT
+from hooks.aruba.model.tenant import TENANT  # the pattern of `spec.tenant` in our CRDs
 from tests.manifests.objects import top_level_schema, validation_errors
 from tests.support.go_samples import sample_names, samples
 from tests.support.kinds import GO_OPERATOR_KINDS

@@ -49,11 +49,11 @@ def test_references_are_replaced_by_their_schema():
     assert field_schema(list[Inner])["items"]["properties"] == inner["properties"]
 
 
-def test_the_description_of_the_field_has_priority():
+def test_the_description_of_a_field_overrides_that_of_its_model():
     assert field_schema(Annotated[Inner, Field(description="This one\n  here.")])["description"] == "This one here."
 
 
-def test_exclusive_bounds_become_flags():
+def test_exclusive_bounds_become_bounds_with_boolean_keywords():
     schema = field_schema(Annotated[int, Field(gt=0, lt=10)])
     assert schema["minimum"] == 0
     assert schema["exclusiveMinimum"] is True

@@ -18,7 +18,7 @@ def which_with_failing_docker(folder):
     return lambda name: shutil.which(name, path=folder)
 
 
-def test_a_chart_of_another_version_is_refused(tmp_path, capsys):
+def test_a_chart_whose_version_differs_from_pyproject_toml_is_refused(tmp_path, capsys):
     (tmp_path / "pyproject.toml").write_text('[project]\nversion = "9.0.0"')
     (tmp_path / "helm").symlink_to(REPO_ROOT / "helm")
     assert build_release(tmp_path, tmp_path / "dist", find=lambda _name: None) == 1

@@ -49,7 +49,7 @@ def assert_status_is_printable(item: Object) -> None:
 
 
 async def assert_reports_are_intact(system: System) -> None:
-    """Checks conditions, Events and the log."""
+    """Checks that conditions and Events are short and printable, and that no log line is forged or huge."""
     for item in await system.objects():
         assert_status_is_printable(item)
     for event in await system.events():
@@ -91,7 +91,7 @@ async def test_text_from_the_token_endpoint_is_made_harmless(status: int) -> Non
 
 async def test_text_from_vault_is_made_harmless() -> None:
     """A proxy in front of Vault can return any text."""
-    async with two_tenants() as system:
+    async with two_tenants() as system:  # Vault mode, with API keys for OWN_TENANT and one other tenant
         system.vault.down = HOSTILE  # each call fails with this text
         await system.apply(kinds.subject("Project"))
         await until_message(system, "Project", "%s %(x)s {0}")
@@ -116,7 +116,7 @@ async def test_text_in_annotations_is_made_harmless(annotation: str) -> None:
 
 
 async def test_text_in_the_state_of_a_resource_is_made_harmless() -> None:
-    """The platform's reason for a failure appears in the message."""
+    """The cloud's reason for a failure appears in the message."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": HOSTILE})

@@ -1,4 +1,4 @@
-"""What all kinds have in common: errors, lists, routing and quirks (aruba-api.md §5, §13)."""
+"""The simulator's errors, lists and routing (aruba-api.md §5, §13). Its quirks.py defines each quirk used here."""
 
 from __future__ import annotations
 
@@ -164,7 +164,7 @@ async def test_a_new_resource_is_invisible_during_the_lag(cloud: CloudClient) ->
     assert (await cloud.get("/projects"))["total"] == 1
 
 
-async def test_a_dependency_is_not_found_during_the_read_lag() -> None:
+async def test_a_referenced_resource_is_not_found_during_the_read_lag() -> None:
     cloud, project = await project_with_prerequisites()
     await asyncio.sleep(1000)  # the prerequisites are then older than the lag
     await cloud.set_quirks(readLag=1000)
@@ -200,7 +200,7 @@ async def test_the_response_to_a_create_may_have_no_body(cloud: CloudClient, qui
 async def test_a_second_delete_follows_its_quirk(quirk: int | None, while_deleting: int, after_deletion: int) -> None:
     cloud, project = await project_with_prerequisites()
     await cloud.set_quirks(secondDelete=quirk)  # the status for a resource that is already being deleted
-    assert (await cloud.call("DELETE", project["ip"])).status_code == 202
+    assert (await cloud.call("DELETE", project["ip"])).status_code == 202  # the URI of its Elastic IP
     assert (await cloud.call("DELETE", project["ip"])).status_code == while_deleting
     await cloud.finish_transitions()
     assert (await cloud.call("DELETE", project["ip"])).status_code == after_deletion
@@ -266,7 +266,7 @@ async def test_a_new_project_may_contain_a_preset_vpc(cloud: CloudClient) -> Non
     assert (await cloud.call("DELETE", project.uri)).status_code == 400
 
 
-async def test_a_deleted_rule_may_be_shown_for_a_while() -> None:
+async def test_a_deleted_security_rule_may_be_readable_for_a_while() -> None:
     cloud, project = await project_with_prerequisites()
     await cloud.set_quirks(deletedRuleLag=60)
     rule = {"direction": "Egress", "protocol": "ANY", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}

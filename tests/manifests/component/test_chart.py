@@ -12,7 +12,7 @@ from pydantic.alias_generators import to_camel
 
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.component.manifests.rbac import operator_rbac
-from hooks.component.manifests.values import VALUES
+from hooks.component.manifests.values import VALUES  # the declarations of the chart's values
 from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
 from hooks.component.settings import Settings
 from hooks.manifests import all_controllers
@@ -64,7 +64,7 @@ NON_DEFAULTS = {  # a value for each setting
 }
 
 
-def installed(values):  # the objects that the chart renders; nothing is installed
+def rendered(values):
     return render(merged(REQUIRED_VALUES, values), *COMPONENT_RELEASE)
 
 
@@ -75,7 +75,7 @@ def settings(found):
 
 
 def test_kubernetes_and_helm_lint_accept_everything():
-    found = installed(VALUES_WITH_ALL_FEATURES)
+    found = rendered(VALUES_WITH_ALL_FEATURES)
     for item in found:
         if item["kind"] not in KINDS_WITHOUT_SCHEMA | {"PrometheusRule", "CustomResourceDefinition"}:
             assert schema_errors(json.dumps(item, sort_keys=True)) == (), item["kind"]
@@ -93,7 +93,7 @@ def test_values_reach_every_setting():
     assert settings(render(IMAGE | values, *COMPONENT_RELEASE)) == replace(Settings(hook_auth="none"), **NON_DEFAULTS)
 
 
-def test_the_page_names_the_value_of_every_setting():
+def test_the_settings_page_names_the_chart_value_of_every_setting():
     lines = (REPO_ROOT / "docs/reference/component-operator/settings.md").read_text().splitlines()
     values = [line.split("|")[-2].strip(" `") for line in lines if line.startswith("| `")]  # the last column
     for spec, value in zip(Settings.all_fields(), values, strict=True):
@@ -113,7 +113,7 @@ def controller_specs(found):
 
 
 def test_only_tmp_is_writable():
-    spec = pod_spec(installed({}))
+    spec = pod_spec(rendered({}))
     (container,) = spec["containers"]
     assert container["securityContext"]["readOnlyRootFilesystem"]
     assert [mount for mount in container["volumeMounts"] if not mount.get("readOnly")] == [
@@ -122,19 +122,19 @@ def test_only_tmp_is_writable():
     assert {"name": "scratch", "emptyDir": {"sizeLimit": "1Gi"}} in spec["volumes"]
 
 
-def test_no_release_can_replace_the_key_or_delete_the_crds():
+def test_no_helm_release_can_replace_the_random_key_or_delete_the_crds():
     """The operator creates the Secret with its random key itself."""
     assert render_chart(VALUES_WITH_ALL_FEATURES, *COMPONENT_RELEASE) == render_chart(
         VALUES_WITH_ALL_FEATURES, *COMPONENT_RELEASE
     )
-    assert of_kind("Secret", installed(VALUES_WITH_ALL_FEATURES)) == []
-    crds = of_kind("CustomResourceDefinition", installed({}))  # Component, Blueprint and BlueprintVersion
+    assert of_kind("Secret", rendered(VALUES_WITH_ALL_FEATURES)) == []
+    crds = of_kind("CustomResourceDefinition", rendered({}))  # Component, Blueprint and BlueprintVersion
     assert [crd["metadata"]["annotations"]["helm.sh/resource-policy"] for crd in crds] == ["keep"] * 3
-    assert of_kind("CustomResourceDefinition", installed(nested("crds.install", False))) == []
+    assert of_kind("CustomResourceDefinition", rendered(nested("crds.install", False))) == []
 
 
 @pytest.mark.parametrize("namespaces", [[], ["shop", "123", "component-system"]])
-def test_the_rights_are_those_that_other_tests_give_the_hooks(namespaces):
+def test_the_roles_of_the_webhooks_are_the_generated_ones(namespaces):
     def rights(found):
         return {
             (item["kind"], item["metadata"].get("namespace"), item["metadata"]["name"]): item | {"metadata": None}
@@ -142,7 +142,7 @@ def test_the_rights_are_those_that_other_tests_give_the_hooks(namespaces):
             if "Role" in item["kind"] and item["metadata"]["name"].startswith(ACCOUNT)
         }
 
-    found = rights(installed(RESTRICTED | nested("rbac.namespaces", namespaces)))
+    found = rights(rendered(RESTRICTED | nested("rbac.namespaces", namespaces)))
     assert found == rights(operator_rbac(operator_names(), namespaces))
     wildcards = [rule for item in found.values() for rule in item.get("rules", ()) if "*" in str(rule)]
     assert [(rule["apiGroups"], rule["verbs"]) for rule in wildcards] == [
@@ -151,7 +151,7 @@ def test_the_rights_are_those_that_other_tests_give_the_hooks(namespaces):
 
 
 def test_metacontroller_may_watch_the_watched_resources():
-    role = only("ClusterRole", installed(nested("options.watched", NON_DEFAULTS["watched"])), METACONTROLLER_ROLE)
+    role = only("ClusterRole", rendered(nested("options.watched", NON_DEFAULTS["watched"])), METACONTROLLER_ROLE)
     assert role["rules"][-2:] == [
         {"apiGroups": [""], "resources": ["configmaps"], "verbs": ["get", "list", "watch"]},
         {"apiGroups": ["networking.k8s.io"], "resources": ["ingresses"], "verbs": ["get", "list", "watch"]},
@@ -159,14 +159,14 @@ def test_metacontroller_may_watch_the_watched_resources():
 
 
 def test_no_service_selects_the_pod_that_checks_an_uninstallation():
-    found = installed({})
+    found = rendered({})
     for service in of_kind("Service", found):
         assert not service["spec"]["selector"].items() <= only("Pod", found)["metadata"]["labels"].items()
 
 
-def test_monitoring_is_optional_and_has_the_files_unchanged():
-    assert not {"ServiceMonitor", "PrometheusRule", "ConfigMap"} & {item["kind"] for item in installed({})}
-    found = installed(VALUES_WITH_ALL_FEATURES)
+def test_monitoring_is_optional_and_embeds_the_alerts_and_the_dashboard_unchanged():
+    assert not {"ServiceMonitor", "PrometheusRule", "ConfigMap"} & {item["kind"] for item in rendered({})}
+    found = rendered(VALUES_WITH_ALL_FEATURES)
     assert only("PrometheusRule", found)["spec"] == yaml.safe_load((CHART / "monitoring/alerts.yaml").read_text())
     assert list(only("ConfigMap", found)["data"].values()) == [(CHART / "monitoring/dashboard.json").read_text()]
     assert only("ServiceMonitor", found)["spec"]["endpoints"][0]["honorLabels"], "the alerts name the Namespace"
@@ -189,4 +189,4 @@ def test_monitoring_is_optional_and_has_the_files_unchanged():
 )
 def test_values_that_cannot_work_or_are_not_safe_are_refused(path, value, message):
     with pytest.raises(helm_python.HelmError, match=message):
-        installed(nested(path, value))
+        rendered(nested(path, value))

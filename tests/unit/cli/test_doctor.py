@@ -17,7 +17,7 @@ from hooks.manifests import webhooks_rbac
 from tests.support import kinds
 from tests.support.time import LoopClock
 from tests.support.types import Object
-from tests.unit.cli import installed
+from tests.unit.cli import installed  # the API paths and objects of a complete installation
 from tests.unit.cli.installed import InstalledCluster, api_error
 
 VPC_CRD = f"{installed.CRDS}/vpcs.arubacloud.com"
@@ -31,7 +31,6 @@ def problems(findings: list[Finding]) -> list[Finding]:
 
 
 async def only_problem(installation: InstalledCluster) -> Finding:
-    """Returns the only finding that is not OK."""
     (found,) = problems(await installation.run_doctor())
     return found
 
@@ -99,7 +98,7 @@ def _not_served(live: Object) -> None:
         (_not_served, "does not serve v1alpha1"),
     ],
 )
-async def test_a_crd_of_another_version_is_a_failure(installation, change: Any, words: str) -> None:
+async def test_a_crd_that_is_incomplete_or_unusable_is_a_failure(installation, change: Any, words: str) -> None:
     installation.paths[VPC_CRD] = deepcopy(installation.paths[VPC_CRD])
     change(installation.paths[VPC_CRD])
     found = await only_problem(installation)
@@ -136,7 +135,7 @@ async def test_metacontroller_is_not_installed(installation) -> None:
     assert "compositecontrollers is missing" in crd.what
 
 
-async def test_a_controller_without_finalize(installation) -> None:
+async def test_a_composite_controller_without_the_finalize_webhook_is_a_failure(installation) -> None:
     del _controller_of(installation, "vpcs")["spec"]["hooks"]["finalize"]
     found = await only_problem(installation)
     assert found.level is Level.FAIL
@@ -158,7 +157,7 @@ async def test_a_webhook_can_be_given_as_a_service(installation) -> None:
     assert problems(await installation.run_doctor()) == []
 
 
-async def test_a_short_timeout_is_a_warning(installation) -> None:
+async def test_a_short_webhook_timeout_is_a_warning(installation) -> None:
     _controller_of(installation, "vpcs")["spec"]["hooks"]["sync"]["webhook"]["timeout"] = "10s"
     found = await only_problem(installation)
     assert found.level is Level.WARN
@@ -217,7 +216,7 @@ async def test_reasons_and_notes_from_readyz_are_reported(installation) -> None:
     assert "phase-timeout" in second.what
 
 
-async def test_without_access_to_the_proxy_readiness_is_a_warning(installation) -> None:
+async def test_a_forbidden_service_proxy_makes_the_readiness_check_a_warning(installation) -> None:
     installation.paths[installed.READYZ] = api_error(403, "no proxy for you")
     found = await only_problem(installation)
     assert found.level is Level.WARN
@@ -277,7 +276,7 @@ def test_permissions_to_named_objects_are_checked_one_by_one() -> None:
     assert list(map(str, permissions)) == ["get pods a", "get pods b"]
 
 
-async def test_the_check_of_a_right_to_one_object_contains_its_name(installation) -> None:
+async def test_the_access_review_for_one_object_contains_the_name_of_the_object(installation) -> None:
     installation.is_allowed = lambda spec: spec["resourceAttributes"].get("name") != "a"
     async with installation.http_client() as client:
         wanted = [Permission("", "pods", "get", name) for name in "ab"]
@@ -304,7 +303,7 @@ async def test_a_running_go_operator_is_reported(installation, has_controllers: 
 
 
 async def test_another_controller_manager_is_not_the_go_operator(installation) -> None:
-    """Every operator made with the usual scaffold has this label."""
+    """Every operator that Kubebuilder scaffolds has the label `control-plane: controller-manager`."""
     other = installed.workload("x", "y", "example.com/other:1", {"control-plane": "controller-manager"})
     installation.paths[installed.DEPLOYMENTS]["items"].append(other)
     assert problems(await installation.run_doctor()) == []
@@ -351,7 +350,7 @@ async def test_missing_and_invalid_settings_are_named_without_secrets(installati
 
 @pytest.mark.parametrize(("state", "level"), [("ok", Level.WARN), ("unknown", Level.FAIL)])
 async def test_addresses_that_cannot_be_reached_from_here(installation, state: str, level: Level) -> None:
-    """They are failures only if the hooks have not reached them either."""
+    """A URL that `doctor` cannot reach is a failure only if the webhooks have not reached it either."""
     installation.urls.clear()
     connection = {"state": state, "age": 1.0}
     installation.paths[installed.READYZ] = installed.readiness(cloud=connection, **{"token endpoint": connection})
@@ -425,7 +424,7 @@ def test_invalid_arguments_end_with_2_and_one_line(words: list[str], capsys: pyt
     assert output.err.count("\n") == 1
 
 
-async def test_times_that_the_hooks_do_not_report_are_left_out(installation) -> None:
+async def test_the_age_of_a_connection_state_is_left_out_if_readyz_omits_it(installation) -> None:
     installation.paths[installed.READYZ]["peers"] = {"cloud": {"state": "ok"}, "vault": {"state": "failing"}}
     output = {item.what for item in await installation.run_doctor()}
     assert {"connection from the operator to cloud: works", "connection from the operator to vault: failing"} <= output

@@ -1,4 +1,4 @@
-"""The controller of Blueprints, called by the small Metacontroller: unused versions, and deletion while in use."""
+"""The controller of Blueprints, called by the small Metacontroller: unused BlueprintVersions, and blocked deletion."""
 
 from __future__ import annotations
 
@@ -99,7 +99,7 @@ async def test_the_old_version_is_deleted_soon_after_an_edit():
         assert await cluster.versions() == ["2"]
 
 
-async def test_a_version_is_kept_until_its_component_has_stored_it():
+async def test_a_new_version_is_kept_while_its_component_has_not_yet_recorded_it_in_the_status():
     async with running_controller() as cluster:
         await cluster.blueprint("web", a="0")
         await asyncio.sleep(700)

@@ -17,7 +17,7 @@ def write_settings(folder, **keys):
 def start_watcher(tmp_path, **config):
     write_settings(tmp_path / "config", **config)
     write_settings(tmp_path / "secret", client_id="id", client_secret="one")
-    return SettingsWatcher(Settings, tmp_path / "config", tmp_path / "secret", {})  # {} is the environment
+    return SettingsWatcher(Settings, tmp_path / "config", tmp_path / "secret", {})  # no environment variables
 
 
 def test_settings_are_read_at_start(tmp_path):
@@ -98,6 +98,6 @@ def test_a_missing_directory_and_an_unreadable_file_are_reported(tmp_path):
     assert watcher.current.log_level == "info"
 
 
-def test_without_directories_the_environment_is_enough():
+def test_without_directories_environment_variables_are_enough():
     watcher = SettingsWatcher(Settings, None, None, {"ARUBA_CLIENT_ID": "i", "ARUBA_CLIENT_SECRET": "s"})
     assert (watcher.current.client_id, watcher.refresh()) == ("i", False)

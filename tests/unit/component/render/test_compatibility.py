@@ -95,7 +95,7 @@ def test_an_included_kustomization_may_be_empty():
     assert texts(OVERLAY | {"base/README": "nothing"}, path="app") == []
 
 
-def test_the_settings_of_an_inner_folder_are_no_template():
+def test_the_config_file_of_a_subfolder_is_not_rendered_as_a_template():
     assert texts({f"inner/{CONFIG_FILE}": "leftTemplateDelimiter: '{{%'"}) == []
 
 
@@ -115,7 +115,7 @@ def test_a_fail_in_notes_txt_refuses_bad_values_but_does_not_stop_an_upgrade():
     assert "NOTES.txt, line 1: give the password" in render_error(files, values={"bad": True})
 
 
-def test_packed_subcharts_count_towards_the_limit_of_a_folder():
+def test_packed_subcharts_count_towards_the_size_limit_of_a_chart():
     subchart = pack(in_folder("db", chart("db") | {"big": bytes(33 << 20)}))
     fault = render_error(in_folder("shop", chart() | {"charts/a.tgz": subchart, "charts/b.tgz": subchart}), path="shop")
     assert fault.startswith("shop/charts/b.tgz: together with its packed subcharts, the chart has more than 64 MiB")

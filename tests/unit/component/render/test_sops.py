@@ -1,4 +1,4 @@
-"""The real sops writes the files, and its own decryption is the expected result."""
+"""Our decryption of SOPS files. The real sops encrypts them, and its output (`decrypted`) is the expected result."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from hooks.component.render.sops import decrypt
 from tests.support.sops import Key, age_key, decrypted, encrypted, pgp_key
 
 KEY = age_key()
-KEY_FILES = {"one.agekey": KEY.private}
+KEY_FILES = {"one.agekey": KEY.private}  # the data of the Secret with the decryption keys
 TEXTS = [  # strings that YAML could read as another type, or that need quotes or escapes
     *("y", "No", "on", "~", "null", "true", "1e3", "0o7", "010", "1_0", "12:30", "2026-01-01", ".inf", "", "<<"),
     *("a: b", "a #b", "a:", "it's", '"', "\\n", "é", "\x00\x7f", "a\x85b", "a\r\nb", "a\n---\nb\n", "long " * 60),
@@ -99,7 +99,7 @@ def test_yaml_has_the_values_and_comments_that_sops_finds(options):
     assert b"ENC[" not in ours
 
 
-def test_every_short_text_stays_the_same_text():
+def test_short_strings_of_whitespace_and_yaml_syntax_survive_decryption():
     texts = ["".join(letters) for size in (1, 2, 3) for letters in itertools.product("a \n\t#:", repeat=size)]
     values = {"list": texts, "maps": [{"text": text} for text in texts]}
     assert parse(decrypt_file("a.yaml", encrypted("a.yaml", json.dumps(values), KEY)).decode()) == values
@@ -155,7 +155,7 @@ def test_a_changed_file_is_refused(encrypted_samples, name, old, new):
     assert "the MAC does not match" in decryption_error(name, re.sub(old, new, encrypted_samples[name], count=1))
 
 
-def test_mac_only_encrypted_allows_changes_of_open_values_only(encrypted_samples):
+def test_mac_only_encrypted_allows_changes_of_unencrypted_values_only(encrypted_samples):
     ciphertext = encrypted("a.yaml", SAMPLES["a.yaml"], KEY, "--mac-only-encrypted")
     assert b"ninety" in decrypt_file("a.yaml", ciphertext.replace(b"eighty", b"ninety"))
     assert "MAC" in decryption_error("a.yaml", ciphertext.partition(b"\n")[2])  # without its first value
@@ -176,7 +176,7 @@ def test_a_malformed_file_is_refused(encrypted_samples, name):
     assert "malformed" in decryption_error(name, encrypted_samples[name] + b"\n>>>>>>> hunter2\n")
 
 
-def test_only_the_keys_of_the_secret_count(encrypted_samples, monkeypatch):
+def test_age_keys_are_read_only_from_agekey_files_and_not_from_sops_age_key(encrypted_samples, monkeypatch):
     monkeypatch.setenv("SOPS_AGE_KEY", KEY.private.decode())
     wrong = {"a.txt": KEY.private, "b.agekey": age_key().private, "c.agekey": KEY.private[:-5]}
     assert f"add the private key of {KEY.recipient}" in decryption_error("a.yaml", encrypted_samples["a.yaml"], wrong)
@@ -185,7 +185,7 @@ def test_only_the_keys_of_the_secret_count(encrypted_samples, monkeypatch):
     )
 
 
-def test_other_key_services_are_refused(encrypted_samples):
+def test_a_file_encrypted_with_kms_is_refused(encrypted_samples):
     ciphertext = encrypted_samples["a.yaml"].replace(b" age:", b" kms:").replace(b"recipient:", b"arn:")
     assert "other key services are not supported" in decryption_error("a.yaml", ciphertext)
 
@@ -241,7 +241,7 @@ def test_files_that_only_mention_sops_pass_untouched(encrypted_samples):
     assert decrypt(files, {}) == files
 
 
-def test_plain_files_load_no_library():
+def test_unencrypted_files_import_no_parser_or_cryptography_library():
     code = (
         "import sys; from hooks.component.render import pipeline, sops, worker; sops.decrypt({'a': b'b'}, {});"
         "assert not {'yaml', 'cryptography', 'pyrage', 'pysequoia', 'pydantic'} & set(sys.modules)"
