@@ -1,4 +1,4 @@
-"""The metrics, and the page, dashboard and alerts that name them."""
+"""The metrics of the Component operator, and the reference page, dashboard and alerts that name them."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ async def test_an_idle_replica_reports_the_same_components_and_drops_deleted_one
     assert metric_values(metrics, "reconcile_errors_total") == []
 
 
-async def test_scrapes_share_one_list_and_show_no_old_state_if_it_fails(cluster, user) -> None:
+async def test_scrapes_share_one_list_of_components_and_show_no_old_state_if_it_fails(cluster, user) -> None:
     await user.apply(component("app", suspend=True))
     await asyncio.sleep(1)
     before = len(cluster.requests)

@@ -19,7 +19,7 @@ from tests.support.component.user import blueprint, component, config_map
 
 
 @pytest.mark.component_scenario(61)
-async def test_string_data_causes_no_endless_updates(user) -> None:
+async def test_a_secret_with_string_data_causes_no_endless_updates(user) -> None:
     await secret_as_text(user)
 
 

@@ -28,7 +28,7 @@ async def missing_subchart(problem: ComponentProblem) -> None:
     await problem.deploy(files={"Chart.yaml": CHART})
 
 
-async def build_and_publish(problem: ComponentProblem, line: str) -> None:  # `line` is the advised command
+async def build_and_add_subchart(problem: ComponentProblem, line: str) -> None:  # `line` is the advised command
     with tempfile.TemporaryDirectory() as top:
         for name, text in (("app", CHART), ("db", "{apiVersion: v2, name: db, version: 1.0.0}")):
             Path(top, name).mkdir()
@@ -38,7 +38,7 @@ async def build_and_publish(problem: ComponentProblem, line: str) -> None:  # `l
     await problem.user.patch("Blueprint", "app", {"spec": {"binaryFiles": {"charts/db-1.0.0.tgz": archive}}})
 
 
-CASES = as_cases([Row(BUILD_DEPENDENCIES, missing_subchart, run=build_and_publish)])
+CASES = as_cases([Row(BUILD_DEPENDENCIES, missing_subchart, run=build_and_add_subchart)])  # remedy, problem, fix
 
 
 @pytest.mark.parametrize(("case", "tool"), parameters(CASES))

@@ -37,7 +37,7 @@ async def calls_to_collection(system: System, kind: str, since: int = 0) -> list
 
 
 def one_object_per_value(kind: str) -> dict[str, Object]:
-    """Returns one object for each name and each list of tags."""
+    """Returns, by name, an object for each of BAD_NAMES, BAD_TAGS and GOOD_TAGS, and one with a valid name."""
     items = [numbered_subject(kind, number) for number in range(len(BAD_NAMES) + len(BAD_TAGS) + len(GOOD_TAGS) + 1)]
     for item, name in zip(items, [*BAD_NAMES, "a--b"], strict=False):  # "a--b" is valid
         item["metadata"]["name"] = name
@@ -73,7 +73,7 @@ async def rejection_message(system: System, kind: str, name: str, phase: str = "
 @pytest.mark.field_case(25)
 @pytest.mark.sample(1)
 async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) -> None:
-    """The message has the rule. The object becomes Active when the user sets the annotation or corrects the tags.
+    """The message names the rule. The object becomes Active once the user sets NAME_ANNOTATION or corrects the tags.
 
     The operator does not invent another name, since it could collide. The schema allows these values, as the Go
     operator's schema did.
@@ -110,7 +110,7 @@ async def test_invalid_names_and_tags_are_reported_before_any_call(kind: str) ->
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(25)
 async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
-    """The user removes the annotation after the create. The object stays Active and its resource keeps its name."""
+    """The user removes NAME_ANNOTATION after the create. The object stays Active and its resource keeps its name."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         item = await kinds.create_prerequisites(system, kind)
         item["metadata"] |= {"name": "db", "annotations": {NAME_ANNOTATION: "a-name-that-fits"}}
@@ -200,7 +200,7 @@ async def test_old_spellings_of_the_period_are_no_drift(kind: str) -> None:
 @pytest.mark.parametrize("kind", sorted(PERIOD_PROPERTIES))
 @pytest.mark.field_case(37)
 async def test_a_change_of_another_field_replaces_the_old_spelling(kind: str) -> None:
-    """The API no longer accepts `hourly` in a request."""
+    """The cloud has the billing period `hourly`, which the API no longer accepts in a request."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         await system.admin("POST", f"resources/{resource}", {"properties": PERIOD_PROPERTIES[kind]("hourly")})

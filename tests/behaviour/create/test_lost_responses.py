@@ -66,7 +66,7 @@ async def test_the_resource_is_found_by_its_tag_after_half_a_response_to_the_pos
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # a restore is sent again only with a new consent
 @pytest.mark.parametrize("with_crash", [False, True])
 @pytest.mark.field_case(2, 41)
 @pytest.mark.sample(2)
@@ -152,7 +152,7 @@ async def test_a_response_to_the_post_without_some_fields_causes_no_second_post(
     """The response has no URI, no state or no body. The operator sends one POST and reads the rest."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await system.set_quirks(thinCreate=omission)
+        await system.set_quirks(thinCreate=omission)  # what the response to a create lacks; "204" has no body
         await system.apply_until_active(item, within=20)
         await assert_created_once(system, kind)
         if kind == "ElasticIP":
@@ -161,7 +161,6 @@ async def test_a_response_to_the_post_without_some_fields_causes_no_second_post(
 
 READY_AT_ONCE = ("Project", "KeyPair")
 """Kinds that are ready as soon as they exist."""
-
 
 WRONG_ADDRESS = "198.51.100.66"
 
@@ -213,7 +212,7 @@ def is_ready(sample: Sample) -> bool:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_an_older_create_pending_annotation_causes_no_second_create(kind: str) -> None:
-    """The manifest was saved before the request was sent. The lists do not show the resource yet."""
+    """The annotation is reset to its value from before the POST, while listings do not show the resource yet."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(60)  # what the object needs is visible by now

@@ -37,7 +37,7 @@ async def test_the_deletion_of_a_volume_waits_while_backups_cannot_be_listed() -
 
 
 @pytest.mark.kinds("Backup")
-async def test_a_blocked_volume_with_an_invalid_policy_does_not_rewrite_its_status() -> None:
+async def test_a_volume_with_a_blocked_deletion_and_an_invalid_policy_has_a_stable_status() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("Backup"), backup("kept", delete_policy="orphan"))
         await system.annotate(*VOLUME, on_external_delete="misspelt")
@@ -81,14 +81,14 @@ async def test_the_deletion_of_a_backup_waits_for_the_later_incremental_backups(
         expected = ["full-1", "full-2", "incremental-1", "incremental-2", "incremental-3"]
         assert await backup_names_in_cloud(system) == expected
         await delete(system, ("Project", "shop"))
-        await system.until(system.all_gone, within=90)
+        await system.until(system.all_gone, within=90)  # no object of the operator is left
 
 
 @pytest.mark.kinds(*schedules.KINDS)
-async def test_a_schedule_keeps_the_backup_before_an_incremental_one() -> None:
+async def test_a_schedule_keeps_the_backup_that_an_incremental_backup_builds_on() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(keep=1))
-        await schedules.run_on_july_days(system, 2)
+        await schedules.run_on_july_days(system, 2)  # the nightly backup of 2 July
         await system.apply_until_active(backup("changes", type_="Incremental"))
         await schedules.run_on_july_days(system, 3, 4)
         expected = ["changes", *schedules.copy_names_of_days(2, 4)]

@@ -1,4 +1,4 @@
-"""Tests that only an edit resizes a server, and only if nothing known would stop the new server or lose a part.
+"""Tests that only an edit resizes a server, and only if no known obstacle endangers the server or its attachments.
 
 `resize` sets `resizePolicy: Replace` and a flavor, by default `NEW_FLAVOR`. `assert_only_server` asserts that the cloud
 has exactly one server, with the given flavor, and returns its ID. The last manifest of `stack()` is the server.
@@ -52,7 +52,7 @@ async def attach_volume_outside_spec(system: System) -> None:
 
 
 async def attach_hidden_volume(system: System) -> None:
-    """Attaches such a volume on a cloud that does not show a server's volumes."""
+    """Attaches a volume that the spec does not name, on a cloud that does not show a server's volumes."""
     await system.set_quirks(serverLinks="null")
     await attach_volume_outside_spec(system)
 
@@ -70,14 +70,14 @@ OBSTACLES: dict[str, tuple[Prepare, str]] = {
         lambda system: change_in_console(system, "BlockStorage", "shop", {"state": "Updating"}),
         "BlockStorage default/shop is",
     ),
-    "lost key": (delete_key_in_console, "KeyPair default/shop is missing"),
+    "key pair deleted": (delete_key_in_console, "KeyPair default/shop is missing"),
     "other zone": (
         lambda system: change_in_console(system, *SERVER, {"properties": {"dataCenter": "ITBG-2"}}),
         "spec.zone",
     ),
-    "unnamed volume": (attach_volume_outside_spec, "spec.dataVolumeReferences does not name"),
+    "volume not in the spec": (attach_volume_outside_spec, "spec.dataVolumeReferences does not name"),
     "hidden volume": (attach_hidden_volume, "spec.dataVolumeReferences does not name"),
-    "no list": (  # the cloud refuses to list the elastic IPs
+    "listing forbidden": (  # the cloud refuses to list the elastic IPs
         lambda system: system.inject_faults({"match": {"path": "elasticIps$"}, "then": {"status": 403}}),
         "403",
     ),
@@ -110,7 +110,7 @@ async def test_a_flavor_outside_the_catalog_needs_a_confirmation() -> None:
         await until_server_has_reason(system, "ValidationFailed", text=f"set spec.flavorName to {OLD_FLAVOR}")
 
 
-async def test_windows_and_user_data_are_checked_first() -> None:
+async def test_a_linux_flavor_for_windows_or_a_missing_user_data_secret_blocks_the_resize() -> None:
     async with running_system() as system:
         items = stack(flavorName=NEW_FLAVOR, userDataFrom={"secretKeyRef": {"name": "init", "key": "text"}})
         next(item for item in items if item["spec"].get("bootable"))["spec"]["image"] = "WS22-001_W2K22_1_0"  # Windows
@@ -129,7 +129,7 @@ async def test_windows_and_user_data_are_checked_first() -> None:
         assert assert_only_server(system, NEW_FLAVOR) == old_id
 
 
-async def test_another_server_with_the_name_is_found_first() -> None:
+async def test_another_server_with_the_same_name_in_the_cloud_blocks_the_resize() -> None:
     async with running_server() as (system, old_id):
         boot = cloud_object(
             "BlockStorage", "other", {"projectReference": ref("shop"), "bootable": True, "image": "LU24-001"}
@@ -144,7 +144,7 @@ async def test_another_server_with_the_name_is_found_first() -> None:
         assert status["resourceID"] == old_id
 
 
-async def test_suspend_observe_and_a_removed_policy_prevent_a_resize() -> None:
+async def test_suspension_observe_mode_and_a_removed_resize_policy_each_prevent_a_resize() -> None:
     async with running_server() as (system, old_id):
         await system.annotate(*SERVER, suspend="true")
         await resize(system)
@@ -238,7 +238,7 @@ async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> 
 
 
 @pytest.mark.parametrize("source", ["objects", "etcd"])
-async def test_a_restore_from_before_the_resize_replaces_nothing(source: str) -> None:
+async def test_a_cluster_restored_from_before_the_resize_does_not_replace_the_server(source: str) -> None:
     async with running_server() as (system, _):
         await resize(system, OLD_FLAVOR)
         await until_server_has_reason(system)

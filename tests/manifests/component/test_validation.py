@@ -1,4 +1,4 @@
-"""What the API server refuses in a Component, and what it must accept because published objects contain it."""
+"""What the API server refuses in a Component, and what it must accept because existing objects may contain it."""
 
 from __future__ import annotations
 
@@ -77,8 +77,7 @@ async def test_only_known_policies_are_accepted(field, valid, invalid):
     ],
     ids=str,
 )
-async def test_odd_but_valid_specs(spec):
-    """The API server accepts them and adds nothing, and the operator can read them."""
+async def test_an_unusual_but_valid_spec_is_stored_unchanged_and_the_operator_can_read_it(spec):
     resource = component(**spec)
     client = await component_api()
     response = await create(client, resource)

@@ -1,6 +1,6 @@
 """A real Metacontroller calls webhooks that require TLS, a bearer token and a client certificate.
 
-It uses the CompositeControllers that `controllers` prints. Needs METACONTROLLER and METACONTROLLER_CRDS.
+It uses the CompositeControllers that the command `controllers` prints. Needs METACONTROLLER and METACONTROLLER_CRDS.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""A problem with one tenant's secret is reported and does not affect other tenants, such as t-200."""
+"""A problem with one tenant's secret is reported and does not affect other tenants, such as t-200.
+
+The fixture `mounts` gives each test its own mounts in OpenBao, with the credentials of the tenants t-100 and t-200.
+"""
 
 from __future__ import annotations
 

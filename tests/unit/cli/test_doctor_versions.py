@@ -1,4 +1,4 @@
-"""`doctor` before and after a change of the version: plurals that another API group has too, and downgrades."""
+"""`doctor` checks for CRD plurals that another API group has too, and for obstacles to an operator's downgrade."""
 
 from __future__ import annotations
 
@@ -83,7 +83,7 @@ async def test_a_downgrade_is_checked_for_both_operators(older_release, folder, 
 
 
 @pytest.mark.parametrize("chart", ["aruba-cloud", "component"])
-def test_the_older_chart_has_the_value_that_the_page_gives(older_release, chart) -> None:
+def test_the_older_chart_has_the_crds_value_that_the_upgrade_guide_sets(older_release, chart) -> None:
     page = (REPO_ROOT / "docs/operate/upgrade.md").read_text().replace("\\\n", "")
     [value] = re.findall(rf"older/helm/{chart}-operator .*--set crds\.(\w+)=false", page)
     schema = json.loads((older_release / f"helm/{chart}-operator/values.schema.json").read_text())
@@ -123,7 +123,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(olde
         assert (await component_downgrade_findings(user, older)).startswith("ok"), "the Blueprint has no hooks"
 
 
-async def test_hooks_that_the_older_version_has_run_count_only_after_a_change(older_release) -> None:
+async def test_hooks_that_the_older_version_has_run_are_reported_only_after_a_new_revision(older_release) -> None:
     older = _read_older_crds(str(older_release))
     async with running_operator_and_job_recorder() as (user, recorder):
         restore_objects(recorder, recorded_objects("upgraded"))  # what the older release left after an upgrade

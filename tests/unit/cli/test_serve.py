@@ -16,7 +16,7 @@ def test_flags_become_settings_of_the_component_operator(monkeypatch: pytest.Mon
 
     async def serve(settings: Any, _args: Any) -> int:
         received_settings.append((settings.current.events_address, settings.current.default_service_account))
-        raise SystemExit  # after a regular end, `serve` ends a process that has threads
+        raise SystemExit  # if this returned, the command would call os._exit while other threads run
 
     monkeypatch.setattr("hooks.component.operator.serve", serve)
     monkeypatch.setenv("COMPONENT_DEFAULT_SERVICE_ACCOUNT", "another")

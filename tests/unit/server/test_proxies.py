@@ -55,7 +55,7 @@ def test_which_proxy_a_command_uses_for_kubernetes(url, no_proxy, variable):
 
 
 @pytest.mark.real_time
-async def test_a_refused_tunnel_counts_as_not_sent_and_names_the_proxy_without_its_password(monkeypatch):
+async def test_a_refused_tunnel_is_a_connect_error_that_names_the_proxy_without_its_password(monkeypatch):
     requests = []
 
     async def refuse(reader, writer):

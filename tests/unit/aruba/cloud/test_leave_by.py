@@ -62,7 +62,7 @@ async def test_a_refusal_counts_as_explained_only_if_it_names_a_field(entry, is_
     assert (await harness.send(leave_within=5.0)).unexplained is is_unexplained
 
 
-async def test_a_refusal_that_is_cut_off_may_be_that_of_a_gateway():
+async def test_a_403_with_a_truncated_body_leaves_the_result_of_a_create_unknown():
     harness = CloudHarness(lambda request: Reply(403, b"Request blocked", cut="body"))  # the body never ends
     sending = asyncio.create_task(harness.send(leave_within=5.0))
     await asyncio.sleep(1)
@@ -70,7 +70,7 @@ async def test_a_refusal_that_is_cut_off_may_be_that_of_a_gateway():
     assert (await sending).sent  # the create may have had an effect
 
 
-async def test_a_page_with_an_impossible_character_reference_leaves_the_result_unknown():
+async def test_an_html_error_page_with_an_invalid_character_reference_leaves_the_result_unknown():
     harness = CloudHarness(lambda request: Reply(504, b"<p>&#" + b"1" * 5000))
     failure = await harness.send(leave_within=5.0)
     assert (failure.status, failure.sent) == (504, True)
@@ -119,7 +119,7 @@ async def test_a_write_is_not_sent_if_the_rate_limit_delays_it_too_long():
     assert harness.api.count() == 1
 
 
-async def test_a_write_that_gives_up_waiting_frees_its_slot():
+async def test_a_write_that_stops_waiting_for_the_concurrency_limit_does_not_block_later_writes():
     harness = CloudHarness(lambda request: Reply(201, {}, delay=1.5), max_in_flight=1)
     first = asyncio.create_task(harness.send())
     await asyncio.sleep(0.1)

@@ -2,6 +2,7 @@
 
 In `harness.list`, `since` is the earliest start of a listing that the caller accepts, and `seconds` is its timeout.
 With `proof=True`, the caller needs a listing that can prove that a resource is absent.
+`harness.ago` returns a time before now, and `harness.api.count()` the number of requests to the cloud API.
 """
 
 import asyncio
@@ -26,8 +27,6 @@ from tests.unit.aruba.cloud.harness import (
 )
 
 VPC_IDS = [f"v{n}" for n in range(250)]  # three pages of up to 100 rows
-
-
 NOT_FOUND_REPLIES = [NOT_FOUND_REPLY, Reply(404, None, {})]
 
 
@@ -67,7 +66,7 @@ async def test_several_pages_prove_absence_only_if_two_reads_are_equal():
     assert proven.started == since  # absence from both reads is proven from the start of the first
 
 
-async def test_if_the_second_read_differs_there_is_a_third():
+async def test_a_proof_takes_a_third_read_if_the_first_two_differ():
     reads = [VPC_IDS, [*VPC_IDS[:249], "w1"], [*VPC_IDS[:249], "w1"]]
 
     def handler(request):
@@ -152,7 +151,6 @@ async def test_a_repeated_page_ends_the_listing():
 
 
 def collection_without_total(names, **more):
-
     def response(request):
         start = int(request.query["offset"])
         return Reply(200, {"values": [resource_json(name) for name in names[start : start + 100]], **more})
@@ -234,7 +232,7 @@ async def test_every_form_of_an_empty_collection_is_recognised(reply):
     assert [request.path for request in harness.api.requests] == [VPCS]
 
 
-async def test_a_404_for_a_listing_without_proof_is_incomplete():
+async def test_a_404_gives_an_incomplete_listing_if_the_caller_needs_no_proof():
     harness = CloudHarness(lambda request: NOT_FOUND_REPLY)
     listing = await harness.list(since=harness.ago(seconds=0))
     assert (listing.rows, listing.complete, harness.api.count()) == ((), False, 1)
@@ -406,7 +404,7 @@ async def test_each_collection_has_its_own_cache_entry():
     assert ids(await harness.list(since=harness.ago(seconds=0), path=other)) == ["p2"]
 
 
-async def test_the_cache_is_limited(monkeypatch):
+async def test_the_cache_limits_the_number_of_rows_and_their_age(monkeypatch):
     monkeypatch.setattr("hooks.aruba.cloud.listing_cache.MAX_CACHED_ROWS", 200)
     harness = CloudHarness(vpc_collection(VPC_IDS))
     since = harness.ago(seconds=0)

@@ -1,4 +1,4 @@
-"""The order of applying and deleting inside a wave."""
+"""The order of applying and deleting inside a wave. An instance is an object of a kind that the Component defines."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Folders that were written for kustomize or kubectl work as they are."""
+"""Folders that were written for kustomize or kubectl work as they are.
+
+Further keywords of `render_objects` and `render_error`, such as `path`, are fields of the Component's spec.
+"""
 
 from __future__ import annotations
 
@@ -76,7 +79,7 @@ GENERATOR = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator
         ),
     ],
 )
-def test_a_kustomization_names_any_file_of_the_source(kustomization, more_files, expected):
+def test_a_kustomization_may_refer_to_any_file_of_the_source(kustomization, more_files, expected):
     assert rendered_texts({f"app/{KUSTOMIZATION}": kustomization, **BASE, **more_files}, path="app") == expected
 
 
@@ -152,7 +155,7 @@ def test_a_deliberate_template_failure_gets_no_advice_to_skip_templates(pipeline
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/a.MD", ".github/workflows/ci.yml", ".gitlab-ci.yml"])
-def test_files_for_readers_and_other_tools_do_not_matter(name):
+def test_markdown_and_ci_files_do_not_change_the_rendered_objects(name):
     files = {"a.yaml": config_map_template("randAlpha 9"), ".hidden/b.yaml": config_map_template("name", "b")}
     assert rendered_texts(files | {name: WORKFLOW}) == rendered_texts(files)
     assert rendered_texts(files)["b"] == "app"
@@ -202,7 +205,7 @@ DELETE = {"patch": "{apiVersion: v1, kind: Pod, metadata: {name: c}, $patch: del
 @pytest.mark.parametrize(
     ("patches", "sizes"),
     [([{"patch": config_map(text="new")}, DELETE], [2, 1, 3]), ([RENAME, {"patch": config_map("z")}], [3, 6])],
-    ids=["in batches", "renamed"],
+    ids=["in batches", "a rename falls back to one run"],
 )
 def test_patching_in_batches_gives_the_same_objects_as_patching_at_once(monkeypatch, patches, sizes):
     def patch_and_count(objects, changes):
@@ -218,7 +221,7 @@ def test_patching_in_batches_gives_the_same_objects_as_patching_at_once(monkeypa
     assert seen == sizes  # the objects in each call of kustomize
 
 
-async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
+async def test_a_timeout_in_kustomize_says_how_many_objects_kustomize_can_handle(monkeypatch, tmp_path):
     class TimingOutWorker:
         running = True
 
@@ -232,10 +235,8 @@ async def test_a_slow_kustomization_names_the_limit(monkeypatch, tmp_path):
     run_render_job(build_render_job(BASE, path="base", skipTemplates=True)._replace(trace=True))  # writes TRACE_FILE
     last_step = (tmp_path / TRACE_FILE).read_text()
     assert last_step == IN_KUSTOMIZE
-    assert (
-        "kustomize, which handles about 1,200 objects"
-        in (await WorkerPool([TimingOutWorker()]).run(build_render_job({}))).fault
-    )
+    result = await WorkerPool([TimingOutWorker()]).run(build_render_job({}))
+    assert "kustomize, which handles about 1,200 objects" in result.fault  # `fault` is the error message
 
 
 @pytest.mark.parametrize(

@@ -47,20 +47,20 @@ def in_use(text: str) -> Failure:  # `sent=False`: the write was not sent
     return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
 
 
-async def test_free_resources_need_one_lookup_each() -> None:
+async def test_unused_volumes_and_addresses_need_one_lookup_each() -> None:
     """`linked_resource(*uris)` has these URIs in `linkedResources`, where the cloud names the users of a resource."""
     cloud = FakeCloud(items={DISK: cloud_resource(), ADDRESS: linked_resource(), BOOT: linked_resource()})
     assert await in_use_failure(cloud, *ALL_ATTACHMENT_IDS) is None
     assert cloud.calls == [Read("item", path, max_age=15.0, proof=False) for path in (BOOT, DISK, ADDRESS)]
 
 
-async def test_after_a_rejection_the_lookup_must_be_newer_than_it() -> None:
+async def test_the_retry_of_a_failed_write_needs_a_more_recent_lookup() -> None:
     cloud = FakeCloud(items={DISK: cloud_resource()})
     assert await in_use_failure(cloud, "disk-a-id", item=server(nextAttemptTime=time_ago(seconds=0))) is None
     assert [read.max_age for read in cloud.calls] == [1.0]  # instead of the usual 15 s
 
 
-async def test_only_resources_that_the_call_attaches_are_looked_up() -> None:
+async def test_only_resources_that_the_write_attaches_are_looked_up() -> None:
     cloud = FakeCloud(items={ADDRESS: cloud_resource()})
     assert await in_use_failure(cloud, "addr-a-id") is None
     assert await in_use_failure(cloud) is None
@@ -104,7 +104,7 @@ async def test_a_snapshot_does_not_hide_a_server_that_uses_the_volume() -> None:
     assert failure.text.endswith("is in use by cloudServers 'srv-b' (other-id)")
 
 
-async def test_before_a_creation_every_server_counts_as_another() -> None:
+async def test_before_the_server_is_created_any_linked_server_blocks_the_attachment() -> None:
     new = server(resourceID="")
     cloud = FakeCloud(
         items={BOOT: linked_resource(f"{SERVERS}/me-id"), f"{SERVERS}/me-id": cloud_resource(name="srv-b")}
@@ -114,7 +114,7 @@ async def test_before_a_creation_every_server_counts_as_another() -> None:
 
 
 @pytest.mark.parametrize("resource", [None, Failure(Cause.TECHNICAL, "down", 503)])
-async def test_if_the_lookup_fails_the_call_is_sent_anyway(resource: Any) -> None:
+async def test_a_failed_lookup_does_not_block_the_attachment(resource: Any) -> None:
     assert await in_use_failure(FakeCloud(items={DISK: resource}), "disk-a-id") is None
 
 
