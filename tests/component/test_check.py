@@ -60,7 +60,7 @@ def run_check(tmp_path, monkeypatch, capsys):
     return run_check
 
 
-def test_nulls_and_the_dialect_of_other_crds_are_no_errors(run_check):
+def test_null_fields_and_go_specific_regular_expressions_in_crds_are_no_errors(run_check):
     def crd_and_object(kind: str, pattern: str) -> str:
         crd = yaml.safe_load(crd_manifest(f"{kind}.example"))
         spec = {"type": "object", "properties": {"text": {"type": "string", "pattern": pattern}}}
@@ -75,7 +75,7 @@ def test_nulls_and_the_dialect_of_other_crds_are_no_errors(run_check):
 
 
 @pytest.mark.parametrize("templates", [False, True])
-def test_a_base_is_not_looked_for_beside_a_link_to_its_overlay(tmp_path, templates):
+def test_packing_refuses_a_symlinked_overlay_whose_base_is_outside_the_folder(tmp_path, templates):
     for name, entry in {"cluster": "web", "apps/prod": "../base", "cluster/base": "", "apps/base": ""}.items():
         (tmp_path / name).mkdir(parents=True)
         (tmp_path / name / "kustomization.yaml").write_text(f"resources: [{entry}]")
@@ -150,7 +150,7 @@ def test_one_mistake_gives_one_error_at_its_line(run_check, file, old, new, line
     assert text in error
 
 
-def test_each_file_counts_once_whether_it_is_applied_built_or_rendered(run_check):
+def test_a_manifest_is_no_duplicate_of_itself_when_a_kustomization_or_a_component_includes_it(run_check):
     files = {
         "root.yaml": git_component("root", "apps"),
         "apps/network.yaml": git_component("network", "network/prod"),
@@ -210,7 +210,7 @@ def test_only_the_encrypted_values_of_a_folder_are_not_checked(run_check, encryp
     assert any("encrypted values are not read" in item for item in not_checked)
 
 
-def test_objects_that_exist_elsewhere_are_passed_with_f(run_check):
+def test_the_option_f_supplies_objects_and_crds_from_outside_the_checked_folder(run_check):
     schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": {"size": {"type": "integer"}}}}}
     spec = {
         "group": "example.com",

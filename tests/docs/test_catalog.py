@@ -37,10 +37,10 @@ def test_the_simulator_accepts_the_listed_values(title: str, pattern: str, value
 
 
 @pytest.mark.parametrize(("field", "values"), [("zone", ZONES), ("flavorName", FLAVORS), ("image", IMAGES)])
-def test_plans_and_messages_know_the_same_values(field: str, values: Collection[str]) -> None:
+def test_the_operator_knows_the_values_of_the_simulator(field: str, values: Collection[str]) -> None:
     assert sorted(PUBLISHED[field].values) == sorted(values)
 
 
-def test_the_api_only_reads_load_balancers() -> None:
+def test_the_cloud_api_offers_only_get_for_load_balancers() -> None:
     paths = load_openapi("network-provider.json")["paths"]  # an OpenAPI file of Aruba Cloud
     assert {method for path in paths if "loadbalancer" in path.lower() for method in paths[path]} == {"get"}

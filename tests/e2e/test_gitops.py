@@ -1,7 +1,7 @@
 """The steps of GitOps tools with the real kubectl on a real API server.
 
 Applying again changes nothing, client-side and server-side, before and after Active. `kubectl diff` finds nothing.
-kstatus and Argo CD are right after every write. Pruning works in the foreground and in the background.
+kstatus and Argo CD compute the right health after every write. Foreground and background deletion both work.
 """
 
 from __future__ import annotations
@@ -99,7 +99,7 @@ async def test_a_stack_is_applied_again_and_pruned_with_correct_health(
             code, printed = await user.kubectl(*DELETE, f"--cascade={CASCADE_BY_MODE[mode]}")
             assert code == 0, printed
             await until_all_deleted(system)
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # rejected by the cloud
     for changes in _by_object(events).values():
         _check_health_of_each_write(changes)
 

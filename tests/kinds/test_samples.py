@@ -1,4 +1,4 @@
-"""The published samples of all kinds form one stack."""
+"""The sample manifests of all kinds refer to each other, and can be applied together."""
 
 from __future__ import annotations
 

@@ -28,7 +28,7 @@ HISTORIES_PER_SEED = 4
 @pytest.mark.sample(SEEDS or 1)
 @pytest.mark.parametrize("seed_number", range(SEEDS or 2))
 def test_after_any_events_every_message_becomes_true(seed_number: int) -> None:
-    """A failing history is not shortened: it is short already, and each attempt would take long."""
+    """Runs random histories. Hypothesis does not shrink a failing one: it is short, and each attempt is slow."""
     checks = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
     options = settings(
         max_examples=HISTORIES_PER_SEED,
@@ -55,7 +55,7 @@ DIFFICULT_HISTORIES: dict[str, list[tuple[str, Object]]] = {
 
 
 @pytest.mark.parametrize("steps", DIFFICULT_HISTORIES.values(), ids=list(DIFFICULT_HISTORIES))
-def test_after_a_difficult_history_every_message_becomes_true(steps: list[tuple[str, Object]]) -> None:
+def test_after_a_difficult_history_each_status_is_correct(steps: list[tuple[str, Object]]) -> None:
     machine = LifecycleMachine()
     try:
         machine.begin(order=list(INITIAL_OBJECTS), wait_until_active=True)

@@ -1,4 +1,4 @@
-"""What a successful build of the image does not show."""
+"""Checks the Containerfile's Python version, pinned dependencies and user, which a successful build does not."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def test_only_wheels_with_hashes_are_installed():
         assert all(pin.hashes for pin in listed.pins)
 
 
-def test_the_build_list_has_the_requirements_of_the_build_system():
+def test_the_dependency_group_build_equals_the_requirements_of_the_build_system():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
     assert project["dependency-groups"]["build"] == project["build-system"]["requires"]
     assert {"hatchling"} <= {pin.name for pin in read_pins(ROOT / "requirements" / "build.txt").pins}

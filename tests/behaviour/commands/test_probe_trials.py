@@ -1,4 +1,4 @@
-"""`probe --trial` creates the resources of one optional feature, checks its assumptions, and deletes them."""
+"""`probe --trial` creates the resources of one optional feature, checks assumptions about the cloud, and cleans up."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ class RewritingCloud(ProbedCloud):
 
 
 @pytest.mark.parametrize(
-    ("trial", "old", "new", "observations"),  # observations: what the probe saw, by contradicted assumption
+    ("trial", "old", "new", "observations"),  # the ID of each contradicted assumption, and what the probe saw
     [
         ("peering", '"originalRequest":false', '"other":false', {"mirror": "not marked"}),
         ("vpn", "192.168.129.0/24", "192.168.0.0/16", {"as-sent": "another remoteCIDR in a VPNRoute"}),
@@ -85,7 +85,7 @@ async def test_a_rewritten_response_contradicts_the_assumptions_that_have_no_qui
     assert (cloud.assumptions_with("contradicted"), await cloud.resources()) == (observations, [])
 
 
-async def test_a_registry_that_cannot_be_deleted_is_named(tmp_path, capsys):
+async def test_the_probe_reports_a_registry_that_it_cannot_delete(tmp_path, capsys):
     cloud = await cloud_with_quirks(tmp_path, {"registryFails": True})  # a new registry fails and survives its DELETE
     assert await cloud.probe("--trial", "registry", "--timeout=5m") == 2  # the exit code for an error
     assert ("left: ContainerRegistry probe-registry" in capsys.readouterr().err, cloud.journal.exists()) == (True, True)

@@ -38,7 +38,7 @@ async def fail_creates_until_timeout(system: System, kind: str, then: Object) ->
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.needs_tags_or_region
 async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
-    """The cloud allows the create again. The operator retries after its pause, or at once if the spec is edited."""
+    """The cloud allows the create again. The operator retries after its backoff, or at once if the spec is edited."""
     async with running_system() as system:
         await fail_creates_until_timeout(system, kind, FORBIDDEN)
         assert "Forbidden" in await subject_message(system, kind)
@@ -46,7 +46,7 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
         tries = len(await kinds.create_requests(system, kind))
         if edited:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["edited"]}})
-        await system.until(system.all_active, within=12 if edited else 370, every=1)  # pauses last up to 360 s
+        await system.until(system.all_active, within=12 if edited else 370, every=1)  # the backoff is up to 360 s
         assert len(await kinds.create_requests(system, kind)) == tries + 1
         assert len(await kinds.resources_ever_created(system, kind)) == 1
 
@@ -82,7 +82,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # a restore repeats its create only with new consent from the user
 async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
     """The operator searches the cloud for the owner tag, finds nothing, and sends no DELETE."""
     async with running_system() as system:
@@ -97,7 +97,7 @@ async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_failed_object_with_an_unknown_resource_is_deleted(kind: str) -> None:
-    """The create succeeded, but no list is available. The object is kept until its resource is found and deleted."""
+    """The create's response is lost and lists fail. The object is kept until its resource is found and deleted."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
         lists = {"method": "GET", "path": kinds.collection_pattern(kind)}

@@ -144,7 +144,7 @@ async def test_a_tenant_that_differs_from_that_of_the_parent_fails_the_validatio
 @pytest.mark.needs_tags_or_region
 @pytest.mark.go_scenario(14)
 async def test_all_mistakes_are_listed_once(kind: str) -> None:
-    """They are separated by `; `. The wrong tenant is one mistake, although it differs from every reference's."""
+    """The message joins the spec's mistakes with `; `. A tenant that differs from every reference's counts once."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
         await system.apply(kinds.subject(kind, tenant=OTHER_TENANT, tags=["abc"]))  # a tag that is too short
@@ -159,7 +159,7 @@ async def test_all_mistakes_are_listed_once(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.go_scenario(15)
 async def test_a_child_without_a_tenant_does_not_fail(kind: str) -> None:
-    """A missing tenant is no contradiction, before or after the create (W16)."""
+    """An omitted spec.tenant does not conflict with the Project's tenant, before or after the create (W16)."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await kinds.create_prerequisites(system, kind)
         item = kinds.subject(kind)

@@ -1,4 +1,4 @@
-"""Users of one API key cannot stop each other. The rate limit is low, so that a few objects exceed it."""
+"""Namespaces and projects that share an API key cannot starve each other, even when they exceed its rate limit."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ LOW_RATE = {"ARUBA_RATE_LIMIT": "30"}  # requests per second
 
 
 @pytest.mark.parametrize(
-    ("failing", "noisy_projects", "namespace", "project"),  # the last two are those of the other user
+    ("failing", "noisy_projects", "namespace", "project"),  # the last two locate the ElasticIP that is timed
     [
         pytest.param(True, 1, OTHER_NAMESPACE, "prj-0", id="two Namespaces in one project"),
         pytest.param(True, 20, OTHER_NAMESPACE, "prj-other", id="a Namespace with many projects"),
         pytest.param(False, 1, NOISY_NAMESPACE, "prj-other", id="two projects of one Namespace"),
     ],
 )
-async def test_many_objects_of_one_user_do_not_delay_another_user(
+async def test_many_objects_in_one_namespace_or_project_do_not_delay_another(
     failing: bool, noisy_projects: int, namespace: str, project: str
 ) -> None:
     async with running_system(environ=LOW_RATE) as system:
@@ -41,7 +41,7 @@ async def test_failing_objects_use_at_most_half_of_the_rate_limit_and_recover() 
         await neighbor.prepare(projects=12)
         await neighbor.apply_elastic_ips(number=24)
         await asyncio.sleep(40)
-        before = neighbor.requests
+        before = neighbor.requests  # counts the requests of all Namespaces to the cloud
         await asyncio.sleep(60)
         assert 10 <= neighbor.requests - before <= 60  # half of two requests a second, for a minute
         neighbor.failing = False

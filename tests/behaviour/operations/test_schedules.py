@@ -1,8 +1,8 @@
 """A BackupSchedule makes a copy (a backup or snapshot) each night, and deletes only the copies beyond `keep`.
 
-The numbers in `run_nights` and `copy_name` are days of July 2026. `schedule()` is named `nightly`, runs at 02:30 and
-keeps two copies. Within `RESYNC_SECONDS` seconds, every object gets a pass. `copy_names` lists the copies in
-Kubernetes, and `cloud_names` those in the cloud.
+`copy_name` and `copy_names_of_days` take days of July 2026. `schedule()` is named `nightly`, copies the volume or
+database `shop` (its source) at 02:30, and keeps two copies. Within `RESYNC_SECONDS`, every object gets a pass.
+`copy_names` lists the copies in Kubernetes, and `cloud_names` those in the cloud.
 
 tests/properties/campaign/schedules.py adds random faults.
 """
@@ -152,7 +152,7 @@ async def test_copies_of_an_earlier_volume_are_not_replaced_by_copies_of_a_new_o
         assert f"earlier source, and are kept until you delete them: {copy_name(2)}" in message
 
 
-async def test_deleting_renaming_and_suspending_keep_the_copies():
+async def test_deleting_renaming_or_suspending_a_schedule_keeps_its_copies():
     async with running_system() as system:
         await create_schedule(system)
         await run_on_july_days(system, 2, 3)
@@ -191,7 +191,7 @@ async def test_a_schedule_follows_its_renamed_volume():
         assert await reason_and_message(system) == ("Available", "")
 
 
-async def test_a_volume_that_is_being_deleted_keeps_its_copies_and_gets_no_more():
+async def test_a_schedule_neither_makes_nor_deletes_copies_while_its_volume_is_being_deleted():
     async with running_system() as system:
         await create_schedule(system)
         await run_on_july_days(system, 2, 3)
@@ -252,7 +252,7 @@ async def test_an_outage_is_followed_by_one_run_and_a_deleted_copy_is_not_made_a
         assert await copy_names(system) == []
 
 
-async def test_an_annotation_runs_the_schedule_now_and_once():
+async def test_each_new_value_of_the_annotation_run_at_starts_one_run():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=9))
         # The number of copies after each value of the annotation.
@@ -266,7 +266,7 @@ async def test_an_annotation_runs_the_schedule_now_and_once():
         assert (len(await copy_names(system)), status["lastHandledRunAt"]) == (5, value)
 
 
-async def test_copies_that_the_cloud_lets_expire_do_not_count():
+async def test_copies_that_the_cloud_lets_expire_do_not_count_towards_keep():
     async with running_system() as system:
         await create_schedule(system)
         await run_on_july_days(system, 2)
@@ -319,7 +319,7 @@ async def test_a_suspended_schedule_is_overdue_before_its_copies_expire():
         assert (status["overdueTime"], "expire at 2026-07-06" in status["message"]) == ("2026-07-03T04:30:00Z", True)
 
 
-async def test_a_copy_from_a_wrong_clock_is_not_the_newest():
+async def test_a_copy_that_is_dated_in_the_future_does_not_count_as_the_newest():
     async with running_system() as system:
         await create_schedule(system)
         await run_on_july_days(system, 20, 2)  # the clock is set back
@@ -327,7 +327,7 @@ async def test_a_copy_from_a_wrong_clock_is_not_the_newest():
         assert [status["lastCopy"], status["lastCompleteCopy"]] == copy_names_of_days(2, 2)
 
 
-async def test_an_object_that_only_has_the_label_is_not_a_copy():
+async def test_a_schedule_does_not_delete_a_users_backup_that_has_the_schedules_label():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
         own = kinds.subject("Backup")

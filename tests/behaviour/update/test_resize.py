@@ -1,7 +1,7 @@
 """Tests that with `resizePolicy: Replace` an edit of the flavor replaces the server, and keeps all volumes.
 
 `resize` sets that policy and a flavor, by default `NEW_FLAVOR`. `assert_only_server` asserts that the cloud has exactly
-one server, with the given flavor and all attachments, and returns its ID.
+one server, with the given flavor and all attachments, and returns its ID. A revert sets `OLD_FLAVOR` again.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is
         await until_server_has_reason(system, "ExternallyDeleted")
 
 
-async def test_without_the_policy_the_edit_is_refused_and_the_message_names_the_policy() -> None:
+async def test_a_new_flavor_is_refused_without_resize_policy_replace_and_the_message_names_the_policy() -> None:
     async with running_server() as (system, old_id):
         for spec in ({"flavorName": NEW_FLAVOR}, {"flavorName": NEW_FLAVOR, "resizePolicy": "Refuse"}):
             response = await try_patch(system, "CloudServer", spec)
@@ -87,7 +87,7 @@ async def test_without_the_policy_the_edit_is_refused_and_the_message_names_the_
         assert (await until_server_has_reason(system))["resourceID"] == old_id
 
 
-async def test_a_refused_flavor_names_the_old_one_and_a_revert_brings_the_server_back() -> None:
+async def test_if_the_cloud_refuses_the_new_flavor_the_message_names_the_old_one_and_a_revert_works() -> None:
     async with running_server(trialAccount=True) as (system, _):  # allows only OLD_FLAVOR
         await resize(system)
         message = (await until_server_has_reason(system, "ValidationFailed"))["message"]
@@ -128,7 +128,7 @@ async def test_a_revert_after_a_delete_that_never_arrived_keeps_the_server() -> 
 
 
 @pytest.mark.parametrize("policy", [PROTECTED, ORPHAN], ids=["protected", "orphan"])
-async def test_a_policy_set_during_a_resize_prevents_deleting_the_new_server(policy: dict[str, str]) -> None:
+async def test_protection_or_orphaning_set_during_a_resize_keeps_the_new_server(policy: dict[str, str]) -> None:
     async with running_server() as (system, _):
         await resize(system)
         await system.until(lambda: system.calls(method="DELETE"), every=0.05)
@@ -194,7 +194,7 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
         {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null", "deletedRead": 400},
         {"uniqueNames": True, "listLag": 12.0, "thinCreate": "noBody", "deletedRead": "Deleted", "deletedListed": True},
     ],
-    ids=["hidden links", "late lists"],
+    ids=["no links between resources", "delayed lists and no body after a create"],
 )
 async def test_a_resize_works_although_the_cloud_omits_fields_from_its_responses(quirks: Object) -> None:
     async with running_server(**quirks) as (system, _):
@@ -204,7 +204,7 @@ async def test_a_resize_works_although_the_cloud_omits_fields_from_its_responses
 
 
 async def kill_after(system: System, number: int, writes_only: bool) -> bool:
-    """Resizes, and cuts the webhooks off after their request with this number. False if the resize needs fewer."""
+    """Starts a resize, and kills the webhooks after their nth request. Returns False if the resize ends earlier."""
     requests, killed = count(1), asyncio.Event()
     await resize(system)
 

@@ -1,4 +1,4 @@
-"""The admin API. Other tools rely on its paths and JSON fields."""
+"""The simulator's admin API. Other tools rely on its paths and JSON fields."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from tests.fakes.aruba_cloud.harness import (
 )
 
 
-async def test_the_state_lists_deleted_resources_only_on_request(cloud: CloudClient) -> None:
+async def test_get_state_lists_deleted_resources_only_with_the_parameter_all(cloud: CloudClient) -> None:
     uri = await cloud.create("/projects", "demo", {}, has_location=False)
     row = {
         "kind": "Project",
@@ -103,7 +103,7 @@ async def test_the_admin_api_changes_the_state_and_the_fields_of_a_resource() ->
     assert [resource["metadata"][name] for name in ("tags", "name", "location")] == [None, "by-hand", None]
 
 
-async def test_a_state_set_by_hand_cancels_the_transition() -> None:
+async def test_a_state_set_through_the_admin_api_cancels_a_running_deletion() -> None:
     cloud, project = await project_with_prerequisites()
     await cloud.call("DELETE", project["ip"])
     await cloud.admin("POST", f"/resources/{id_of(project['ip'])}", {"properties": {"address": "192.0.2.9"}})

@@ -117,7 +117,7 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
 
 
 def follow_guide_to_downloads(reader: GuideReader) -> None:
-    """Downloads by name, and again after the loss of the server and without a cluster. `mysql` prints its input."""
+    """Downloads a backup by name, then by ID without its DBaaS or a cluster. The stub `mysql` prints its input."""
     reader.follow_page("docs/cloud/database.md", "Back up")
     reader.follow_page(DOWNLOAD_GUIDE, "1.", "Undo")
     rows = reader.simulator("GET", "state")["resources"]

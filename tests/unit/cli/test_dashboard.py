@@ -35,7 +35,7 @@ PROJECTS = f"{ARUBA_API}/namespaces/default/projects"
 
 @asynccontextmanager
 async def running_board(forbidden: str = "nothing", requests: list | None = None):
-    """Yields a board, its network, and a user's client. Paths that contain `forbidden` give the board a 403."""
+    """Yields a Board (the dashboard's data), its network and a user's client. The Board gets 403 for `forbidden`."""
     api = KubernetesApi(LoopClock(), seeded_random(1))
 
     async def record_and_authorize(scope, *rest):
@@ -57,7 +57,7 @@ async def install_project_crd(user):
     await asyncio.sleep(REFUSED_RETRY_DELAY)  # until the board looks for the kind again
 
 
-async def test_the_board_follows_an_installation_changes_and_an_outage():
+async def test_the_board_shows_new_crds_and_objects_and_recovers_from_an_outage_of_the_api():
     async with running_board() as (board, net, user):
         assert board.build_state()["problems"] == [NO_CRDS_MESSAGE]
         await install_project_crd(user)
@@ -136,7 +136,7 @@ def test_a_refused_deletion_is_shown_before_the_objects_that_wait_for_it():
     assert rows(reason="DeletionBlocked")[0][1] == "warn"  # the style of the Component's row
 
 
-async def test_a_watch_that_has_expired_is_followed_by_a_list():
+async def test_the_informer_lists_again_after_its_watch_has_expired():
     lists = []
 
     async def api(scope, *rest):

@@ -74,7 +74,7 @@ async def test_later_equal_events_and_those_of_other_replicas_are_counted(harnes
     assert (event["firstTimestamp"], event["lastTimestamp"]) == ("2026-07-01T08:00:00Z", "2026-07-01T08:12:10Z")
 
 
-async def test_an_event_that_was_not_accepted_can_be_sent_again(harness):
+async def test_an_event_that_got_a_503_is_sent_when_it_is_recorded_again(harness):
     harness.api.responses = [Response("", 503)]
     for _ in range(2):
         harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")

@@ -44,7 +44,7 @@ def test_a_path_with_an_invalid_segment_raises(bad):
 
 
 @pytest.mark.parametrize("bad", ["", "projects", "//evil.example", "http://evil.example/projects", "/", "/projects/"])
-def test_a_path_must_be_relative_to_the_gateway(bad):
+def test_a_path_must_begin_with_one_slash_and_have_no_host_or_trailing_slash(bad):
     with pytest.raises(ValueError, match="path"):
         paths.validate(bad)
 

@@ -1,4 +1,4 @@
-"""A file that cannot be read is named with the line and the cause."""
+"""The error for an unreadable YAML or JSON file names the file, the line and the cause."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def read_errors(files, *args, **options):  # returns the messages of the error t
     return raised.value.args
 
 
-@pytest.mark.parametrize("parse", [command_parser.parse, worker_parser.parse], ids=["commands", "worker"])
+@pytest.mark.parametrize("parse", [command_parser.parse, worker_parser.parse], ids=["CLI", "render worker"])
 @pytest.mark.parametrize(
     ("body", "message"),
     [
@@ -52,7 +52,7 @@ def read_errors(files, *args, **options):  # returns the messages of the error t
         (VALID_OBJECT.encode(), "line 10: the key apiVersion is repeated"),
     ],
 )
-def test_the_cause_is_named(body, message, parse):  # the body begins at line 10
+def test_the_error_names_the_cause_of_invalid_yaml(body, message, parse):  # the body begins at line 10
     (fault,) = read_errors({"a.yaml": f"{VALID_OBJECT}---\n{VALID_OBJECT}".encode() + body}, parse=parse)
     assert fault.startswith("a.yaml, ")
     assert message in fault
