@@ -34,7 +34,6 @@ async def install_api(cluster: ComponentSystem, is_server_running: Callable[[], 
 
 
 async def test_deleting_the_component_deletes_the_api_service_and_its_server(cluster, user) -> None:
-
     async def is_server_running() -> bool:
         return (await cluster.client.get("/api/v1/namespaces/default/configmaps/server")).status_code == 200
 
@@ -60,7 +59,7 @@ async def test_nothing_is_deleted_while_the_server_is_down(cluster, user) -> Non
 
 
 async def test_the_namespace_of_another_component_is_kept_while_the_server_is_down(cluster, user) -> None:
-    """Objects of that API may be in it."""
+    """The Namespace may contain objects of the aggregated API."""
     down = True
 
     async def is_server_running() -> bool:

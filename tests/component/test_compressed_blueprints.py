@@ -60,7 +60,7 @@ async def read_files(spec):
 
 
 @pytest.mark.quick
-async def test_files_change_between_both_forms_and_can_be_rolled_back(user):
+async def test_a_blueprint_changes_between_plain_files_and_an_archive_and_can_be_rolled_back(user):
     assert await deploy(user, bundle("small", extra_files={})) == "small"
     large = bundle("large")
     assert await deploy(user, large) == "large"
@@ -111,7 +111,7 @@ async def test_nothing_is_pruned_if_an_older_crd_has_dropped_the_archive(user):
     assert await user.get("ConfigMap", "a")
 
 
-def test_an_older_operator_refuses_the_files_that_it_sees():
+def test_an_operator_that_knows_no_archives_refuses_the_guard_path():
     visible_files = dict.fromkeys(bundle("large").blueprint["files"], "spec.files")
     assert "is not a valid path" in blueprints._check_paths(visible_files)
 

@@ -16,7 +16,7 @@ from tests.support.component.user import blueprint, component, config_map, secre
 from tests.support.faults import inject
 from tests.support.time import LoopClock
 
-REF_TIED_TO_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}  # the cluster ends with its Secret
+REF_TIED_TO_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}  # no Secret means a deleted cluster
 
 
 @pytest.mark.component_scenario(77)
@@ -77,7 +77,7 @@ async def test_a_cluster_that_is_tied_to_its_secret_can_change_only_when_the_sec
         ("", True, "not a valid kubeconfig"),
         (kubeconfig(), False, "remote-clusters is false"),
     ],
-    ids=["exec", "auth-provider", "file", "empty", "forbidden"],
+    ids=["exec", "auth-provider", "token-file", "empty", "remote-clusters-off"],
 )
 async def test_a_refused_kubeconfig_is_an_error_and_nothing_is_applied(cluster, user, text, allowed, message) -> None:
     cluster.operator = cluster.start_hooks(remote_clusters=allowed)
@@ -85,7 +85,7 @@ async def test_a_refused_kubeconfig_is_an_error_and_nothing_is_applied(cluster, 
     await user.deploy(config_map("a"), kubeConfig=KUBECONFIG_REF)
     await user.until_status("Error", message)
     assert await user.get("ConfigMap", "a") is None
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
 
 
 @pytest.mark.sample(1)
@@ -133,7 +133,7 @@ async def test_a_move_to_another_cluster_must_be_confirmed(cluster, user) -> Non
     assert await remote.get("ConfigMap", "a")
 
 
-async def test_connections_are_limited_in_number_and_time() -> None:
+async def test_a_client_is_closed_when_the_cache_is_full_or_the_client_is_idle() -> None:
     clients: list[LeanClient] = []
 
     def connect(access: Any) -> LeanClient:

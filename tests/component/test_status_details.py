@@ -42,7 +42,7 @@ async def test_status_waits_splits_the_message_into_a_summary_and_one_entry_for_
     assert "waits" not in await user.status()
 
 
-async def test_a_secret_is_in_no_part_of_the_status_and_breaks_no_command(user) -> None:
+async def test_secret_values_are_hidden_in_the_status_but_fixed_words_of_an_advised_command_are_not(user) -> None:
     await user.apply(secret("values", values="{name: hunter2-x, format: json}"), config_map("hunter2-x"))
     await user.apply(config_map("public"))
     spec = {"valuesFrom": [{"name": "values"}], "adoptionPolicy": "Never"}
@@ -51,7 +51,7 @@ async def test_a_secret_is_in_no_part_of_the_status_and_breaks_no_command(user) 
     assert "hunter2" not in str(await user.status())
 
     await user.set_manifests(config_map("public"))
-    assert "--type=json" in await user.until_status("Error", "default/public already exists")
+    assert "--type=json" in await user.until_status("Error", "default/public already exists")  # "json" is secret too
 
     await user.set_manifests(deployment("web"))
     await user.until_live("Deployment", "web")

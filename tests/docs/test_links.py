@@ -21,12 +21,12 @@ def pages() -> list[str]:
 
 @cache
 def prose(path: Path) -> str:
-    """The page without its code blocks: a `#` in these is no heading."""
+    """Returns the page without its code blocks, in which a `#` starts no heading."""
     return BLOCK.sub("", path.read_text())
 
 
 def anchors(text: str) -> set[str]:
-    """The anchors that GitHub gives the headings of a page."""
+    """Returns the anchors that GitHub gives the headings of a page."""
     repeats: dict[str, int] = {}
     for title in re.findall(r"^#+ (.+)$", text, re.MULTILINE):
         anchor = re.sub(r"[^\w\- ]", "", title.lower()).strip().replace(" ", "-")
@@ -35,7 +35,6 @@ def anchors(text: str) -> set[str]:
 
 
 def broken_links(text: str, page: Path) -> list[str]:
-    """The relative links of a page that lead nowhere."""
     wrong = []
     for link in LINK.findall(text):
         target, _, anchor = link.partition("#")

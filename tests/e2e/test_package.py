@@ -82,7 +82,7 @@ def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path)
 
 async def test_both_operators_are_installed_from_the_wheel(tmp_path: Path) -> None:
     python = install(tmp_path / "venv", build_wheel(tmp_path))
-    async with install_environment(tmp_path) as env:
+    async with install_environment(tmp_path) as env:  # a new cluster with a simulated node and cloud
         await env.sh("rm -r bin helm crds metacontroller component-operator")
         env.environ = env.environ | {"PATH": f"{python.parent}:{env.environ['PATH']}", "PYTHONPATH": ""}
         env.write("cloud.yaml", env.with_simulator_url("{}"))

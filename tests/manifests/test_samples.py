@@ -1,4 +1,4 @@
-"""The schemas accept the samples, and the full samples have every field."""
+"""Each CRD accepts the generated sample manifests of its kind, and the full sample has every field."""
 
 from __future__ import annotations
 

@@ -21,7 +21,7 @@ from tests.support.manifests import cloud_object, project, ref, spread_over_name
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
-PROJECT_CHILDREN = {kind for kind, owner in OWNERS.items() if owner == "Project"}
+PROJECT_CHILDREN = {kind for kind, owner in OWNERS.items() if owner == "Project"}  # the kinds that a Project owns
 PARENTS_WITH_CHILDREN = [
     ("SecurityGroup", ["SecurityRule"]),
     ("VPC", ["Subnet", "SecurityGroup"]),
@@ -131,7 +131,7 @@ async def test_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: Path) 
         assert took > 720  # three deletions of 240 s
         assert seen <= {"Active", "Deleting", "Deleted"}
         assert await system.resources() == []
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # by the cloud
 
 
 async def _record_phases_until_gone(system: System, seen: set[str]) -> bool:

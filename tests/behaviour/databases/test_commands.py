@@ -99,7 +99,7 @@ async def test_a_plan_shows_the_passwords_that_would_be_sent() -> None:
         assert password_changes(await plan_report(system, dbaas_user())) == ["shop"]
 
 
-async def test_a_plan_knows_that_a_new_password_ends_a_refusal() -> None:
+async def test_a_plan_fails_for_a_password_that_the_cloud_refused_but_not_for_a_new_password() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
         await set_password(system, "weak")

@@ -114,7 +114,7 @@ async def test_allow_delete_on_a_vpc_does_not_delete_the_rules_that_an_orphaned_
         assert len(await system.resources("SecurityRule")) == 2
 
 
-async def test_a_group_that_a_rule_of_another_group_names_keeps_its_rules() -> None:
+async def test_a_security_group_keeps_its_rules_while_a_rule_of_another_group_refers_to_it() -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("rules"), group("admins"), rule("from-shop", "admins", "shop"))
         await delete(system, GROUP)
@@ -158,7 +158,7 @@ async def test_projects_that_are_peered_with_each_other_wait_together_and_finish
 
 
 @pytest.mark.kinds("VPCPeering", "Subnet")
-async def test_a_peering_without_an_object_keeps_the_subnets_of_the_other_vpc() -> None:
+async def test_a_peering_without_an_object_blocks_the_deletion_of_its_remote_vpc_and_the_subnets() -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("subnet"), vpc("remote"))
         mirror = await create_foreign_mirror(system)  # a person peers "remote" with "shop"
@@ -168,7 +168,7 @@ async def test_a_peering_without_an_object_keeps_the_subnets_of_the_other_vpc() 
 
 
 @pytest.mark.parametrize("owner", [GROUP, ("VPC", "shop")], ids=lambda key: key[0])
-async def test_a_server_without_an_object_keeps_the_rules_of_its_group(owner: tuple[str, str]) -> None:
+async def test_the_security_rules_of_a_server_without_an_object_are_kept(owner: tuple[str, str]) -> None:
     async with running_system() as system:
         await system.apply_until_active(*stack_of("server"))
         server = (await system.status(*SERVER))["resourceID"]

@@ -86,7 +86,7 @@ async def test_deleting_a_namespace_deletes_nothing_in_a_protected_or_orphaned_p
         assert await system.writes(since) == []
 
 
-async def test_the_policy_orphan_of_a_server_overrides_the_policy_delete_of_its_database():
+async def test_the_policy_orphan_of_a_dbaas_overrides_the_policy_delete_of_its_database():
     async with running_system() as system:
         await apply_and_wait(system, *network(), *database_server(**ORPHAN)[:2])  # the DBaaS and its database
         await system.annotate("DBaaSDatabase", "shop", delete_policy="delete", deletion_protection="false")
@@ -98,7 +98,7 @@ async def test_the_policy_orphan_of_a_server_overrides_the_policy_delete_of_its_
 
 
 @pytest.mark.quick
-async def test_the_command_in_the_status_drops_one_database():
+async def test_the_advised_allow_delete_annotation_deletes_only_the_database_that_it_names():
     async with running_system() as system:
         other = renamed(database(), "other") | {"spec": database()["spec"] | {"name": "other"}}
         await apply_and_wait(system, *network(), *database_server(**PROTECTED), other)
@@ -124,8 +124,8 @@ async def test_removing_only_a_grant_and_a_user_revokes_the_access(policy):
         assert len(await system.resources("DBaaSDatabase")) == 1
 
 
-async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was_refused():
-    """The chart's admission policy refuses to delete the protected server, but not the other objects of its file."""
+async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_dbaas_was_refused():
+    """The chart's admission policy refuses to delete the protected DBaaS, but not the objects deleted with it."""
     async with running_system() as system:
         items = database_server(**PROTECTED)
         await apply_and_wait(system, *network(), *items)
@@ -136,7 +136,7 @@ async def test_a_grant_waits_with_its_database_if_the_deletion_of_the_server_was
         assert await system.writes(since) == []
 
 
-async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_protected_project():
+async def test_a_protected_project_does_not_block_the_deletion_of_a_single_volume():
     async with running_system() as system:
         await apply_and_wait(system, network()[0], volume_and_backup()[0])  # a Project and a BlockStorage
         await system.annotate("Project", "shop", **PROTECTED)
@@ -145,7 +145,7 @@ async def test_a_volume_that_is_deleted_alone_does_not_need_the_consent_of_a_pro
         assert await system.resources("BlockStorage") == []
 
 
-async def test_an_object_still_overrides_the_default_of_its_namespace():
+async def test_an_object_can_turn_off_the_deletion_protection_of_its_namespace():
     async with running_system() as system:
         await apply_and_wait(system, *network(), *database_server()[:2])
         await system.annotate("Namespace", "default", **PROTECTED)
@@ -155,7 +155,7 @@ async def test_an_object_still_overrides_the_default_of_its_namespace():
         assert await system.resources("DBaaSDatabase") == []
 
 
-async def test_removing_the_finalizer_of_a_protected_server_does_not_release_its_databases():
+async def test_removing_the_finalizer_of_a_protected_dbaas_does_not_unblock_the_deletion_of_its_databases():
     async with running_system() as system:
         items = database_server(**PROTECTED)[:2]  # the DBaaS and its database
         await apply_and_wait(system, *network(), *items)
@@ -197,7 +197,7 @@ async def test_a_resource_without_an_object_stops_the_deletion_before_it_begins(
 
 
 @pytest.mark.parametrize("annotations", [{"suspend": "true"}, {"mode": "observe"}], ids=["suspend", "observe"])
-async def test_a_descendant_that_would_wait_stops_the_deletion_before_it_begins(annotations):
+async def test_a_suspended_or_observed_descendant_stops_the_deletion_before_it_begins(annotations):
     async with running_system() as system:
         await apply_and_wait(system, *shop())
         await system.annotate("KMSKey", "shop", **annotations)

@@ -62,7 +62,7 @@ class TestDefinitions:
             assert response.status_code == 422, response.text
             assert response.json()["details"]["causes"][0]["field"] == field
 
-    async def test_cluster_scope_and_several_versions(self, client):
+    async def test_a_cluster_scoped_crd_is_served_in_each_of_its_versions(self, client):
         body = crd()
         body["metadata"]["name"] = f"globes.{GROUP}"
         one = body["spec"]["versions"][0]

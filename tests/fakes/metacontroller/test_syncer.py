@@ -32,7 +32,7 @@ async def test_the_finalizer_is_stored_before_the_first_hook_call():
     assert first["parent"]["metadata"]["resourceVersion"] == "102"  # versions start at 100, and each write adds 1
 
 
-async def test_the_request_has_exactly_the_five_fields():
+async def test_a_sync_request_has_exactly_the_fields_of_the_webhook_api():
     harness = await sync_only_harness(vpc())  # its controller has no finalize hook
     await harness.run_for(1)
     body = harness.sync_requests()[0]
@@ -60,7 +60,7 @@ async def test_the_second_call_of_a_new_object_sees_no_status():
     assert len(harness.puts("/status")) == 1
 
 
-async def test_status_is_replaced_whole_and_carries_the_generation_that_was_shown():
+async def test_the_whole_status_is_replaced_and_has_the_generation_that_the_hook_received():
     harness = MetacontrollerHarness()
     await harness.kube.put("vpcs", vpc(status={"old": 1}, metadata={"generation": 7}))
     await harness.run_for(1)
@@ -117,7 +117,7 @@ async def test_a_stale_answer_overwrites_a_newer_status():
     assert harness.stored()["status"]["phase"] == "Active"
 
 
-async def test_an_object_of_the_same_name_keeps_its_own_status():
+async def test_a_recreated_object_does_not_get_the_status_of_its_predecessor():
     """metacontroller.md §3.4: the UID protects the new object. That the old one is gone is no error."""
     harness = await sync_only_harness(vpc(metadata={"uid": "first"}))
 
@@ -148,7 +148,7 @@ async def test_a_status_conflict_is_tried_four_times():
         assert harness.events() == []
 
 
-async def test_the_pauses_of_a_status_conflict():
+async def test_the_pauses_between_conflicting_status_writes_grow():
     harness = await sync_only_harness(vpc())
     put_times = []
 
@@ -260,7 +260,7 @@ async def test_an_object_whose_labels_stop_matching_is_finalized():
     assert not harness.calls_to("sync", "unselected")
 
 
-async def test_labels_that_changed_in_the_queue_are_read_when_its_turn_comes():
+async def test_the_selector_is_checked_again_when_an_object_leaves_the_queue():
     """metacontroller.md §3.3 step 1: an object that no longer matches gets neither a finalizer nor a call."""
     harness = MetacontrollerHarness(composite_manifest(parent=ONLY_MANAGED), workers=1)
     for name in ("one", "two"):
@@ -279,7 +279,7 @@ async def test_labels_that_changed_in_the_queue_are_read_when_its_turn_comes():
     assert {call.body["parent"]["metadata"]["name"] for call in harness.calls} == {"one"}
 
 
-async def test_an_unselected_object_only_loses_our_finalizer_when_nobody_finalizes():
+async def test_without_a_finalize_hook_an_unselected_object_loses_the_finalizer_and_causes_no_call():
     """metacontroller.md §3.3 step 2: the selector is checked again after the finalizer was removed."""
     harness = MetacontrollerHarness(composite_manifest(hooks=("sync",), parent=ONLY_MANAGED))
     await harness.kube.put("vpcs", vpc(metadata={"finalizers": [FINALIZER]}))

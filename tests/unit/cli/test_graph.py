@@ -50,7 +50,7 @@ def with_phase(item: Object, phase: str) -> Object:
     return {**item, "status": {"phase": phase}}
 
 
-async def test_all_kinds_with_every_reference() -> None:
+async def test_the_graph_has_a_node_for_each_object_and_an_edge_for_each_reference() -> None:
     graph = await read_graph(installation_with(*SUBJECTS.values()))
     named = {
         ObjectKey(kind, item["metadata"]["namespace"], item["metadata"]["name"]) for kind, item in SUBJECTS.items()
@@ -97,7 +97,7 @@ async def test_a_kind_that_is_not_served_has_no_objects() -> None:
     assert graph.nodes[ObjectKey("Project", "default", "prj-a")] == MISSING
 
 
-async def test_one_namespace_with_the_objects_that_it_uses_from_others() -> None:
+async def test_the_graph_of_a_namespace_includes_referenced_objects_of_other_namespaces() -> None:
     inside = vpc(namespace="shop", projectReference={"name": "prj-a", "namespace": "base"})
     dangling = vpc("net-b", "shop", projectReference={"name": "prj-b", "namespace": "base"})
     invalid_reference = vpc("net-c", "shop", projectReference={"name": "../x", "namespace": "base"})
@@ -159,13 +159,13 @@ def test_the_graph_is_printed_as_dot() -> None:
 
 
 @pytest.mark.parametrize("text", ['a"b', "a\\b", "<b>", "a#b;", "a\nb", "`a`", "x|y", "\x1b[31mred"])
-def test_no_text_can_end_its_label(text: str) -> None:
+def test_characters_that_would_end_a_node_label_are_escaped(text: str) -> None:
     assert not set(escape_mermaid(text)) & set('"<>`|\n\x1b\\')
     plain = escape_dot(text).replace("\\\\", "").replace('\\"', "")
     assert not set(plain) & set('"\\\n\x1b')
 
 
-def test_entities_in_a_text_are_escaped() -> None:
+def test_html_entities_in_a_label_are_escaped() -> None:
     assert (escape_dot("a&lt;b"), escape_mermaid("a&lt;b")) == ("a&amp;lt;b", "a#38;lt#59;b")
 
 

@@ -25,7 +25,7 @@ async def test_kinds_are_found_with_their_scope_and_preferred_version():
     assert [kind.plural for kind in found].count("configmaps") == 1
 
 
-async def test_the_list_is_read_again_after_a_while_or_when_asked():
+async def test_discovery_is_repeated_when_its_cache_expires_or_a_fresh_result_is_requested():
     harness = DynamicClientHarness()
     await harness.objects.resources(harness.deadline())
     await harness.client.post(CRDS, json=crd())
@@ -75,14 +75,14 @@ async def test_groups_that_are_unavailable_are_named():
         (JSONResponse({"kind": "APIVersions", "versions": ["v1"]}), "answered 200"),
     ],
 )
-async def test_without_a_list_there_is_a_failure(result, text):
+async def test_a_response_without_a_list_of_kinds_is_a_failure(result, text):
     harness = DynamicClientHarness()
     harness.script(result)
     failure = await harness.objects.resources(harness.deadline())
     assert text in failure.text
 
 
-async def test_without_time_nothing_is_asked():
+async def test_no_request_is_sent_after_the_deadline():
     harness = DynamicClientHarness()
     assert isinstance(await harness.objects.resources(harness.deadline(seconds=0)), KubeFailure)
     assert harness.observed == []  # the requests that the client has sent

@@ -28,7 +28,7 @@ def _app():
     return Starlette(routes=[Route("/hello", hello)])
 
 
-async def test_responses_on_a_kept_connection_are_not_delayed_by_nagle():
+async def test_responses_on_a_keep_alive_connection_are_not_delayed_by_nagle():
     server, clock = Server(_app()), SystemClock()
     await server.start()
     async with AsyncClient(base_url=server.url) as client:
@@ -73,7 +73,7 @@ async def test_sockets_have_the_protocol_tcp():
 
 
 async def test_a_stopping_server_closes_connections_and_ends_its_passes():
-    """Kept connections are served for a short time and then closed. After that no new call is accepted."""
+    """Keep-alive connections are served for a short time and then closed. After that no new call is accepted."""
     harness, clock = WebhookHarness(), SystemClock()
     server, time_left, proceed = Server(harness.app), [], asyncio.Event()
     harness.engine.before_reply = proceed.wait  # each pass waits until `proceed` is set

@@ -41,7 +41,7 @@ async def test_the_accepted_authentication_method_is_remembered(harness):
     assert harness.keycloak.attempts == {"body": 1, "basic": 2}
 
 
-async def test_special_characters_in_a_secret_survive_both_methods():
+async def test_special_characters_in_a_secret_work_with_both_authentication_methods():
     for method in ("body", "basic"):
         harness = CloudHarness()
         harness.credentials = ("id:+&", "s e+c&r=e:t%é")
@@ -160,7 +160,7 @@ async def test_with_empty_credentials_nothing_is_sent(harness, pair):
 
 
 @pytest.mark.field_case(83)
-async def test_the_message_names_the_settings_but_not_the_secret(harness):
+async def test_the_message_for_a_wrong_secret_names_the_settings_but_not_the_secret(harness):
     harness.credentials = ("id-1", "wrong-canary")
     failure = await harness.send()
     assert (failure.cause, failure.sent, failure.status) == (Cause.CREDENTIALS, False, 401)
@@ -225,7 +225,7 @@ async def test_other_responses_of_the_token_endpoint_are_technical_failures(harn
 
 
 @pytest.mark.field_case(89)
-async def test_a_token_endpoint_that_returns_429_is_not_called_again(harness):
+async def test_a_token_endpoint_that_returns_429_is_not_called_until_retry_after_has_passed(harness):
     harness.keycloak.override = Reply(429, None, {"retry-after": "20"})
     failure = await harness.send()
     assert (failure.cause, failure.retry_after, failure.sent) == (Cause.THROTTLED, 20.0, False)

@@ -1,4 +1,4 @@
-"""An empty file or variable must not select a default that is less safe than what it was meant to say."""
+"""An empty settings file or variable must not select a less safe default. `faults` are the error messages."""
 
 import pytest
 
@@ -28,7 +28,7 @@ def test_only_settings_that_protect_something_must_not_be_empty(settings_class, 
         assert refused == PROTECTIVE_SETTINGS[settings_class].split()
 
 
-def test_the_first_source_that_exists_decides():
+def test_a_file_precedes_a_variable_unless_it_is_empty_and_its_setting_protects_nothing():
     assert ComponentSettings.load({"mode": ""}, {}, {"COMPONENT_MODE": "manage"}).faults == (
         "mode: empty (file mode): set a value, or remove it to accept the default, which is less safe",
     )

@@ -62,7 +62,7 @@ async def define_widgets(cluster: FakeCluster, kube: KubeClient) -> OwnerId:
     return owner
 
 
-async def test_a_read_that_began_too_early_proves_nothing() -> None:
+async def test_a_read_that_began_within_the_settle_time_does_not_prove_absence() -> None:
     """While the answer is on its way, an abandoned pass can still create the object."""
     cluster = await FakeCluster().prepare()
 
@@ -88,8 +88,8 @@ async def test_a_read_that_began_too_early_proves_nothing() -> None:
     assert [item.name for item in plan.inventory] == ["a"]  # the record is kept
 
 
-async def test_objects_of_a_kind_that_is_new_are_found() -> None:
-    """Another replica has created them. This one still uses its list of the served kinds."""
+async def test_a_deletion_finds_dependents_of_a_kind_that_the_discovery_cache_lacks() -> None:
+    """Another replica has created the CRD and the Widget after this replica cached the served kinds."""
     cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
@@ -106,7 +106,7 @@ async def test_objects_of_a_kind_that_is_new_are_found() -> None:
     assert (await cluster.client.get("/apis/x.io/v1/namespaces/default/widgets")).json()["items"] == []
 
 
-async def test_foreign_objects_of_a_kind_that_is_new_are_found() -> None:
+async def test_a_deletion_finds_foreign_objects_of_a_kind_that_the_discovery_cache_lacks() -> None:
     cluster = await FakeCluster().prepare()
     client = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)

@@ -110,7 +110,7 @@ async def test_after_a_rejected_delete_a_404_is_not_expected() -> None:
     assert await why_404_is_not_accepted(refused, ProjectVisibility.NOTHING_VISIBLE) == NOTHING_VISIBLE_MESSAGE
 
 
-async def test_an_old_status_of_a_deletion_does_not_make_a_404_expected() -> None:
+async def test_the_phase_deleting_without_a_deletion_timestamp_does_not_make_a_404_expected() -> None:
     """An object can be restored from a backup together with its status."""
     item = deleting_vpc(seconds=3600, reason="Synchronizing")
     item.deleting = False
@@ -164,7 +164,7 @@ OVERLAP_CASES = [
 
 @pytest.mark.parametrize(("cidr", "state", "blocks"), OVERLAP_CASES)
 @pytest.mark.field_case(27)
-async def test_a_subnet_that_overlaps_an_existing_one(cidr: Any, state: str, blocks: bool) -> None:
+async def test_an_overlapping_subnet_blocks_the_creation(cidr: Any, state: str, blocks: bool) -> None:
     context, other = object_before_create("Subnet").context(), subnet(cidr, state=state)
     found = await check_before_create(context, f"{VPC}/subnets", [subnet("10.99.0.0/24"), other], FakeCloud(), DEADLINE)
     text = f"spec.cidr 10.20.1.0/24 overlaps {cidr} of subnet 'other-a' (other-a-id) in the same VPC"
