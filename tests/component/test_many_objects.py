@@ -1,4 +1,4 @@
-"""How many hook calls and requests a large Component needs."""
+"""How many passes and Kubernetes requests a large Component needs."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def count_and_clear_requests(cluster: ComponentSystem) -> tuple[int, Counter[str
 async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluster, user, count) -> None:
     await user.install(*(config_map(f"c{number}", apply_order=number * 10 // count) for number in range(count)))
     passes, requests = count_and_clear_requests(cluster)
-    assert passes <= 4, "one to see it, one to store the inventory, one for all waves, perhaps one for a late event"
+    assert passes <= 4, "one each for the new Component, its inventory, all waves, and perhaps a late event"
     assert requests["PATCH"] == count + 1, "one for each object, and one for the version of the Blueprint"
     assert requests["GET"] <= 10 * passes  # independent of the number of objects
 

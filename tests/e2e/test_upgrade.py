@@ -60,7 +60,7 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
         (env.folder / "helm").unlink()
         write_older_chart(env.folder / "helm" / "aruba-cloud-operator")
-        await install_with_helm(env, skip=["aruba-hooks doctor"])  # it would report the old CRDs
+        await install_with_helm(env, skip=["aruba-hooks doctor"])  # doctor would report the old CRDs
         await create_project_tree(env)  # applies PROJECT_TREE, whose kinds are TREE_KINDS
         env.write("invalid.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{INVALID_OBJECT}")
         await env.sh("kubectl apply -f invalid.yaml")
@@ -90,7 +90,7 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
 @pytest.mark.parametrize("commit", RELEASES)
 @pytest.mark.sample(1)
 async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
-    """Its chart and its webhooks create a stack. The upgrade changes nothing, and one command deletes the stack."""
+    """The old release creates a stack. The upgrade writes nothing to the cloud, and one command deletes the stack."""
     old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
     use_old_code = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     async with install_environment(tmp_path) as env:

@@ -57,14 +57,14 @@ async def test_a_changed_secret_changes_the_password_once_and_keeps_the_user() -
         await assert_not_reported(system, valid_password(), valid_password(2))  # in no object, Event or log line
 
 
-@pytest.mark.parametrize("exists", [False, True])
-async def test_a_refused_password_is_not_quoted_and_the_next_password_is_sent(exists: bool) -> None:
+@pytest.mark.parametrize("user_exists", [False, True])
+async def test_a_refused_password_is_not_quoted_and_the_next_password_is_sent(user_exists: bool) -> None:
     async with running_system(environ=DEBUG_LOGGING) as system:
         await system.set_quirks(refusalQuotesPassword=True)
-        await create_dbaas(system, *([dbaas_user()] if exists else []))
+        await create_dbaas(system, *([dbaas_user()] if user_exists else []))
         await asyncio.sleep(700)  # a DBaaS counts as new for ten minutes, in which it may refuse good passwords
         await set_password(system, "tooweakword")
-        await system.apply(*([] if exists else [dbaas_user()]))
+        await system.apply(*([] if user_exists else [dbaas_user()]))
         message = await until_reason_message(system, "DBaaSUser", "ValidationFailed")
         assert "Put another password into the Secret password of spec.passwordFrom" in message
         await assert_not_reported(system, "tooweakword")
@@ -100,21 +100,20 @@ async def test_a_missing_secret_or_one_of_another_type_is_named() -> None:
         await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
-async def test_a_user_is_adopted_only_with_a_grant_and_keeps_its_password() -> None:
-    """This grant is the annotation allow-adoption-in of the Namespace, not a DBaaSGrant."""
+async def test_a_user_is_adopted_only_if_the_namespace_allows_it_and_keeps_its_password() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
         await system.apply(with_resource_id(dbaas_user(), "shop"))
         await until_reason_message(system, "DBaaSUser", "AdoptionNotAllowed")
-        await allow_any_adoption(system)  # sets that annotation to "*"
+        await allow_any_adoption(system)  # sets the Namespace's annotation allow-adoption-in to "*"
         assert await until_reason_message(system, "DBaaSUser", "Available") == ""
         await asyncio.sleep(600)
         assert await cloud_has_password(system, valid_password(7))
 
 
 async def adopt_user(system: System, *, with_secret: bool = True) -> None:
-    """Adopts a user whose password differs from the one in the Secret, and gives it a grant."""
+    """Adopts a user whose password differs from the one in the Secret, and gives it a DBaaSGrant."""
     await create_dbaas(system, database())
     await create_in_console(system, "DBaaSUser", password=valid_password(7))
     await allow_any_adoption(system)
@@ -150,7 +149,7 @@ async def test_only_a_new_value_changes_the_password(origin: str) -> None:
         await system.until(lambda: cloud_has_password(system, valid_password(2)), within=25)
 
 
-async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> None:
+async def test_the_annotation_confirmed_on_the_secret_sets_the_password_of_an_adopted_user_once() -> None:
     async with running_system() as system:
         await adopt_user(system)
         message = (await system.status("DBaaSGrant", "shop"))["message"]
@@ -163,7 +162,7 @@ async def test_a_confirmation_sets_the_password_of_an_adopted_user_once() -> Non
         assert len(await system.writes(since)) == 1
 
 
-async def test_a_confirmation_from_before_the_adoption_does_not_count() -> None:
+async def test_the_annotation_confirmed_from_before_the_adoption_does_not_set_the_password() -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await patch_secret_and_wait(system, annotations={"confirmed": "last year"})
@@ -228,15 +227,15 @@ async def test_reverting_a_refused_password_does_not_change_an_adopted_user() ->
         assert await cloud_has_password(system, valid_password(7))
 
 
-@pytest.mark.parametrize(("exists", "end"), [(False, "\n"), (True, "\n"), (True, "\r\n")])
+@pytest.mark.parametrize(("user_exists", "end"), [(False, "\n"), (True, "\n"), (True, "\r\n")])
 @pytest.mark.sample(2)
-async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end: str) -> None:
+async def test_a_password_with_a_final_line_break_is_not_sent(user_exists: bool, end: str) -> None:
     async with running_system() as system:
-        await create_dbaas(system, *([dbaas_user()] if exists else []))
+        await create_dbaas(system, *([dbaas_user()] if user_exists else []))
         since = await last_call_number(system)
         await set_password(system, valid_password(2) + end)
-        await system.apply(*([] if exists else [dbaas_user()]))
-        await asyncio.sleep(30 if exists else 700)  # 700 s: longer than the setting phase-timeout
+        await system.apply(*([] if user_exists else [dbaas_user()]))
+        await asyncio.sleep(30 if user_exists else 700)  # 700 s: longer than the setting phase-timeout
         assert await kinds.has_ready_reason(system, "DBaaSUser", "SecretUnavailable"), "a timeout would hide the cause"
         assert "ends with a line break" in (await system.status("DBaaSUser", "shop"))["message"]
         assert await system.writes(since) == []
@@ -248,7 +247,7 @@ async def test_a_password_with_a_final_line_break_is_not_sent(exists: bool, end:
 # Too short, too long (twice), and without a special character.
 @pytest.mark.parametrize("password", ["aaaa", "Zz9#" * 6, "Zz9#" * 8, "Zz9z" * 3])
 @pytest.mark.sample(1)
-async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str) -> None:
+async def test_a_bad_password_is_reported_at_once_on_a_new_dbaas(password: str) -> None:
     async with running_system() as system:
         await create_dbaas(system)
         await set_password(system, password)
@@ -257,12 +256,12 @@ async def test_a_bad_password_is_reported_at_once_on_a_new_server(password: str)
         assert "12 to 16 characters" in (await system.status("DBaaSUser", "shop"))["message"]
         await asyncio.sleep(700)
         attempts = len(await system.calls(method="POST", path="/users"))
-        assert attempts == 14, "nine in the first five minutes, then one a minute while the server is new"
+        assert attempts == 14, "nine in the first five minutes, then one a minute while the DBaaS is new"
         await asyncio.sleep(1800)
         assert len(await system.calls(method="POST", path="/users")) == attempts + 2, "after 20 and 40 minutes"
 
 
-async def test_a_good_password_gets_through_soon_if_a_new_server_refuses_it_at_first() -> None:
+async def test_a_good_password_is_accepted_soon_if_a_new_dbaas_refuses_it_at_first() -> None:
     async with running_system() as system:
         await system.set_quirks(usersLag=200.0)  # seconds in which a new DBaaS refuses every password
         await create_dbaas(system)
@@ -281,7 +280,7 @@ async def test_a_user_without_a_password_is_adopted_by_its_name() -> None:
         assert await cloud_has_password(system, valid_password(7))
 
 
-async def test_a_secret_that_is_added_during_an_upgrade_sets_the_password() -> None:
+async def test_a_secret_that_is_added_during_an_operator_upgrade_sets_the_password() -> None:
     """An earlier release recorded nothing for an adopted user without a Secret."""
     async with running_system() as system:
         await adopt_user(system, with_secret=False)

@@ -1,4 +1,4 @@
-"""Tests behaviour of the cloud that Aruba's own clients work around. Each test switches on one quirk."""
+"""Tests quirks of the cloud that Aruba's own clients work around. hooks/fakes/aruba_cloud/quirks.py defines them."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ async def test_a_server_is_created_soon_after_a_new_rule_has_made_its_group_busy
         assert await rejected_writes(system)  # the cloud has refused a write, so the quirk has had an effect
 
 
-async def test_a_server_that_is_down_for_a_resize_is_tried_every_minute() -> None:
+async def test_the_create_of_a_server_that_is_down_for_a_resize_is_retried_every_minute() -> None:
     async with running_system() as system:
         await system.set_quirks(releaseLag=1200.0)  # seconds in which the boot volume of a deleted server is refused
         await kinds.create_subject(system, "CloudServer")
@@ -91,7 +91,7 @@ async def test_a_delete_that_the_cloud_refuses_because_of_a_dependent_needs_no_m
 
 
 @pytest.mark.kinds("BlockStorage")
-async def test_a_volume_that_takes_half_an_hour_does_not_time_out() -> None:
+async def test_a_volume_whose_creation_takes_half_an_hour_does_not_time_out() -> None:
     slow = dict.fromkeys(("create", "createBootable", "update", "delete"), AfterSeconds(1800))
     async with running_system(timings=Timings({**FAST.durations, "BlockStorage": slow})) as system:
         await system.apply(await kinds.create_prerequisites(system, "BlockStorage"))
@@ -136,7 +136,7 @@ async def test_the_target_of_a_rule_is_sent_as_a_cidr(value: str, cidr: str) -> 
 
 
 @pytest.mark.kinds("DBaaSGrant")
-async def test_a_dbaas_works_with_the_response_that_the_sdk_expects() -> None:
+async def test_a_dbaas_works_with_the_response_format_that_arubas_sdk_expects() -> None:
     async with running_system() as system:
         omitted = [{"kind": "DBaaS", "member": "properties.dataCenter"}]
         # The private address is inside `engine`, and the response has no `networking`.

@@ -1,4 +1,4 @@
-"""Tests what is special about a KMS, its keys and its KMIP endpoints. tests/kinds covers the rest."""
+"""Tests what is special about a KMS (key store), its keys and its KMIP endpoints. tests/kinds covers the rest."""
 
 from __future__ import annotations
 
@@ -79,8 +79,8 @@ async def test_a_key_without_an_object_blocks_the_deletion_of_its_kms_whatever_t
         await system.delete("Project", "shop")
         assert "'theirs'" in await until_reason_message(system, "Project", "KeysExist")
         await system.admin("DELETE", f"resources/{foreign['id']}")
-        await until_all_deleted(system)
-        await assert_no_rejected_writes(system)
+        await until_all_deleted(system)  # waits for `all_gone` (no objects), then checks the cloud for leftovers
+        await assert_no_rejected_writes(system)  # the cloud has rejected none
 
 
 @pytest.mark.kinds("BlockStorage")
@@ -112,7 +112,7 @@ async def test_deletions_finish_although_the_cloud_returns_500_or_ignores_the_fi
         assert [len(await kinds.deleted_paths(system, kind)) for kind in ("KMSKey", "KMIP", "KMS")] == [1, 1, 3]
 
 
-async def test_a_wrong_404_does_not_hide_a_deletion_that_the_cloud_has_dropped() -> None:
+async def test_a_wrong_404_does_not_hide_that_the_cloud_has_ignored_a_delete() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "KMS")
         await system.set_quirks(kmsIgnoresDeletes=1)  # the first DELETE is accepted without effect
@@ -137,7 +137,7 @@ async def test_a_kms_whose_purchase_fails_is_reported_and_not_created_again() ->
         await until_all_deleted(system)
 
 
-async def test_a_kmip_may_take_35_minutes() -> None:
+async def test_the_creation_of_a_kmip_may_take_35_minutes() -> None:
     async with running_system(timings=REALISTIC) as system:  # a KMIP takes 2100 s
         await system.apply(*kinds.prerequisites("KMIP"), kinds.subject("KMIP"))
         await system.clock.sleep(30 * 60)

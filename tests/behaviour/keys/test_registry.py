@@ -34,7 +34,7 @@ async def test_a_registry_does_not_share_its_address_and_volume() -> None:
 
 
 @pytest.mark.kinds("Snapshot")
-async def test_a_registry_without_an_object_keeps_the_copies_of_its_volume() -> None:
+async def test_an_orphaned_registry_blocks_the_project_deletion_so_the_snapshot_of_its_volume_is_kept() -> None:
     async with running_system() as system:
         resource_id = await kinds.create_subject(system, REGISTRY)
         await system.apply(kinds.subject("Snapshot", volumeReference=ref("registry")))
@@ -59,7 +59,7 @@ async def test_a_failed_registry_that_survives_its_deletion_is_reported() -> Non
         assert await kinds.deleted_paths(system, "BlockStorage") == []
         await system.set_quirks(registryFails=False)
         await system.until(system.all_gone, within=600, every=1)
-        await until_all_deleted(system)
+        await until_all_deleted(system)  # also checks the cloud for leftovers and duplicates
 
 
 def prerequisites_without_rules() -> list[kinds.Object]:
@@ -101,7 +101,9 @@ async def test_a_registry_waits_for_the_rules_of_its_group_however_long_they_tak
     ],
     ids=str,
 )
-async def test_rules_from_the_console_count_too(rule: dict[str, str], state: str, allows_https: bool) -> None:
+async def test_a_security_rule_from_the_console_unblocks_a_registry_if_it_allows_https(
+    rule: dict[str, str], state: str, allows_https: bool
+) -> None:
     async with running_system() as system:
         await system.apply_until_active(*prerequisites_without_rules())
         await create_in_console(system, "SecurityRule", name="rule-out", direction="Egress")
@@ -112,7 +114,7 @@ async def test_rules_from_the_console_count_too(rule: dict[str, str], state: str
         assert await kinds.was_create_sent(system, REGISTRY) is allows_https
 
 
-async def test_the_simulator_fails_a_registry_without_the_rules() -> None:
+async def test_the_simulator_fails_a_registry_without_security_rules() -> None:
     async with running_system() as system:
         await system.apply_until_active(*prerequisites_without_rules())
         uris = {row["kind"]: {"uri": row["uri"]} for row in await system.resources()}

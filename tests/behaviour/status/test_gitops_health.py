@@ -45,7 +45,7 @@ def assert_tools_agree(history: History, kind: str) -> None:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_new_object_is_healthy_only_when_the_cloud_is_ready(kind: str) -> None:
-    """It is Progressing from the first write, and Healthy only when the cloud is ready. Sync waves rely on this."""
+    """The object is Progressing from its first write. Argo CD's sync waves rely on this."""
     samples = await record_creation(kind)
     found = [(health(sample.item).status, sample.settled) for sample in samples]  # settled: in the cloud
     assert {status for status, settled in found if not settled} == {"Progressing"}
@@ -56,7 +56,7 @@ async def test_a_new_object_is_healthy_only_when_the_cloud_is_ready(kind: str) -
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_deleted_object_is_progressing_until_it_is_gone(kind: str) -> None:
-    """It is Progressing until it is gone, even if the cloud rejects the DELETE."""
+    """This holds even while the cloud rejects the DELETE."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         match = {"method": "DELETE", "path": f"/{resource}$"}
@@ -76,7 +76,7 @@ async def test_a_deleted_object_is_progressing_until_it_is_gone(kind: str) -> No
 
 @pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 async def test_an_object_is_degraded_after_a_rejected_update(kind: str) -> None:
-    """An edit is Progressing, Degraded after the rejection, and Healthy after the correction."""
+    """After the cloud has rejected the PUT, the next edit makes the object Progressing and then Healthy."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         match = {"method": "PUT", "path": f"/{resource}$"}
@@ -96,7 +96,7 @@ async def test_an_object_is_degraded_after_a_rejected_update(kind: str) -> None:
 
 
 async def change_flavor_in_cloud(system: System) -> None:
-    """A server has another flavor in the cloud, which no request can change."""
+    """Creates a server and changes its flavor in the cloud, which no request can change back."""
     found = await kinds.create_subject(system, "CloudServer")
     await system.admin("POST", f"resources/{found}", {"properties": {"flavorName": "CSO1A2"}})
 
@@ -162,7 +162,6 @@ STATES = [
 @pytest.mark.parametrize(("setup", "subject_kind", "reason", "wanted"), STATES, ids=[row[0].__name__ for row in STATES])
 @pytest.mark.sample(5)
 async def test_an_object_is_degraded_only_if_a_person_must_act(setup, subject_kind, reason, wanted) -> None:
-    """kstatus and Argo CD agree in each of these states."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         async with recording(system) as history:
             await setup(system)

@@ -21,7 +21,7 @@ def conflict_response(title: str) -> Object:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # a restore sends a second create only with a new consent
 async def test_another_refusal_of_a_create_replaces_the_message(kind: str) -> None:
     """The reason is `Conflict` both times. The message ends with the time of the next attempt."""
     async with running_system() as system:
@@ -44,7 +44,7 @@ async def distinct_messages(system: System, seconds: int) -> list[str]:
 
 
 async def test_the_message_of_an_outage_follows_its_cause() -> None:
-    """New trace IDs do not change it. Another cause does, after two minutes at the latest."""
+    """New trace IDs do not change the message. Another cause does, after two minutes at the latest."""
     async with running_system() as system:
         await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.apply(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
@@ -62,11 +62,7 @@ async def test_an_outage_with_changing_causes_does_not_write_a_status_for_each()
         await system.set_quirks(neverSettle="VPC")
         await system.apply(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
         await asyncio.sleep(10)
-        inject(
-            system.net,
-            CLOUD,
-            respond_unavailable("Bad Gateway", "Service Unavailable", "Gateway Time-out"),
-            matching("GET"),
-        )
+        changing_causes = respond_unavailable("Bad Gateway", "Service Unavailable", "Gateway Time-out")
+        inject(system.net, CLOUD, changing_causes, matching("GET"))
         await until_message(system, "VPC", "Cannot read the cloud", within=20)
         assert len(await distinct_messages(system, seconds=480)) <= 5  # one every two minutes

@@ -80,7 +80,7 @@ class ParallelCalls:
         await asyncio.gather(*(self._sync(item) for item in await self.system.list(kind)))
 
     async def until_active(self, kind: str, rounds: int, pause: float = 2.0, fault: TokenFault | None = None) -> None:
-        """Repeats `sync_all` until all objects are Active, with the fault in every second round."""
+        """Repeats `sync_all` until all objects are Active, and runs `fault` during every second round."""
         for number in range(rounds):
             await asyncio.gather(self.sync_all(kind), *([fault(self.system)] if fault and number % 2 == 0 else []))
             if {(item.get("status") or {}).get("phase") for item in await self.system.list(kind)} == {"Active"}:

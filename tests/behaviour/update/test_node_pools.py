@@ -1,4 +1,4 @@
-"""Tests that a PUT of a KaaS cluster, which has all its node pools, undoes neither the autoscaler nor a person.
+"""Tests that a PUT of a KaaS cluster, which lists all node pools, undoes no change by the autoscaler or a person.
 
 The operator owns, and may remove, only the pools that it has created. `MAIN_POOL` is the subject's pool `main`, with
 two nodes. `JOBS_POOL` is named `jobs` and has one node.
@@ -101,20 +101,20 @@ async def test_no_put_is_sent_if_the_same_change_was_already_made_in_the_console
         assert await system.writes(since) == []
 
 
-@pytest.mark.parametrize("killed", [False, True])
-async def test_the_operator_owns_a_pool_although_the_response_was_lost(killed: bool) -> None:
+@pytest.mark.parametrize("hooks_killed", [False, True])
+async def test_the_operator_owns_a_pool_although_the_response_was_lost(hooks_killed: bool) -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await system.set_quirks(neverSettle=KAAS)  # its operations never finish
         await system.inject_faults({"match": {"method": "PUT"}, "times": 1, "then": {"drop": "after", "delay": 1}})
         await edit(system, KAAS, "nodePools", [MAIN_POOL, JOBS_POOL])
         await system.until(lambda: system.calls(method="PUT"), every=0.01)
-        if killed:
+        if hooks_killed:
             system.net.cut(HOOKS)
         await asyncio.sleep(3)
         assert "jobs" in await node_counts(system, resource_id)
         await edit(system, KAAS, "nodePools", [MAIN_POOL])
-        if killed:
+        if hooks_killed:
             system.operator.limiter.cancel_all()  # ends the running passes
             system.start_hooks()
         await system.set_quirks(neverSettle=None)
@@ -123,7 +123,7 @@ async def test_the_operator_owns_a_pool_although_the_response_was_lost(killed: b
         assert await node_counts(system, resource_id) == {"main": 2}
 
 
-async def test_the_operator_owns_a_pool_of_the_create_although_the_spec_dropped_it_at_once() -> None:
+async def test_the_operator_owns_a_pool_from_its_create_request_although_the_spec_dropped_it_at_once() -> None:
     async with running_system() as system:
         await prepare_for_edits(system, KAAS)
         await kinds.inject_create_fault(system, KAAS, {"drop": "after"}, times=1)  # the response is lost
@@ -191,7 +191,7 @@ async def test_the_operator_owns_the_pools_of_a_confirmed_create_without_tags_an
 
 @pytest.mark.parametrize("evidence", ["uid", "metadata.name", "metadata.creationDate", "nodePools.creationDate"])
 async def test_a_forged_created_id_gives_the_operator_no_pool_of_an_older_cluster(evidence: str) -> None:
-    """The operator recorded both pools for a refused create. Only `evidence` shows that the cluster is not from it."""
+    """The operator recorded both pools for a refused create. Only `evidence` shows that it made no such cluster."""
     async with running_system() as system:
         members = ("metadata.tags", "metadata.name", "metadata.creationDate", "properties.nodePools.creationDate")
         hidden = [member for member in members if not member.endswith(evidence)]
@@ -235,7 +235,7 @@ async def test_hidden_autoscaling_fields_leave_a_cluster_ready_but_block_an_edit
         assert {pool["name"]: pool["autoscaling"] for pool in cloud_pools} == {"main": False, "theirs": True}
 
 
-async def test_no_put_clears_a_hidden_allow_list_that_the_spec_has() -> None:
+async def test_no_put_clears_the_authorized_ip_ranges_of_the_spec_if_the_cloud_hides_them() -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await hide_members(system, "properties.apiServerAccessProfile.authorizedIpRanges")
         resource_id = await create_for_edits(system, KAAS)
@@ -246,7 +246,7 @@ async def test_no_put_clears_a_hidden_allow_list_that_the_spec_has() -> None:
         assert {tuple(body["apiServerAccessProfile"]["authorizedIpRanges"]) for body in bodies} == {("192.0.2.0/24",)}
 
 
-async def test_pools_are_replaced_although_the_cloud_shows_the_cluster_in_another_shape() -> None:
+async def test_pools_are_replaced_although_responses_lack_details_and_misname_the_pool_list() -> None:
     async with running_system() as system:
         # Responses lack some details and have the pools in `nodesPool`. A PUT resets what it omits.
         await system.set_quirks(thinCluster=True, poolsMisnamed=True, putResetsOmitted=True)
@@ -256,7 +256,7 @@ async def test_pools_are_replaced_although_the_cloud_shows_the_cluster_in_anothe
         assert (await node_counts(system, resource_id), len(await system.calls(method="PUT"))) == ({"jobs": 1}, 2)
 
 
-async def test_a_removal_that_the_cloud_ignores_is_sent_once() -> None:
+async def test_a_pool_removal_that_the_cloud_ignores_is_sent_once() -> None:
     async with running_system() as system:
         await system.set_quirks(putKeepsPools=True)  # a PUT removes no pool
         await create_for_edits(system, KAAS)
@@ -376,7 +376,7 @@ async def test_bad_input_names_the_field_and_the_next_edit_corrects_it() -> None
             assert (await try_patch(system, KAAS, {"nodePools": wrong})).status_code == 422
 
 
-async def test_versions_and_redundancy_only_go_up() -> None:
+async def test_the_kubernetes_version_cannot_be_lowered_nor_high_availability_turned_off() -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await create_for_edits(system, KAAS)
         await edit_and_wait(system, "highAvailability", True)

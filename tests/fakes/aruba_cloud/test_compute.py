@@ -221,7 +221,7 @@ async def test_the_boot_volume_is_deleted_with_the_server_on_request() -> None:
     assert (await cloud.call("GET", project["boot"])).status_code == 404
 
 
-async def test_with_unsafe_defaults_an_omitted_flag_counts_as_true() -> None:
+async def test_with_unsafe_defaults_omitted_vpc_flags_and_boot_volume_cascade_count_as_true() -> None:
     cloud, project = await project_with_server()
     await cloud.set_quirks(unsafeDefaults=True)
     other = await cloud.create(f"{project.network}/vpcs", "other", {"preset": None})  # omits `default` and `preset`

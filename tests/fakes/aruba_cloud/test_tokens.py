@@ -64,7 +64,7 @@ async def test_a_token_is_valid_until_it_expires(cloud: CloudClient) -> None:
 
 
 @pytest.mark.parametrize("header", ["", "Bearer", "Bearer nonsense", "Basic b25lOnNlY3JldC0x"])  # one:secret-1
-async def test_other_authorization_headers_are_refused(cloud: CloudClient, header: str) -> None:
+async def test_an_authorization_header_without_a_valid_bearer_token_is_refused(cloud: CloudClient, header: str) -> None:
     cloud.client.headers["authorization"] = header
     assert (await cloud.call("GET", "/projects")).status_code == 401
 

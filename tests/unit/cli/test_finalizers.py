@@ -72,7 +72,7 @@ async def test_the_objects_with_the_finalizer_are_named(capsys):
 
 
 @pytest.mark.parametrize(("response", "code"), [(list_response(), 0), (api_error(404), 0), (api_error(403), 1)])
-async def test_uninstalling_is_allowed_for_an_empty_list_or_a_404_but_not_for_a_403(response, code):
+async def test_uninstalling_is_allowed_if_the_list_of_components_is_empty_or_a_404_but_not_a_403(response, code):
     assert await run({COMPONENTS: response}) == (code, {})
 
 
@@ -91,7 +91,7 @@ async def test_other_finalizers_and_the_crds_of_others_are_kept():
         {OWN_CRD: api_error(409)},
     ],
 )
-async def test_a_component_is_released_only_without_the_operator_and_after_its_crds(overrides):
+async def test_a_component_keeps_its_finalizer_until_the_operator_is_uninstalled_and_its_crds_are_patched(overrides):
     code, patches = await run(overrides, remove=True)
     assert code == 1
     assert SHOP not in patches

@@ -1,4 +1,4 @@
-"""The command `render`, with a real worker."""
+"""The command `render`, with a real render worker."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def test_the_options_reach_the_templates(tmp_path, capsys):
     assert "[v1.31.0 3 true true false]" in capsys.readouterr().out
 
 
-def test_nobody_can_predict_a_password(tmp_path, capsys):
+def test_a_random_value_differs_in_each_run_and_the_command_says_so(tmp_path, capsys):
     outputs = set()
     for _ in range(2):
         assert render(tmp_path, "randAlphaNum 32") == 0
@@ -75,7 +75,7 @@ def test_a_template_error_prints_its_file_and_line_and_no_object(tmp_path, capsy
     assert err.endswith("left out: link\nrender: templates/a.yaml, line 5: no dishes\n")
 
 
-def test_a_wrong_expression_is_refused_as_in_a_cluster(tmp_path, capsys):
+def test_an_invalid_health_check_expression_is_refused_as_in_a_cluster(tmp_path, capsys):
     given = component(healthCheckExprs=[{"apiVersion": "v1", "kind": "ConfigMap", "current": "data.a =="}])
     write_files(tmp_path, chart() | {"component.json": json.dumps(given)})
     assert main(["render", "-f", str(tmp_path / "component.json"), "--files", str(tmp_path)]) == 1
@@ -94,7 +94,7 @@ def test_an_invalid_option_is_refused(option, tmp_path):
         render(tmp_path, "1", option)
 
 
-def test_a_folder_has_only_plain_files_outside_git(tmp_path):
+def test_a_source_folder_omits_links_pipes_and_dot_git(tmp_path):
     write_files(tmp_path, {".git/config": "", "a/.git": "", "a/.env": "text"})
     (tmp_path / "link").symlink_to("a/.env")
     os.mkfifo(tmp_path / "pipe")

@@ -1,4 +1,7 @@
-"""How users of one credential share its rate, pauses and connections. `Activity` is how an object's last pass ended."""
+"""How Namespaces and projects with the same API key share its rate limit, its pauses after a 429 and its connections.
+
+`Activity` is how an object's last pass ended. It selects the share of the rate limit that the next pass uses.
+"""
 
 import asyncio
 from collections import Counter
@@ -21,7 +24,7 @@ def post_call(project, collection="vpcs"):
 
 
 async def run_pass(harness, namespace, project, activity=Activity.WORKING):
-    """Sends one create as a reconcile pass of this Namespace does, or returns the refusal of `admit_write`."""
+    """Sends one create as a pass of this Namespace does, or returns a failure if the Namespace's share is used up."""
     call = post_call(project)
     harness.cloud.begin_pass(Requester(namespace, call.path, activity))
     return await harness.cloud.admit_write(tenant="t", deadline=harness.deadline()) or await harness.send(call)
@@ -73,7 +76,7 @@ async def test_objects_at_rest_read_at_an_even_pace():
     harness = CloudHarness(lambda request: EMPTY_LIST, rate=10.0)
     for number in range(22):
         harness.cloud.begin_pass(Requester(namespace="a", path=post_call(number).path, activity=Activity.AT_REST))
-        assert (await harness.list(since=harness.ago(seconds=0), path=post_call(number).path)).complete
+        assert (await harness.list(since=harness.ago(seconds=0), path=post_call(number).path)).complete  # not cached
     assert harness.clock.monotonic() >= 1.99  # after a burst of two, ten reads per second
 
 
@@ -96,7 +99,7 @@ async def test_a_throttled_api_key_gets_few_requests_because_its_pause_doubles()
 
 
 @pytest.mark.field_case(89)
-async def test_a_success_shows_that_the_key_is_not_limited():
+async def test_a_success_between_429s_prevents_a_pause_of_the_whole_api_key():
     harness = CloudHarness(lambda request: Reply(200, {}) if "/free/" in request.path else TOO_MANY_REQUESTS)
     for number in range(4):
         await harness.send(post_call(number))

@@ -83,7 +83,7 @@ def test_a_secret_inside_a_text_is_hidden(text):
 
 
 @pytest.mark.parametrize("key", ["tokens", "secretName", "collection", "client_id", "tenant"])
-def test_other_fields_are_shown(key):
+def test_a_field_that_is_not_named_like_a_secret_is_shown(key):
     log, lines = logger_and_reader()
     log.info("x", **{key: "plain"})
     assert lines()[0][key] == "plain"
