@@ -30,7 +30,7 @@ async def test_a_stuck_upgrade_is_not_rolled_back_by_itself_but_can_be(user):
     assert await user.get("Deployment", "web") is None
 
 
-async def test_only_options_change_the_history_of_an_existing_component(user):
+async def test_only_explicit_options_change_the_rollback_settings_of_an_existing_component(user):
     for flags, expected in (
         ("", {"history": 5, "automatic": False}),
         ("--history 3", {"history": 3}),

@@ -42,7 +42,7 @@ async def test_a_takeover_needs_an_equivalent_of_each_safeguard_of_flux(user, se
     """`setting` is in Flux's Kustomization, and `counterpart` is its equivalent in the Component's spec."""
     target_namespace = setting.get("targetNamespace", "default")
     await user.apply(bare_object("Namespace", "shop"), secret("keys"), *team_permissions(group=""))
-    await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)  # suspended
+    await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)  # it is suspended
     await user.deploy(config_map("a"))
     await user.until_status(BLOCKED, text)
     assert OWNER_ID not in (await user.live("ConfigMap", "a", target_namespace))["metadata"]["labels"]
@@ -60,7 +60,7 @@ async def test_a_takeover_needs_an_equivalent_of_each_safeguard_of_flux(user, se
         ({}, "leave out ConfigMap default/b of Kustomization other/apps"),
     ],
 )
-async def test_the_labels_lead_to_a_kustomization_with_another_name_and_a_confirmation_overrides_it(
+async def test_a_kustomization_with_another_name_is_found_by_labels_and_blocks_until_a_confirmation(
     user, setting, text
 ):
     await user.apply(bare_object("Namespace", "other"), *team_permissions(group="*"))
@@ -112,7 +112,7 @@ async def test_a_helm_release_of_flux_must_be_the_same_release_and_a_confirmatio
     assert runs.take_started() == []  # the names of the Jobs and Pods that have started
 
 
-async def test_the_record_of_helm_replaces_the_inventory_of_an_older_flux(user) -> None:
+async def test_helms_release_secret_is_compared_if_the_helm_release_of_flux_has_no_inventory(user) -> None:
     manifest = "\n---\n".join((INSTALLED_CONFIG_MAP, CLUSTER_ROLE, config_map("extra")))
     files = HELM_CHART | chart(role=CLUSTER_ROLE)
     await installed_by_flux(user, "HelmRelease")
@@ -158,7 +158,7 @@ async def test_a_chart_keeps_the_digest_that_flux_has_appended_to_its_version(
     await until_rendered_text(user, last_text)
 
 
-async def test_a_target_path_sets_one_value_that_overrides_all_others_and_stays_hidden(user) -> None:
+async def test_a_target_path_sets_one_value_that_overrides_all_others_and_is_hidden_in_errors(user) -> None:
     contents = {"plain": "example,other=1", "quoted": '"007"', "number": "7", "list": "{a,b}"}
     refs = [{"name": "db", "key": key, "targetPath": f"users[0].{key}"} for key in contents]
     await user.apply(secret("db", **contents))
@@ -183,7 +183,7 @@ async def test_import_notes_secret_values_that_a_parent_component_substitutes(us
 
 
 @pytest.mark.parametrize("kind", FLUX_GROUPS)
-async def test_a_parent_prunes_an_active_object_of_flux_only_if_no_component_has_replaced_it(user, kind) -> None:
+async def test_an_unsuspended_flux_object_is_pruned_only_if_no_component_has_replaced_it(user, kind) -> None:
     await installed_by_flux(user, kind, config_map("a"), name="child")
     await user.apply(blueprint("child", config_map("a")), component("child"))
     await user.until_state("Ready", "child")

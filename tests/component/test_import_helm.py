@@ -1,4 +1,4 @@
-"""`import --helm`. tests/e2e/test_component_helm.py follows the guide with the real Helm."""
+"""`import --helm` writes Components for Helm releases. tests/e2e/test_component_helm.py uses the real Helm."""
 
 from __future__ import annotations
 
@@ -50,15 +50,15 @@ async def run_import(user, *arguments: str) -> ImportOutput:
     return ImportOutput(code, list(yaml.safe_load_all(out.getvalue())), err.getvalue())
 
 
-def with_manifest(secret: Object, manifest: str) -> Object:  # replaces the rendered manifest in a record of Helm
+def with_manifest(secret: Object, manifest: str) -> Object:  # replaces the rendered manifest in a release Secret
     content = json.loads(gzip.decompress(b64decode(b64decode(secret["data"]["release"])))) | {"manifest": manifest}
     return secret | {"data": {"release": b64encode(b64encode(gzip.compress(json.dumps(content).encode()))).decode()}}
 
 
 async def install_with_subchart(user, folder: Path) -> Path:
-    """Returns the published chart. The release has other defaults, as after an upgrade with --reuse-values."""
+    """Installs a release, and returns its chart's archive. Their default values differ, as after --reuse-values."""
     files = chart() | {f"charts/db/{name}": text for name, text in chart(a=config_map("db")).items()}
-    installed = release_secret(1, "deployed", files | {"values.yaml": "size: 2"})  # the record of Helm
+    installed = release_secret(1, "deployed", files | {"values.yaml": "size: 2"})  # Helm's release Secret
     await apply_as_helm(
         user, config_map("db"), with_manifest(installed, "---\n# Source: app/charts/db/templates/a.yaml\n")
     )
@@ -84,7 +84,7 @@ async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(user, r
     assert (code, objects) == (0, []), "the release has a Component now"
 
 
-async def test_a_chart_with_subcharts_must_be_the_installed_one(user, tmp_path):
+async def test_the_option_chart_must_name_the_installed_chart_of_a_release_with_subcharts(user, tmp_path):
     archive = await install_with_subchart(user, tmp_path)
     (other := tmp_path / "other.tgz").write_bytes(pack({f"app/{name}": text for name, text in HELM_CHART.items()}))
     code, objects, stderr = await run_import(user, "--chart", str(other))
@@ -136,7 +136,7 @@ async def test_a_takeover_that_would_change_something_is_suspended(user):
         ),
     ],
 )
-async def test_a_release_that_is_left_out_is_named(user, existing, code, reason):
+async def test_a_release_that_is_not_imported_is_reported_with_the_reason(user, existing, code, reason):
     await apply_as_helm(user, INSTALLED_CONFIG_MAP, *existing)
     result = await run_import(user, "-A")
     assert (result.code, result.objects) == (code, [])
@@ -144,7 +144,7 @@ async def test_a_release_that_is_left_out_is_named(user, existing, code, reason)
     assert reason in result.stderr
 
 
-async def test_a_release_is_left_to_its_helm_release_while_that_exists(user):
+async def test_a_release_is_not_imported_while_the_flux_object_that_manages_it_exists(user):
     await apply_as_helm(user, INSTALLED_CONFIG_MAP, with_manifest(release_secret(1, "deployed"), LABELLED_BY_FLUX))
     assert (await run_import(user)).objects  # the HelmRelease does not exist yet
     await user.install_crd(crd_manifest("helm.toolkit.fluxcd.io", "HelmRelease"))

@@ -105,7 +105,7 @@ async def test_a_status_that_cannot_be_stored_is_posted_once(cluster, user) -> N
 
 
 @pytest.mark.parametrize(("delay", "last_reason"), [(0.5, "Ready"), (4, "Processing")])  # seconds for each POST
-async def test_a_replica_that_stops_sends_for_two_more_seconds(cluster, user, delay, last_reason) -> None:
+async def test_a_stopping_replica_keeps_posting_events_for_two_seconds(cluster, user, delay, last_reason) -> None:
     receiver = enable_notifications(cluster, delay=delay)
     await user.install(config_map("a"))
     async with asyncio.timeout(2.1):  # `closing` has the operator's shutdown steps

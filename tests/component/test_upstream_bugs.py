@@ -20,7 +20,7 @@ CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")  # its kind and na
 FOREIGN_FINALIZER = "example.com/somebody"
 
 
-async def test_instances_are_found_if_the_first_version_is_not_served(user) -> None:
+async def test_a_custom_object_blocks_the_deletion_of_its_crd_whose_first_version_is_not_served(user) -> None:
     crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
     versions = crd["spec"]["versions"]
     versions.insert(0, versions[0] | {"name": "v2", "served": False, "storage": False})
@@ -38,7 +38,7 @@ async def test_an_update_keeps_all_finalizers_and_orphaning_keeps_the_foreign_on
     await user.set_manifests(crd_manifest(WIDGET_GROUP, delete_policy="orphan"))
     await user.until_ready(revision=2)
     assert set((await user.live(*CRD))["metadata"]["finalizers"]) == {SAP_OPERATOR_NAME, FOREIGN_FINALIZER}
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint
     assert (await user.live(*CRD))["metadata"]["finalizers"] == [FOREIGN_FINALIZER]
 
 
@@ -104,7 +104,7 @@ def test_a_kustomization_may_have_no_objects(files: dict[str, str]) -> None:
     ("group", "kind", "needed"),
     [("apiextensions", CRD[0], ("NamesAccepted", "Established")), ("apiregistration", "APIService", ("Available",))],
 )
-def test_a_definition_is_ready_when_its_kinds_can_be_used(group: str, kind: str, needed: tuple[str, ...]) -> None:
+def test_a_crd_or_api_service_is_ready_when_it_is_served(group: str, kind: str, needed: tuple[str, ...]) -> None:
     for given in (needed[:-1], needed):
         status = {"conditions": [{"type": name, "status": "True"} for name in given]}
         live = {"apiVersion": f"{group}.k8s.io/v1", "kind": kind, "metadata": {}, "status": status}

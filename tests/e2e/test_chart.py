@@ -61,7 +61,7 @@ async def test_all_objects_are_accepted_and_the_policies_are_enforced(cluster: C
 
 
 async def test_the_objects_of_every_way_to_install_are_accepted(cluster: ControlPlane) -> None:
-    """Tests the objects of every mode with the API server's strict validation and admission."""
+    """Tests the objects of every installation with the API server's strict validation and admission."""
     async with cluster.client() as kube:
         await install(kube)
         for namespace in ("platform", "aruba-system"):
@@ -73,7 +73,7 @@ async def test_the_objects_of_every_way_to_install_are_accepted(cluster: Control
                 if item["kind"] not in WITHOUT_CRD and text not in seen:
                     await apply(kube, _collection_path(item), item, manager="helm", dry=True)
                 seen.add(text)
-        assert len(seen) > 60  # the modes really differ
+        assert len(seen) > 60  # the installations really differ
 
 
 def _collection_path(item: Object) -> str:
@@ -93,7 +93,7 @@ async def _assert_well_typed(kube: AsyncClient, name: str) -> None:
 
 
 async def _check_tenant_policy(kube: AsyncClient) -> None:
-    """A Namespace names its tenants. The API server rejects others as soon as the policy is active."""
+    """Checks that the API server refuses an object whose tenant is not in the annotation of its Namespace."""
     namespace = bare_object("Namespace", "team-blue")
     namespace["metadata"]["annotations"] = {TENANTS_ANNOTATION: "t-100"}
     await apply(kube, COLLECTION_PATHS["Namespace"], namespace)

@@ -62,7 +62,7 @@ def test_run_times_match_the_cron_library_that_kubernetes_uses() -> None:
 
 
 @pytest.mark.real_time
-async def test_the_api_server_admits_what_works_and_explains_a_refusal(cluster: ControlPlane) -> None:
+async def test_the_api_server_admits_supported_cron_expressions_and_explains_a_refusal(cluster: ControlPlane) -> None:
     pod = {"restartPolicy": "Never", "containers": [{"name": "a", "image": "a"}]}
     job = {"jobTemplate": {"spec": {"template": {"spec": pod}}}}
     async with cluster.client() as kube:

@@ -18,7 +18,7 @@ SERVICE = "aruba-cloud-operator-hooks.aruba-system.svc"
 
 
 async def test_the_webhooks_require_a_client_certificate_and_a_token(tmp_path: Path) -> None:
-    """Everything works with certificates. Calls without one are rejected."""
+    """Objects become Ready with mutual TLS, and the webhooks reject a call without a certificate or a token."""
     async with install_environment(tmp_path) as env:
         write_certificates(env.folder)
         await install_with_helm(env, skip=["aruba-hooks doctor"])

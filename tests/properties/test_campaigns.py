@@ -97,7 +97,7 @@ def test_a_rare_episode_loses_no_data(episode, stack):
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
-    ("variant", "objects", "seed", "left_out"),  # `left_out` has the extras that the plan lacks
+    ("variant", "objects", "seed", "left_out"),  # the stack is `objects`; `left_out` has extras, see `EXTRAS`
     [
         *(("aruba", stack, seed, "") for seed, stack in enumerate(("vpc", "subnet", "rules", "network"), 1)),
         *(("aruba", "full", seed, "second_cluster late_protection edit_rule edit_server") for seed in (5, 6)),
@@ -115,7 +115,7 @@ def test_objects_survive_all_kinds_of_faults_at_once(variant, objects, seed, lef
     assert_passes(variant, seed, plan=plan)
 
 
-def test_another_api_key_proves_no_absence_after_reply_and_annotations_were_lost():
+def test_the_key_of_another_account_proves_no_resource_absent_after_reply_and_annotations_were_lost():
     plan = draw_plan(36377)  # a seed that found this case
     assert {"wrong_key", "replace", "delete"} <= {*plan.faults, *plan.extras}, "the seed has another plan now"
     assert_passes("aruba", seed=36377)
@@ -130,7 +130,7 @@ def test_another_api_key_proves_no_absence_after_reply_and_annotations_were_lost
     ],
 )
 def test_a_seed_has_the_same_trace_in_another_process_and_after_other_seeds(variant, seed):
-    """Cut connections and the many references of a server are where the order of a set would show."""
+    """These seeds have cut connections or many references, where iterating over a Python set could reorder calls."""
     arguments = [sys.executable, "-m", "tests.properties.campaign", "--operator", variant, "--seed", str(seed)]
     output = subprocess.check_output(arguments, cwd=ROOT, env=os.environ | {"PYTHONHASHSEED": "1"}, text=True)
     assert run(variant, 5).digest not in output  # the trace of any other seed, which runs first in this process

@@ -23,7 +23,7 @@ STATES_PER_KIND = max(1200, 100 * int(os.environ.get("SEEDS") or 0))
 
 @pytest.mark.parametrize("stride", [8, only_exhaustive(1)])  # checks the recovery from every 8th state, or from each
 def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subtests: pytest.Subtests) -> None:
-    """In the end the object is Active, Ready and matches the cloud, or its message and Stalled ask for a person's help.
+    """In the end the object is Active, Ready and matches the cloud, or is Stalled and its message asks for help.
 
     After a deletion nothing is left of it. It never has two resources. All kinds share one test, because only their
     searches together reach every reason.

@@ -31,7 +31,7 @@ TRANSITION_TIME = "2026-06-01T08:00:00Z"
 
 
 class GoState(NamedTuple):
-    """The state in which the Go operator left an object. `visited` are its phases with their reasons."""
+    """The state in which the Go operator left an object. `visited` has its phases and their reasons, in order."""
 
     visited: tuple[tuple[str, str], ...]
     has_id: bool = True
@@ -58,7 +58,6 @@ STATES_WITH_ID = {
     "failed for an empty tenant": GoState((*CREATED_PHASES, ("Failed", "PostValidationFailed"))),
     "refused an update": GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Failed", "ValidationFailed"))),
 }
-"""The states of objects whose status has the ID of their resource."""
 WITHOUT_ID = {
     f"creating, {reason}": GoState((("Pending", "Synchronized"), ("Creating", reason)), has_id=False)
     for reason in ("ShallSynchronize", "Synchronizing", "Synchronized")
@@ -67,7 +66,7 @@ WITHOUT_ID = {
         (("Pending", "Synchronized"), ("Creating", "Failed"), ("Failed", "Failed")), has_id=False
     )
 }
-"""Objects without an ID whose resource exists and can be found by its name."""
+"""The status has no ID yet, but the resource exists and can be found by its name."""
 
 
 def go_status(go_state: GoState, item: Object, ids: dict[tuple[str, str], str]) -> Object:
@@ -112,7 +111,7 @@ def go_operator_finalizer(kind: str) -> str:
 async def left_by_go(kind: str, go_state: GoState, **spec: Any) -> AsyncIterator[tuple[System, str, int]]:
     """Creates the subject as the Go operator left it, and everything it needs as Active.
 
-    Yields the system, the ID of the resource and the number of the last call. The webhooks are not running yet.
+    Yields the system, the ID of the resource and the number of the last cloud call. The webhooks are unreachable.
     """
     async with running_system() as system:
         if "tags" in spec:  # other tags are drift only if the cloud shows tags
@@ -176,7 +175,7 @@ async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # VolumeRestore and DBaaSRestore, which need a new consent to run again
 async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
     """The Go operator may have sent a POST just before it stopped, so the webhooks wait until lists have caught up."""
     state = WITHOUT_ID["creating, Synchronizing"]._replace(has_resource=False)
@@ -189,7 +188,7 @@ async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
 
 
 @pytest.mark.quick
-# `rotation` marks the tunnel, whose PUT has the key and so needs a confirmation first.
+# Only the VPN tunnel has a `rotation`: its PUT also sends the tunnel's key, and so needs a confirmation first.
 @pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_EDITABLE_TAGS if kinds.KINDS[kind].rotation is None])
 async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind: str) -> None:
     """The operator does not correct this drift by default. The user's next edit is sent as usual."""
@@ -286,7 +285,7 @@ async def test_a_deletion_waits_for_another_object_that_is_adopting_the_resource
         younger["metadata"] = {"name": "younger", "namespace": "default"}
         await system.apply(with_annotations(younger, suspend="true"))
         uid = (await system.get("VPC", "younger") or {})["metadata"]["uid"]
-        # The operator's records end with the object's UID.
+        # The operator sets `adopting` during an adoption. Its value is the resource's ID and the object's UID.
         await system.annotate("VPC", "younger", adopting=f"{resource} {uid}")
         await system.delete("VPC", kinds.name("VPC"))
         start_webhooks(system)

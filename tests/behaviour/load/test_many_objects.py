@@ -78,7 +78,7 @@ async def has_ready_status(system: System, name: str, status: str, generation: i
 
 
 async def assert_webhooks_responded_in_time(system: System) -> None:
-    """Checks that some calls got no response and that no webhook call exceeded Metacontroller's timeout."""
+    """Checks that some cloud calls got no response and that no webhook call exceeded Metacontroller's timeout."""
     assert None in {row["status"] for row in await system.calls()}  # a call without a response has no status
     durations_ms = [record.get("ms", 0) for record in parse_log(system.log)]
     assert max(durations_ms) < 1000 * WEBHOOK_TIMEOUT
@@ -86,7 +86,7 @@ async def assert_webhooks_responded_in_time(system: System) -> None:
 
 @pytest.mark.field_case(52)
 async def test_a_project_that_does_not_respond_does_not_delay_another_project() -> None:
-    """Its objects show `ApiUnreachable`. Objects of the other project are created, changed and deleted as usual."""
+    """Objects of the first project show `ApiUnreachable`. Those of the other are created, edited and deleted."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         await create_projects_and_hang_one(system)
         await system.apply(
@@ -148,7 +148,7 @@ async def test_a_restart_of_webhooks_and_metacontroller_reads_each_collection_a_
 
 
 async def restart_and_check_calls(system: System) -> None:
-    """Restarts the webhooks and checks their calls until every object was reconciled twice."""
+    """Restarts the webhooks and checks their calls to the cloud until every object was reconciled twice."""
     kill_operator(system)
     restart_operator(system)
     since = await last_call_number(system)
@@ -168,7 +168,7 @@ REFUSALS = {"with field errors": ("invalid", 4), "without field errors": ("not r
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
 @pytest.mark.field_case(92)
 async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(refusal: str) -> None:
-    """The pauses of an invalid request double after five minutes. Those of other requests grow to five minutes."""
+    """With field errors, the pauses between attempts double after five minutes. Without, they grow to five minutes."""
     response, number = REFUSALS[refusal]
     async with running_system(kinds=["KeyPair"]) as system:
         await system.apply_until_active(project())
@@ -203,7 +203,7 @@ async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(
 async def test_an_edit_resets_the_pause(refusal: str, operation: str) -> None:
     """The spec is edited after twenty minutes of errors. The operator sends it at once and uses short pauses again."""
     async with running_system(kinds=["VPC"]) as system:
-        # One object, whose case is named "it".
+        # "it" is the key by which the methods of `stub` find the only object and its scripted response.
         stub = ObjectPerResponse(system, "VPC", {"it": RESPONSES[REFUSALS[refusal][0]]})
         if operation == "create":
             await stub.start_responding(by_id=False)  # the resource has no ID yet, so it is matched by name
@@ -214,7 +214,7 @@ async def test_an_edit_resets_the_pause(refusal: str, operation: str) -> None:
             await stub.start_responding(by_id=True)
             await stub.edit("it", text="first")  # sets this tag
         await asyncio.sleep(1200)
-        # An edit does not shorten the 15 s that a create waits for the lists after an attempt.
+        # An edit does not shorten the 15 s that a create waits after an attempt for the cloud's lists to catch up.
         await asyncio.sleep(max(0, (await stub.attempt_times("it"))[-1] + 20 - system.clock.monotonic()))
         [key] = stub.cloud_stub.responses
         stub.cloud_stub.responses[key] = RESPONSES["not ready"]

@@ -1,4 +1,4 @@
-"""A rename with the annotation moved-from keeps the resource, and one without it destroys nothing that is wanted."""
+"""A rename with the annotation moved-from keeps the resource, and one without it deletes no claimed resource."""
 
 from __future__ import annotations
 
@@ -95,7 +95,7 @@ async def test_children_and_references_follow_a_rename(kind, edit_references):
         assert await connection_secret_is_valid(system)
         assert (await system.kube.get(connection_secret)).json()["metadata"]["uid"] == secret_uid
         await system.delete("Project", "store" if kind == "Project" else "shop")
-        await until_all_deleted(system, within=600)
+        await until_all_deleted(system, within=600)  # also checks the cloud for leftovers
 
 
 @pytest.mark.quick
@@ -232,7 +232,7 @@ async def test_a_reverted_rename_keeps_the_data():
 
 
 @pytest.mark.parametrize("annotations", [ORPHAN, PROTECTED], ids=["orphan", "protected"])
-async def test_the_policy_of_the_old_object_does_not_remove_its_children(annotations):
+async def test_deleting_an_orphaning_or_protected_object_before_its_rename_keeps_its_children(annotations):
     async with running_system() as system:
         old = key_store(**annotations)  # a KMS and its key
         await apply_and_wait(system, PROJECT, *old)
@@ -259,7 +259,7 @@ async def test_an_adopted_resource_stays_adopted():
 
 
 @pytest.mark.parametrize("consent", ["deleted", "moved-to"])
-async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
+async def test_a_move_to_another_namespace_needs_the_old_object_to_be_deleted_or_to_have_moved_to(consent):
     async with running_with_volume() as system:
         await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
         message = await until_reason_message(system, "BlockStorage", "CannotMove", name="files", namespace="team")
@@ -273,7 +273,7 @@ async def test_another_namespace_needs_the_consent_of_the_old_object(consent):
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
 
 
-async def test_an_object_whose_parent_has_moved_needs_a_grant_of_the_new_namespace():
+async def test_an_object_whose_parent_has_moved_needs_allow_references_from_on_the_new_namespace():
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
         await apply_and_wait(system, PROJECT, VOLUME)
         await system.annotate("Project", "shop", moved_to="team/store")
@@ -286,7 +286,7 @@ async def test_an_object_whose_parent_has_moved_needs_a_grant_of_the_new_namespa
         await kinds.until_message(system, "BlockStorage", "set it to store in the Namespace team")
 
 
-async def test_another_namespace_needs_the_permission_to_adopt():
+async def test_a_move_to_another_namespace_needs_that_namespace_to_be_allowed_to_adopt():
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace"}) as system:
         await apply_and_wait(system, PROJECT, VOLUME)
         await system.annotate("BlockStorage", "shop", moved_to="team/files")
@@ -309,7 +309,7 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
         assert "does not allow the move" in message
 
 
-async def test_a_rename_that_is_reverted_before_its_prune_keeps_the_data():
+async def test_a_rename_that_is_reverted_before_the_old_object_is_deleted_keeps_the_data():
     async with running_with_volume() as system:
         since = await last_call_number(system)
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
@@ -336,7 +336,7 @@ async def test_moved_from_in_another_namespace_does_not_redirect_a_reference():
 
 
 async def test_deletions_reuse_a_cached_list_of_objects_only_if_it_was_read_after_the_deletion_delay(monkeypatch):
-    monkeypatch.setattr(claimants, "MIN_OBJECTS_TO_CACHE", 1)  # makes three objects a large kind
+    monkeypatch.setattr(claimants, "MIN_OBJECTS_TO_CACHE", 1)  # so even a list of three objects is cached
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, *(renamed(VOLUME, name) for name in ("first", "second", "shop")))
         lists, from_objects = [], claimants.ClaimCandidates.from_objects  # called once for each list

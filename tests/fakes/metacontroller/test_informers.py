@@ -1,4 +1,4 @@
-"""The caches: watches, lost watches and delayed events (metacontroller.md §3.1, §3.5); start and stop.
+"""The fake Metacontroller's caches: lost watches, delayed events (metacontroller.md §3.1, §3.5), start and stop.
 
 `vpc()` is the object `one` in the Namespace `a`. The cache flush syncs every cached object once in 1800 s.
 """
@@ -78,7 +78,7 @@ async def test_repeated_error_410_causes_backoff():
         assert harness.calls_to("sync", "two")
 
 
-async def test_a_text_may_hold_any_line_separator():
+async def test_a_string_in_a_watch_event_may_contain_unicode_line_separators():
     """Only a newline ends an event, unlike in `str.splitlines`."""
     harness = await sync_only_harness()
     text = "one\u2028two\u0085three\x0bfour"
@@ -89,7 +89,7 @@ async def test_a_text_may_hold_any_line_separator():
         assert harness.kube.watches == 1
 
 
-async def test_bookmarks_move_the_version_and_change_nothing():
+async def test_a_bookmark_advances_the_resource_version_and_causes_no_sync():
     harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
@@ -134,7 +134,7 @@ async def test_the_delivery_can_delay_watch_events():
         assert harness.calls[0].body["parent"]["spec"] == {"size": 2}
 
 
-async def test_the_resync_period_calls_for_all_parents_at_once():
+async def test_each_resync_period_syncs_all_parents_at_once():
     harness = await sync_only_harness(vpc("one"), vpc("two"), spec={"resyncPeriodSeconds": 300})
     async with harness.running():
         await asyncio.sleep(10)
@@ -154,7 +154,7 @@ async def test_the_cache_flush_syncs_all_parents_without_a_shorter_resync_period
         assert [round(call.at) for call in harness.calls[before:]] == [1800, 3600]
 
 
-async def test_cancelling_ends_everything():
+async def test_cancelling_metacontroller_ends_its_tasks_hook_calls_and_writes():
     harness = await sync_only_harness(vpc())
 
     async def hook(hook_name, body):
@@ -173,7 +173,7 @@ async def test_cancelling_ends_everything():
     assert len(harness.puts()) == writes
 
 
-async def test_a_restart_calls_for_all_parents_again():
+async def test_a_restart_syncs_all_parents_again():
     harness = await sync_only_harness(vpc())
     await harness.run_for(1)
     before = len(harness.calls)
@@ -181,7 +181,7 @@ async def test_a_restart_calls_for_all_parents_again():
     assert len(harness.calls) == before + 1
 
 
-async def test_a_definition_that_comes_late_is_waited_for():
+async def test_a_controller_waits_for_a_crd_that_is_installed_late():
     """metacontroller.md §1.1. Another controller may already use the cache; its objects still count as new."""
     harness = MetacontrollerHarness(  # with two CompositeControllers
         composite_manifest("subnets", hooks=("sync", "customize")), composite_manifest("vpcs", hooks=("sync",))

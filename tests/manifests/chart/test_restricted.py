@@ -73,7 +73,7 @@ def test_user_and_group_can_be_removed():
     assert pod_security_violations(spec) == []
 
 
-def test_only_the_group_can_read_secrets():
+def test_only_the_owner_and_the_group_can_read_mounted_secrets():
     volumes = {v["name"]: v for v in rendered_pod(INSTALLATIONS["token and client certificate"])["volumes"]}
     assert volumes["secret"]["projected"]["defaultMode"] == 0o440
     assert volumes["tls"]["secret"]["defaultMode"] == 0o440
@@ -102,13 +102,13 @@ def test_the_startup_probe_allows_ten_minutes_and_values_can_override_the_other_
     assert "memory" in container["resources"]["limits"]
 
 
-def test_a_memory_request_of_the_user_gets_no_lower_limit():
+def test_the_default_memory_limit_is_dropped_if_the_values_request_more():
     values = {"metacontroller": {"enabled": True, "resources": {"requests": {"memory": "4Gi"}}}}
     [container] = only("StatefulSet", render(merged(MINIMAL_VALUES, values)))["spec"]["template"]["spec"]["containers"]
     assert "limits" not in container["resources"]
 
 
-def test_the_grace_period_is_long_enough():
+def test_the_grace_period_covers_the_pre_stop_sleep_and_the_shutdown():
     spec = rendered_pod(MINIMAL_VALUES)
     pause = spec["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
     assert pause > 0

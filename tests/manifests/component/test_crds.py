@@ -21,7 +21,7 @@ def test_kubernetes_accepts_every_crd(kind):
     assert structural_errors(schema_of(CRDS[kind])) == []  # the rules of Kubernetes for structural schemas
 
 
-def test_the_names_are_the_published_ones():
+def test_the_names_scope_and_version_are_those_of_saps_operator():
     assert {crd["metadata"]["name"]: crd["spec"]["names"] for crd in CRDS.values()} == {
         f"{kind.lower()}s.core.cs.sap.com": {
             "kind": kind,
@@ -44,7 +44,7 @@ def test_every_field_is_described(kind):
 
 
 @pytest.mark.component_scenario(4)
-async def test_a_new_component_has_observed_nothing():
+async def test_a_new_component_has_the_observed_generation_minus_one():
     client = await component_api()
     response = await create(client, component())
     assert response.json()["status"] == {"observedGeneration": -1}  # the schema's default
@@ -67,7 +67,7 @@ async def test_the_table_of_components_has_the_printer_columns():
     assert table["rows"][0]["cells"][:3] == ["shop", "Processing", "Restarting"]
 
 
-async def test_a_blueprint_has_a_status_of_its_own():
+async def test_a_blueprint_has_a_status_subresource():
     """Metacontroller needs this subresource to start the controller of a kind."""
     client = await component_api()
     await create(client, custom_object("Blueprint", spec={"files": {}}))

@@ -1,6 +1,7 @@
 """Reads and writes of objects of any kind, with the Kubernetes API of local mode: each method and each refusal.
 
 `harness.objects` is the client under test, and `harness.client` is a plain HTTP client of the same API.
+`harness.script` replaces the responses to the next requests.
 """
 
 from __future__ import annotations
@@ -48,14 +49,14 @@ class TestReading:
         assert await harness.objects.get(CONFIG_MAPS, "default", "two", harness.deadline()) is None
         assert (await harness.objects.get(NAMESPACES, "", "default", harness.deadline()))["kind"] == "Namespace"
 
-    async def test_a_kind_that_is_not_served_proves_no_absence(self):
+    async def test_reading_a_kind_that_is_not_served_is_a_failure_and_not_a_missing_object(self):
         harness = DynamicClientHarness()
         failure = await harness.objects.get(TOYS, "default", "one", harness.deadline())
         assert isinstance(failure, KubeFailure)
         assert not failure.permanent  # the same call may succeed later
         assert isinstance(await harness.objects.list(TOYS, harness.deadline()), KubeFailure)
 
-    async def test_lists_are_selected_and_read_page_by_page(self, monkeypatch):
+    async def test_lists_are_filtered_by_labels_and_read_page_by_page(self, monkeypatch):
         harness = DynamicClientHarness()
         monkeypatch.setattr(dynamic, "PAGE", 2)
         for number in range(5):
@@ -75,9 +76,8 @@ class TestReading:
         (item,) = await harness.objects.list(CONFIG_MAPS, harness.deadline(), metadata_only=True)
         assert (item["apiVersion"], item["kind"], item["metadata"]["name"]) == ("v1", "ConfigMap", "one")
         assert "data" not in item
-        assert (
-            await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=right", metadata_only=True) == []
-        )
+        found = await harness.objects.list(CONFIG_MAPS, harness.deadline(), selector="side=right", metadata_only=True)
+        assert found == []
 
     async def test_a_failed_page_fails_the_list(self):
         harness = DynamicClientHarness()
@@ -92,7 +92,7 @@ class TestReading:
         assert (await harness.objects.get(CONFIG_MAPS, namespace, name, harness.deadline())).permanent
         assert harness.observed == []
 
-    async def test_names_are_quoted(self):
+    async def test_names_are_percent_encoded_in_the_url(self):
         harness = DynamicClientHarness()
         await create_config_map(harness)
         assert await harness.objects.get(CONFIG_MAPS, "default", "one?x", harness.deadline()) is None
@@ -116,19 +116,19 @@ class TestApply:
         stale = await apply_config_map(harness, data={"a": "3"}, resourceVersion=version)
         assert "has been modified" in stale.text
 
-    async def test_fields_that_the_schema_lacks_are_refused_for_good(self):
+    async def test_fields_that_the_schema_lacks_are_refused_permanently(self):
         harness = DynamicClientHarness()
         failure = await harness.objects.apply(CONFIG_MAPS, {**config_map(), "spec": {}}, harness.deadline())
         assert ".spec: field not declared in schema" in failure.text
         assert failure.permanent
 
-    async def test_a_value_that_cannot_be_converted_is_refused_for_good(self):
+    async def test_a_value_that_cannot_be_converted_is_refused_permanently(self):
         harness = DynamicClientHarness()
         text = "failed to convert new object (default/one; /v1, Kind=Secret) to proper version: illegal base64 data"
-        harness.script(JSONResponse({"kind": "Status", "message": text}, 500))  # the response to the next request
+        harness.script(JSONResponse({"kind": "Status", "message": text}, 500))
         assert (await apply_config_map(harness)).permanent
 
-    async def test_the_reason_after_a_long_value_is_kept(self):
+    async def test_a_long_error_message_keeps_the_field_at_its_start_and_the_reason_at_its_end(self):
         harness = DynamicClientHarness()
         text = f"spec.template: Invalid value: {{{'x' * 5000}}}: field is immutable"
         harness.script(JSONResponse({"kind": "Status", "message": text}, 422))
@@ -136,14 +136,14 @@ class TestApply:
         assert "spec.template: Invalid value" in failure.text
         assert failure.text.endswith("field is immutable")
 
-    async def test_a_missing_namespace_is_a_failure_that_can_pass(self):
+    async def test_a_missing_namespace_is_a_temporary_failure(self):
         harness = DynamicClientHarness()
         for write in (harness.objects.apply, harness.objects.create):
             failure = await write(CONFIG_MAPS, config_map(namespace="nowhere"), harness.deadline())
             assert 'namespaces "nowhere" not found' in failure.text
             assert not failure.permanent
 
-    async def test_a_namespace_that_is_being_deleted_is_a_failure_that_can_pass(self):
+    async def test_a_namespace_that_is_being_deleted_is_a_temporary_failure(self):
         harness = DynamicClientHarness()
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "old"}}
         created = await harness.objects.create(NAMESPACES, namespace, harness.deadline())
@@ -162,7 +162,7 @@ class TestOtherWrites:
         assert "already exists" in refusal.text
         assert await harness.objects.get(CONFIG_MAPS, "default", "one", harness.deadline()) == created
 
-    async def test_an_invalid_object_is_refused_for_good(self):
+    async def test_an_invalid_object_is_refused_permanently(self):
         harness = DynamicClientHarness()
         failure = await create_config_map(harness, "Not A Name")
         assert isinstance(failure, KubeFailure)
@@ -230,13 +230,13 @@ class TestDelete:
         path = "/api/v1/namespaces/default/serviceaccounts/one"
         assert (await harness.client.delete(path)).json()["kind"] == "ServiceAccount"  # the server does return it
 
-    async def test_a_protected_object_is_refused_for_good(self):
+    async def test_deleting_the_default_namespace_is_refused_permanently(self):
         harness = DynamicClientHarness()
         namespace = await harness.objects.get(NAMESPACES, "", "default", harness.deadline())
         assert (await harness.objects.delete(NAMESPACES, namespace, harness.deadline())).permanent
 
 
-async def test_named_groups_have_their_own_path():
+async def test_an_object_outside_the_core_api_group_can_be_applied():
     harness = DynamicClientHarness()
     lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "metadata": {"name": "a", "namespace": "default"}}
     created = await harness.objects.apply(LEASES, lease, harness.deadline())

@@ -12,7 +12,7 @@ from tests.unit.server.harness import WebhookHarness, hook_call, vpc
 
 
 def _block_passes(harness):
-    """Blocks every pass until the event is set."""
+    """Blocks every pass of the fake engine until the returned event is set."""
     proceed = asyncio.Event()
     harness.engine.before_reply = proceed.wait
     return proceed

@@ -1,4 +1,4 @@
-"""Some fields exclude others, as the strategy Recreate excludes `rollingUpdate`. These are called displaced."""
+"""A live field is *displaced* if the new manifest excludes it, as the strategy Recreate excludes `rollingUpdate`."""
 
 from __future__ import annotations
 
