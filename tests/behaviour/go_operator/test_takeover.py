@@ -188,7 +188,7 @@ async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
 
 
 @pytest.mark.quick
-# Only the VPN tunnel has a `rotation`: its PUT also sends the tunnel's key, and so needs a confirmation first.
+# `rotation` excludes the VPN tunnel: its PUT also sends the tunnel's key, and so needs a confirmation first.
 @pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_EDITABLE_TAGS if kinds.KINDS[kind].rotation is None])
 async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind: str) -> None:
     """The operator does not correct this drift by default. The user's next edit is sent as usual."""
