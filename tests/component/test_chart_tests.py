@@ -24,7 +24,7 @@ CHART_WITH_TESTS = chart(
 )
 
 
-async def until_no_test_is_listed(user: AppUser) -> None:
+async def until_the_inventory_has_no_test(user: AppUser) -> None:
     await user.until_live(  # only the entries of hooks and tests have the field `hook`
         "Component", "app", lambda live: all("hook" not in item for item in live["status"]["inventory"])
     )
@@ -42,7 +42,7 @@ async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else(use
             "All tests passed (2)",
         ]
         assert runs.take_started() == ["first", "second"]
-    await until_no_test_is_listed(user)
+    await until_the_inventory_has_no_test(user)
     assert [await user.get("Job", "first"), await user.get("ConfigMap", "input")] == [None, None]
     assert not (await user.live("Job", "second"))["metadata"].get("finalizers")
     await user.until_ready(revision=1)
@@ -67,7 +67,7 @@ async def test_a_failure_on_request_does_not_count_for_the_component(user, resul
     with pytest.raises(CommandError, match=text):
         await Commands(user)("component test app --timeout 60s")
     assert TEST_AT not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
-    await until_no_test_is_listed(user)
+    await until_the_inventory_has_no_test(user)
     assert not (await user.live("Job", "second"))["metadata"].get("finalizers")
     await user.until_ready(revision=1)
 
@@ -91,7 +91,7 @@ async def test_the_command_says_when_a_component_has_no_tests(user) -> None:
     assert "has no tests" in await Commands(user)("component test app")
 
 
-async def test_the_log_is_read_before_the_pod_is_deleted(user, monkeypatch) -> None:
+async def test_the_command_reads_the_log_of_a_test_pod_before_the_pod_is_deleted(user, monkeypatch) -> None:
     send = ApiClient.request
 
     async def with_logs(self: ApiClient, method: str, path: str, **options: Any) -> Any:

@@ -45,7 +45,7 @@ async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
     await user.until_status("Pending/RolledBack", within=700)
 
 
-def test_a_group_whose_discovery_is_down_has_lost_no_version() -> None:
+def test_a_version_does_not_count_as_removed_while_the_discovery_of_its_group_is_unavailable() -> None:
     served = ApiResource("app.example", NEW, "App", "apps", namespaced=True)
     manifest = {"apiVersion": f"app.example/{OLD}", "kind": "App", "metadata": {"name": "a"}}
     stored = component_defaults()._replace(stored=True)  # as for the manifests of an earlier revision

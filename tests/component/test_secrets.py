@@ -70,7 +70,7 @@ async def test_a_secret_of_any_origin_is_hidden(user, origin) -> None:
     await assert_secrets_are_hidden(user, hidden)
 
 
-async def test_large_secrets_are_read_once_and_off_the_event_loop(user, monkeypatch) -> None:
+async def test_the_redactor_parses_large_secrets_once_and_off_the_event_loop(user, monkeypatch) -> None:
     threads, read = [], Redactor._parse_inputs  # `threads` gets the thread of each parse that has input
     monkeypatch.setattr(
         Redactor, "_parse_inputs", lambda redactor: (redactor.size and threads.append(current_thread()), read(redactor))
@@ -91,7 +91,7 @@ async def test_a_failed_patch_reports_the_rendered_secrets_to_the_redactor() -> 
     assert result.secrets == (b64encode(PASSWORD.encode()).decode(),)
 
 
-async def test_the_forecast_of_the_mode_observe_hides_secrets(cluster, user) -> None:
+async def test_the_event_about_what_observe_mode_would_do_hides_secrets(cluster, user) -> None:
     cluster.start_hooks(mode="observe")  # the operator only reports what it would do
     await user.apply(secret("values", values=f"a: {PASSWORD}"))
     await user.deploy("{{ fail .a }}", valuesFrom=VALUES_FROM)
@@ -123,7 +123,7 @@ async def test_a_bug_shows_no_secret_in_the_log(cluster, user, monkeypatch) -> N
     assert "Tok3n" not in cluster.log.getvalue()
 
 
-async def test_an_idle_pass_parses_no_secret_for_the_redactor(cluster, user, monkeypatch) -> None:
+async def test_a_pass_without_changes_parses_no_secret_for_the_redactor(cluster, user, monkeypatch) -> None:
     read = []
     await user.apply(secret("values", values=f"a: {b64encode(PASSWORD.encode()).decode()}"))
     await user.install(config_map("a"), valuesFrom=VALUES_FROM, requeueInterval="5s")

@@ -65,7 +65,7 @@ async def with_forged_owner(cluster: ComponentSystem, manifest: str, owner: str)
 
 
 @pytest.mark.quick
-async def test_a_refused_cross_namespace_reference_reveals_changes_and_blocks_nothing() -> None:
+async def test_a_refused_cross_namespace_reference_neither_reveals_changes_nor_blocks_a_deletion() -> None:
     async with two_teams(**NO_CROSS_NAMESPACE) as cluster:
         user, forged = cluster.user(), {DEPENDS_ON_APP: "unknown"}
         references = {"sourceRef": BLUEPRINT_OF_TEAM_B, "dependencies": [{"name": "app", "namespace": "default"}]}
@@ -95,7 +95,7 @@ async def test_a_component_with_a_refused_reference_to_a_flux_source_is_not_woke
         assert await labels(cluster, "listener", "team-a") == {}
 
 
-async def test_a_label_without_the_dependency_has_no_effect_with_any_settings() -> None:
+async def test_a_forged_depends_on_label_has_no_effect_even_if_cross_namespace_references_are_allowed() -> None:
     async with two_teams() as cluster:
         forged = {DEPENDS_ON_APP: "unknown"}
         await cluster.user().apply(of_team_a(component("listener", suspend=True), labels=forged))

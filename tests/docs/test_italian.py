@@ -37,6 +37,6 @@ def test_pictures_and_derived_pages_are_up_to_date():
     )
 
 
-def test_a_new_phrase_needs_a_translation():
+def test_a_phrase_that_is_missing_from_italian_yaml_raises_an_error():
     with pytest.raises(LookupError, match=r"italian\.yaml"):
         to_italian("Something new")

@@ -61,7 +61,7 @@ async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: P
 
 
 @pytest.mark.skipif(not METACONTROLLER_BINARY, reason=skips.NEEDS_METACONTROLLER)
-async def test_values_that_python_cannot_parse_are_refused(cluster: ControlPlane, tmp_path: Path) -> None:
+async def test_values_that_are_nested_too_deeply_for_python_are_refused(cluster: ControlPlane, tmp_path: Path) -> None:
     """Needs the real Metacontroller, because the simulated one is written in Python too."""
     async with real_components(cluster, tmp_path) as user:
         await scenarios_limits.deep_values(user, levels=1200)  # beyond Python's default recursion limit of 1000
@@ -74,7 +74,7 @@ async def test_the_largest_status_that_is_accepted_can_be_stored(cluster: Contro
 
 
 async def test_the_scenarios_about_ownership_pass(cluster: ControlPlane, tmp_path: Path) -> None:
-    """These scenarios use only names of their own, so they run at the same time."""
+    """These scenarios share no object names, so they run at the same time."""
     async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
         for number, scenario in scenarios_ownership.SCENARIOS.items():
             group.create_task(scenario(user), name=number)
@@ -85,7 +85,9 @@ async def test_protected_objects_and_data_are_not_deleted(cluster: ControlPlane,
         await run_concurrently(user, scenarios_protection.SCENARIOS)
 
 
-async def test_the_scenarios_about_transitions_pass(cluster: ControlPlane, tmp_path: Path) -> None:
+async def test_the_scenarios_that_depend_on_the_api_server_and_its_garbage_collector_pass(
+    cluster: ControlPlane, tmp_path: Path
+) -> None:
     async with real_components(cluster, tmp_path) as user, asyncio.TaskGroup() as group:
         for number, (name, scenario) in enumerate(scenarios_transitions.ON_A_REAL_SERVER.items()):
             group.create_task(scenario(user, f"transition-{number}"), name=name)

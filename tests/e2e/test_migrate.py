@@ -1,7 +1,7 @@
 """Follows docs/cloud/from-go-operator.md on a real cluster with Helm, from each installation of the Go operator.
 
-The tests check the simulated cloud, the UIDs and the IDs in the statuses. The last part shows why the steps are
-necessary.
+The tests check the simulated cloud, the UIDs and the IDs in the statuses. `check_uninstall_without_the_guide` shows
+why the steps are necessary.
 """
 
 from __future__ import annotations
@@ -172,7 +172,7 @@ async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_p
 
 
 async def undo_migration(baseline: Baseline, section: str) -> None:
-    """The Go operator runs again and no other finalizer is left. The test adds those of the Go operator."""
+    """Follows the undo steps, checks that no finalizer is left, and adds the Go operator's finalizers in its place."""
     env = baseline.env
     writes = await env.cloud_writes()
     printed = await follow_page(env, PAGE, ["Undo", section])
@@ -189,7 +189,7 @@ async def undo_migration(baseline: Baseline, section: str) -> None:
 
 
 async def check_separate_crd_release(env: InstallEnvironment) -> None:
-    """If the CRDs are a separate release, Helm forgets the release and the CRDs stay."""
+    """Checks that deleting Helm's Secret of a separate CRD release removes the release and keeps the CRDs."""
     await env.sh("helm uninstall aruba --namespace aruba-system")
     uids_before = await crd_uids(env)
     await env.sh(f"helm install go-crds {GO_CHART}-crd --namespace aruba-system --take-ownership")
@@ -211,7 +211,7 @@ async def check_uninstall_without_the_guide(env: InstallEnvironment) -> None:
 async def _are_being_deleted(env: InstallEnvironment) -> bool:
     """Checks that the Go operator's CRDs and the Project are being deleted.
 
-    Only its finalizer still holds the Project. The Go operator would delete its resource now.
+    Only the Go operator's finalizer still holds the Project. The Go operator would delete its resource now.
     """
     items = await env.items("crd")
     remaining = [item for item in items if item["metadata"]["name"] in CRD_NAMES]

@@ -30,7 +30,7 @@ LIST_FAILURES: dict[str, Object] = {
 
 
 async def create_volumes(system: System, *volumes: str) -> str:
-    """Creates the subject and data volumes with these names. Returns the ID of the subject's resource."""
+    """Creates the volume `shop`, and non-bootable volumes with these names. Returns the resource ID of `shop`."""
     spec = kinds.subject("BlockStorage", bootable=False)["spec"]
     del spec["image"]
     await system.apply(*(cloud_object("BlockStorage", name, spec) for name in volumes))

@@ -99,7 +99,6 @@ async def test_an_object_is_current_only_when_the_cloud_is_ready(kind: str) -> N
 @pytest.mark.parametrize("kind", sorted(SPEC_EDITS))
 @pytest.mark.field_case(96)
 async def test_an_edited_object_is_current_only_when_the_cloud_has_the_change(kind: str) -> None:
-    """Ready does not stay True for the old generation."""
     history = SubjectRecorder(kind)
     async with running_system(delivery=history) as system:
         await kinds.create_subject(system, kind)
@@ -147,7 +146,7 @@ def is_last_write_current(history: SubjectRecorder) -> bool:
 
 
 def missing_reference_texts(kind: str) -> list[str]:
-    """Returns each direct reference in the form of the message."""
+    """Returns the text "KIND NAMESPACE/NAME does not exist" for each reference in the subject's spec."""
     named = []
     for field in kinds.KINDS[kind].references:
         value = kinds.subject(kind)["spec"].get(field.name)
@@ -164,7 +163,7 @@ def missing_reference_texts(kind: str) -> list[str]:
 @pytest.mark.field_case(100)
 @pytest.mark.sample(1)
 async def test_the_message_names_all_missing_references(kind: str) -> None:
-    """There is no time limit. The object continues soon after the last reference exists."""
+    """The object waits without a timeout, and continues soon after all objects that it refers to exist."""
     async with running_system() as system:
         await system.apply(kinds.subject(kind))
         await asyncio.sleep(2)
@@ -183,8 +182,7 @@ async def test_the_message_names_all_missing_references(kind: str) -> None:
 
 
 @pytest.mark.field_case(100)
-async def test_the_message_names_references_that_are_not_active() -> None:
-    """It shows them next to references that do not exist."""
+async def test_the_message_names_inactive_references_next_to_missing_ones() -> None:
     async with running_system() as system:
         await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.apply(

@@ -56,7 +56,7 @@ async def test_a_deployment_is_ready_after_a_while_and_again_after_each_change(c
         await merge_patch(client, path("Deployment", "web"), {"spec": {"minReadySeconds": 5}})  # generation 2
 
 
-async def test_a_change_restarts_the_waiting(client):
+async def test_a_change_of_the_spec_restarts_the_readiness_timer(client):
     await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="10s"))
     await asyncio.sleep(9)
     await merge_patch(client, path("Deployment", "web"), {"spec": {"replicas": 2}})
@@ -148,7 +148,7 @@ async def test_an_api_service_becomes_available(client):
     assert conditions((await client.get(f"{collection}/v1.x.io")).json()["status"]) == {"Available": ("True", "Passed")}
 
 
-async def test_a_wrong_setting_is_refused(client):
+async def test_an_invalid_ready_after_annotation_is_refused(client):
     refused = await apply(client, manifest("Deployment", WORKLOAD_SPEC, ready_after="soon"))
     assert refused.status_code == 422
     assert 'Invalid value: "soon": use a duration such as 2s, never or failed' in refused.json()["message"]

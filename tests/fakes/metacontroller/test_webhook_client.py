@@ -87,7 +87,7 @@ async def test_429_is_retried_after_the_time_in_retry_after(header, retry_at):
     assert harness.events() == []
 
 
-async def test_a_date_is_rounded_up():
+async def test_the_wait_until_a_date_in_retry_after_is_rounded_up_to_whole_seconds():
     """metacontroller.md §2.6: never earlier than requested."""
     harness = await harness_with_responses(
         Response(b"", 429, {"Retry-After": "Wed, 01 Jul 2026 08:00:07 GMT"}), ACTIVE_RESPONSE
@@ -107,7 +107,7 @@ async def test_429_leaves_the_back_off_as_it_was():
     assert sync_times(harness)[:5] == [0, 0.005, 0.015, 2.015, 2.035]  # pauses: 5 ms, 10 ms, 2 s, 20 ms
 
 
-async def test_resync_after_seconds_comes_as_asked():
+async def test_resync_after_seconds_schedules_the_next_sync():
     """metacontroller.md §3.6: fractions count; zero and negative values are ignored."""
     harness = await harness_with_responses(
         ACTIVE_RESPONSE | {"resyncAfterSeconds": 2.5}, ACTIVE_RESPONSE | {"resyncAfterSeconds": -1}
@@ -129,7 +129,7 @@ async def test_a_success_starts_the_back_off_anew():
     assert sync_times(harness) == [0, 0.005, 0.015, 0.035, 0.035, 5, 5.005]  # after the change at 5 s: 5 ms again
 
 
-async def test_failures_double_the_backoff_and_an_event_skips_it():
+async def test_failures_double_the_backoff_and_a_change_of_the_object_skips_it():
     """metacontroller.md §2.6: each failure doubles the backoff of this object only."""
     harness = await harness_with_responses(Response(b"", 500))
     async with harness.running():
@@ -137,7 +137,7 @@ async def test_failures_double_the_backoff_and_an_event_skips_it():
         assert sync_times(harness) == [0, 0.005, 0.015, 0.035, 0.075, 0.155, 0.315, 0.635]
         await harness.kube.change("vpcs", "a", "one", metadata={"labels": {"x": "y"}})
         await asyncio.sleep(0.1)
-        assert sync_times(harness)[-1] == 1.0  # an event skips the backoff
+        assert sync_times(harness)[-1] == 1.0
 
 
 async def test_a_time_out_covers_the_whole_call_and_leaves_the_handler_running():
@@ -183,7 +183,7 @@ async def test_a_text_that_is_no_utf_8_fails_only_its_own_sync():
     assert harness.stored()["status"]["phase"] == "Active"
 
 
-async def test_nobody_listening_is_a_failure_like_any_other():
+async def test_an_unreachable_webhook_causes_an_event_and_backoff():
     harness = await harness_with_responses(ACTIVE_RESPONSE)
     harness.net.hosts.pop("hooks")
     await harness.run_for(0.5)
@@ -284,7 +284,7 @@ def test_child_resources_are_refused():
         b"[]",
     ],
 )
-def test_rules_that_do_not_decode(rule):
+def test_an_invalid_rule_for_related_resources_is_refused(rule):
     """metacontroller.md §2.5: `responseUnMarshallMode: loose` would ignore a misspelled field and select all."""
     with pytest.raises((WebhookError, UnsupportedError)):
         parse_customize_reply(b'{"relatedResources": [' + rule + b"]}")
@@ -297,5 +297,5 @@ def test_a_bare_list_is_no_customize_reply(raw):
 
 
 @pytest.mark.parametrize("raw", [b"{}", b"null", b'{"relatedResources": null}', b'{"relatedResources": []}'])
-def test_no_rules_is_a_fine_customize_reply(raw):
+def test_a_customize_reply_without_related_resources_is_valid(raw):
     assert parse_customize_reply(raw) == ()

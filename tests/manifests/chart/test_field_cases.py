@@ -102,7 +102,7 @@ def test_an_incomplete_secret_reference_is_rejected(name, ref, missing):
 
 
 @pytest.mark.field_case(108)
-def test_a_reference_replaces_the_value():
+def test_a_secret_reference_replaces_the_inline_role_id():
     found = render(vault(roleId="r", roleSecret="s", roleIdFrom={"secretKeyRef": {"name": "n", "key": "k"}}))
     assert only("Secret", found)["stringData"] == {"role-secret": "s"}
 
@@ -115,7 +115,7 @@ def test_the_documentation_of_the_values_is_current():
 
 
 @pytest.mark.field_case(111)
-def test_defaults_are_those_of_the_settings():
+def test_the_charts_defaults_equal_those_of_the_operators_settings():
     values, ours = load_chart().values, Settings()
     auth = values["config"]["auth"]
     assert values["config"]["gateway"] == ours.api_gateway

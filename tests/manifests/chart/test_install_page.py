@@ -67,7 +67,7 @@ def test_the_pages_use_the_charts_names():
 
 
 @pytest.mark.parametrize("command", ["doctor", "finalizers", "controllers"])
-def test_the_commands_of_page_and_notes_exist(command, capsys):  # the notes are the chart's NOTES.txt
+def test_the_commands_in_the_guides_and_in_notes_txt_exist(command, capsys):
     texts = GUIDES_TEXT + notes(INSTALLATIONS["token"]) + notes(INSTALLATIONS["options off"])
     assert f"aruba-hooks {command}" in texts or f"kubectl aruba {command}" in texts
     with pytest.raises(SystemExit) as exited:
@@ -76,7 +76,7 @@ def test_the_commands_of_page_and_notes_exist(command, capsys):  # the notes are
 
 
 @pytest.mark.field_case(107)
-def test_the_migration_protects_the_crds_first():
+def test_the_guide_for_migrating_from_the_go_operator_protects_the_crds_first():
     """Helm keeps an annotated CRD when an upgrade drops it. The release may be uninstalled only after that."""
     page = (REPO_ROOT / "docs" / "cloud" / "from-go-operator.md").read_text()
     order = ["helm.sh/resource-policy=keep\n", "--set crds.enabled=false\n", "$ helm uninstall arubacloud-operator"]

@@ -15,9 +15,9 @@ from hooks.cli.usage import usage_of
 from tests.manifests.chart.rendering import (
     CLIENT_CERT,
     HOOK_TOKEN,
-    HOOKS_NAME,
+    HOOKS_NAME,  # the name of the Deployment and of most other objects
     IMAGE,
-    INSTALLATIONS,
+    INSTALLATIONS,  # the chart's values for each tested installation, by its name
     MINIMAL_VALUES,
     TLS,
     VAULT_ROLE_FROM_SECRETS,
@@ -29,9 +29,9 @@ from tests.manifests.chart.rendering import (
     render,
     render_error,
     render_files,
-    vault,
+    vault,  # returns the values of an installation that reads its credentials from Vault
 )
-from tests.manifests.chart.test_common_values import ALL_OPTIONS
+from tests.manifests.chart.test_common_values import ALL_OPTIONS  # values that set many options
 from tools.charts import CHART, REPO_ROOT
 
 STARTUP_SETTINGS = ("rate-limit", "body-limit", "in-flight", "log-level")
@@ -297,7 +297,7 @@ def test_the_setting_replicas_is_at_least_one():
 
 
 @pytest.mark.parametrize("key", SETTINGS)
-def test_every_other_setting_can_be_set(key):
+def test_every_key_of_the_value_settings_reaches_the_operator(key):
     words = SETTINGS[key].get("enum") or [EXAMPLE_VALUES.get(key, "5m")]
     for word in words:
         settings = settings_of(merged(MINIMAL_VALUES, {"settings": {key: word}}))
@@ -344,7 +344,7 @@ def test_the_templates_list_exactly_the_settings_that_need_a_restart():
     assert tuple(text.partition("{{ list ")[2].partition("|")[0].replace('"', "").split()) == STARTUP_SETTINGS
 
 
-def test_the_configured_hook_token_has_priority():
+def test_the_secret_of_the_hook_token_overrides_the_secret_of_the_api_key():
     sources = [
         source["secret"]["name"]
         for volume in pod_spec(render(MINIMAL_VALUES))["volumes"]

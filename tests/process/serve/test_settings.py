@@ -32,7 +32,7 @@ def test_serve_waits_until_wrong_settings_are_corrected(start_serve):
     assert note.startswith("listing-age: 'soon' (file listing-age): ")
 
 
-def test_a_waiting_process_is_alive_but_not_ready(start_serve):
+def test_a_process_that_waits_for_valid_settings_is_alive_but_not_ready(start_serve):
     (port,) = free_ports(1)
     serve = start_serve("--port", str(port), secret={})
     serve.until(lambda: any(line.startswith("serve: waiting") for line in serve.lines))

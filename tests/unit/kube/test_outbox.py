@@ -17,7 +17,7 @@ def slow_queue(max_per_sender: int) -> tuple[SendQueue[int], list[int]]:
     return SendQueue(send, max_per_sender), sent
 
 
-async def test_a_sender_with_many_messages_loses_only_its_own_and_lets_others_pass() -> None:
+async def test_a_sender_with_too_many_messages_loses_only_its_own_and_takes_turns_with_other_senders() -> None:
     outbox, sent = slow_queue(max_per_sender=3)
     # False means that the oldest message was dropped.
     assert [outbox.put(number, "loud") for number in range(5)] == [True, True, True, False, False]

@@ -28,7 +28,7 @@ FINDS_NOTHING = lookup_returning(None)  # answers each `lookup` of a template wi
 JOB_WITH_LOOKUP = build_render_job({"a.yaml": config_map_template('(lookup "v1" "Secret" "a" "b").text')})
 
 
-async def test_a_result_is_kept_until_its_version_or_an_answer_changes():
+async def test_a_result_is_cached_until_the_digest_of_the_job_or_the_result_of_a_lookup_changes():
     caching = Renderer(WorkerPool([InProcessWorker()]))
     first = await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning({"text": "old"}))
     assert await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning({"text": "old"})) is first
@@ -88,7 +88,7 @@ class ScriptedWorker:
         return RenderResult([])
 
 
-async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
+async def test_an_endless_template_ends_within_15_seconds_and_delays_no_other_render():
     caching, clock = Renderer(WorkerPool([ScriptedWorker(), ScriptedWorker()])), asyncio.get_running_loop().time
     job = build_render_job({}, name="endless")
     endless = asyncio.ensure_future(caching.render("endless", job, FINDS_NOTHING))
@@ -103,7 +103,7 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_nobody():
     assert (caching.refusals, caching.pool.restarts) == (2, 4)  # two failed renders, each with two stopped runs
 
 
-def test_a_set_that_is_too_large_is_refused(monkeypatch):
+def test_rendered_objects_that_are_too_large_as_json_are_refused(monkeypatch):
     monkeypatch.setattr(pipeline, "MAX_REPLY_BYTES", 2**20)
     text = json.dumps("x" * 2**18)
     repeated = f'{{"apiVersion": "v1", "kind": "Thing", "a": &a {text}, "b": [{", ".join(["*a"] * 7)}]}}'
@@ -112,7 +112,7 @@ def test_a_set_that_is_too_large_is_refused(monkeypatch):
     )
 
 
-def test_a_reply_names_some_of_many_faults():
+def test_a_render_error_names_five_faults_and_counts_the_rest():
     message = render_error({f"{number}.yaml": "5" for number in range(8)})
     assert message.count("; ") == 5  # five faults, and the count of the rest
     assert message.endswith("; and 3 more")

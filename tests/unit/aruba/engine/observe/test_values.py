@@ -15,7 +15,7 @@ from tests.unit.aruba.engine.builders import (
     linked_resource,  # a cloud resource with these URIs in `linkedResources`
     object_under_test,  # an object with the spec of its kind's sample, in which `spec` replaces fields
     ref,
-    unready_object,
+    unready_object,  # an object that has no cloud resource yet
 )
 
 EMPTY_SET: frozenset[str] = frozenset()
@@ -107,7 +107,7 @@ ELASTIC_IPS_PATH = "/projects/P/providers/Aruba.Network/elasticIps/"
     ("links", "expected"),
     [([ELASTIC_IPS_PATH + "E1"], {"e1"}), ([ELASTIC_IPS_PATH + "E1/", ELASTIC_IPS_PATH + "E2"], {"e1", "e2"})],
 )
-def test_a_single_reference_is_read_from_the_links(links: list[str], expected: Any) -> None:
+def test_the_elastic_ip_of_a_server_is_read_from_its_linked_resources(links: list[str], expected: Any) -> None:
     actual = actual_values(CATALOG["CloudServer"], linked_resource(*links))["elasticIPReference"]
     assert actual is not None
     assert as_set(actual) == expected
@@ -141,7 +141,7 @@ def test_a_security_rule_is_compared_in_the_form_of_the_api() -> None:
     ] == []
 
 
-def test_a_target_group_is_compared_by_its_id() -> None:
+def test_a_security_group_as_the_target_of_a_rule_is_compared_by_its_id() -> None:
     uri = "/projects/P/providers/Aruba.Network/vpcs/V/securityGroups/G1"
     desired = desired_rule(target={"type": "SecurityGroup", "value": uri})
     assert desired["target.value"] == "g1"
