@@ -145,7 +145,7 @@ async def test_an_object_that_becomes_a_hook_is_not_pruned(user) -> None:
     assert await live_uid(user, "PersistentVolumeClaim", "data") == before
 
 
-async def test_a_hook_runs_although_an_earlier_one_has_made_what_its_lookup_missed(user, runs) -> None:
+async def test_a_hook_guarded_by_a_lookup_runs_although_an_earlier_hook_creates_the_secret(user, runs) -> None:
     guarded = UNLESS_KEY_EXISTS % "\n---\n".join(
         (KEY_HOOK % INSTALL_AND_UPGRADE, hook_job("sign", INSTALL_AND_UPGRADE), hook_job("tell", "post-install"))
     )
@@ -220,19 +220,19 @@ async def test_a_new_upgrade_waits_for_the_running_hook_of_the_previous_operatio
     assert (runs.take_started(), runs.killed, runs.overlaps) == (["migrate", "migrate"], [], [])
 
 
-@pytest.mark.parametrize("starts", [True, False])
-async def test_a_hanging_hook_is_replaced_by_its_correction(user, runs, starts) -> None:
+@pytest.mark.parametrize("pod_starts", [True, False])
+async def test_a_hanging_hook_is_replaced_by_its_correction(user, runs, pod_starts) -> None:
     files = chart(migrate=hook_job("migrate", INSTALL_AND_UPGRADE, takes=DURATION_FROM_VALUES))
     await user.deploy_files(files, values={"takes": "never"}, timeout="1m")
     await user.until_live("Job", "migrate")
-    if not starts:
-        await user.set_status("Job", "migrate", ready=0)  # its Pod does not start
+    if not pod_starts:
+        await user.set_status("Job", "migrate", ready=0)
     await user.deploy_files(files, values={"takes": "1s"}, timeout="1m")
-    await user.until_ready(revision=2, within=90 if starts else 10)  # a running hook gets the timeout of 1m
+    await user.until_ready(revision=2, within=90 if pod_starts else 10)  # a running hook gets the timeout of 1m
     assert runs.killed == ["migrate"]
 
 
-async def test_a_definition_that_is_a_hook_is_updated_in_place(user) -> None:
+async def test_a_crd_that_is_a_hook_is_updated_in_place(user) -> None:
     crd = with_helm_annotations(
         crd_manifest(WIDGET_GROUP),
         hook=INSTALL_AND_UPGRADE,
@@ -259,7 +259,7 @@ async def test_the_folder_crds_is_applied_before_the_hooks_and_is_kept_with_the_
     assert not (await user.live("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}"))["metadata"].get("finalizers")
 
 
-async def test_the_status_names_a_hook_that_is_held_back_and_a_patch_releases_it(user) -> None:
+async def test_the_status_names_a_waiting_post_hook_and_a_patch_of_its_wave_lets_it_run(user) -> None:
     files = chart(key=KEY_HOOK % "post-install", web=deployment("web"))
     await user.deploy_files(files)
     message = await user.until_status("Processing", "post-install hooks: Secret default/key")
@@ -332,7 +332,7 @@ async def test_a_deletion_leaves_no_running_job_and_no_finalizer(user, runs) -> 
 
 
 @pytest.mark.parametrize("every", [2, pytest.param(3, marks=pytest.mark.sample(0))])
-@pytest.mark.parametrize("lost", ["reply", "request"])  # "request" is the case with the kills
+@pytest.mark.parametrize("lost", ["reply", "process"])
 async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook(
     cluster, user, runs, every, lost
 ) -> None:

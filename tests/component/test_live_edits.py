@@ -24,7 +24,7 @@ WEB_PATH = "/apis/apps/v1/namespaces/default/deployments/web"
 IMAGE_FIELD = "spec.template.spec.containers[main].image"
 
 
-def as_manager(user: AppUser, manager: str) -> User:
+def as_manager(user: AppUser, manager: str) -> User:  # a client that writes as this field manager
     return User(user.client, user.clock, manager=manager)
 
 
@@ -52,12 +52,11 @@ async def repair_events(user: AppUser) -> list[str]:
 
 
 def in_one_line(text: str) -> str:
-    """Returns the text in one line, with single spaces."""
     return " ".join(text.split())
 
 
 @pytest.mark.quick
-async def test_every_command_shows_the_edits_and_no_value(user) -> None:
+async def test_every_command_shows_the_edited_fields_but_not_their_values(user) -> None:
     kubectl, login = Commands(user), yaml.safe_dump(secret("login", password="first-password", user="someone"))
     await user.install(deployment("web", ready_after="1s"), login, **HISTORY)
     assert await live_edits(kubectl) == {"edits": [], "unknown": [], "advice": [], "remedies": []}
@@ -90,7 +89,7 @@ async def test_every_command_shows_the_edits_and_no_value(user) -> None:
 
 
 @pytest.mark.parametrize("policy", ["SsaOverride", "SsaMerge", "Replace"])
-async def test_the_prediction_is_what_the_next_reapply_does(user, policy) -> None:
+async def test_why_predicts_which_edits_the_next_reapply_reverts(user, policy) -> None:
     kubectl, names = Commands(user), ("changed", "added", "other-tool", "ignored", "controlled", "same")
     ignored = [{"name": "ignored", "paths": ["/data/*"]}]
     manifests = (*map(config_map, names), config_map("once", reconcile_policy="once"))
@@ -126,7 +125,7 @@ async def test_a_suspended_component_keeps_edits_and_deletions_until_it_is_resum
     assert recreation == "ConfigMap default/b had been deleted, and was created again"
 
 
-async def test_what_cannot_be_checked_is_unknown(user) -> None:
+async def test_edits_are_reported_as_unknown_without_permission_to_read(user) -> None:
     kubectl = Commands(user)
     await user.install(config_map("a"), yaml.safe_dump(secret("login", password="first")), **HISTORY)
     await as_manager(user, "kubectl-edit").patch("ConfigMap", "a", {"data": {"text": "edited"}})
@@ -143,7 +142,7 @@ async def test_what_cannot_be_checked_is_unknown(user) -> None:
 
 async def test_an_edit_that_a_program_repeats_causes_one_event(user) -> None:
     await user.deploy(config_map("a"))
-    await user.annotate("Component", "app", {DRIFT: "correct"})
+    await user.annotate("Component", "app", {DRIFT: "correct"})  # reverts edits without waiting for a reapply
     await user.until_status("Ready")
     for _ in range(3):
         await as_manager(user, "script").patch("ConfigMap", "a", {"data": {"text": "edited"}})
@@ -184,7 +183,7 @@ async def test_replicas_that_are_kept_for_their_volumes_are_not_called_reverted(
 
 
 @pytest.mark.parametrize("cause", ["refused", "too small", "paused"])
-async def test_what_a_plan_proposes_but_does_not_write_is_no_edit(user, cause) -> None:
+async def test_a_proposed_change_that_would_not_be_applied_is_not_reported_as_an_edit(user, cause) -> None:
     await user.install(database_stateful_set())
     if cause == "paused":
         pause = {"metadata": {"annotations": {"kustomize.toolkit.fluxcd.io/reconcile": "disabled"}}}

@@ -1,4 +1,4 @@
-"""The reference pages name everything that the model has."""
+"""The reference pages of the Component operator name all its states, reasons and annotations."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def test_every_state_and_reason_has_a_row() -> None:
 
 
 @pytest.mark.quick
-def test_every_annotation_has_a_row_or_is_named_as_a_record() -> None:
+def test_every_annotation_has_a_row_or_is_listed_as_written_by_the_operator() -> None:
     text = (PAGES / "annotations.md").read_text()
     known = {value.partition(names.PREFIX)[2] for value in vars(names).values() if isinstance(value, str)}
     known -= {"", "result"}  # "" stands for constants without the prefix, and "result" is a finalizer

@@ -1,4 +1,4 @@
-"""`deploy --secret-files` with a running operator."""
+"""Tests `deploy --secret-files`, which stores files in a Secret instead of the Blueprint."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ async def live_password(user):
 
 
 async def text_readable_by_viewers(user):
-    """Returns all that the role view can read of the source and the Component."""
+    """Returns all that the ClusterRole `view` can read of the source and the Component."""
     kinds = ("blueprints", "blueprintversions", "components")
     return "".join([(await user.client.get(f"/apis/{API_VERSION}/{kind}")).text for kind in kinds])
 
 
 @pytest.mark.quick
 async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_request(user, capsys):
-    assert await deploy(user, files_with("first-made-up"), "--history", "3") == 0
+    assert await deploy(user, files_with("first-made-up"), "--history", "3") == 0  # the exit code
     assert "warning: db.yaml contains a Secret with unencrypted data" in capsys.readouterr().err
     await user.annotate("Blueprint", "app", {LAST_APPLIED: "first-made-up"})  # as `kubectl apply` leaves it
     before = (await user.live("Secret", "db"))["metadata"]["resourceVersion"]
@@ -93,7 +93,7 @@ async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_th
     await user.until_gone("Secret", FILES_SECRET)
 
 
-async def test_neither_a_plan_nor_a_message_shows_the_content(user):
+async def test_neither_a_plan_nor_a_message_shows_the_content_of_secret_files(user):
     bundle = build_bundle("app", files_with("made-up"), values={}, secret_paths=["db.yaml"])
     output = await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))  # has a verb per object
     assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)

@@ -80,6 +80,6 @@ async def test_the_samples_of_all_kinds_survive_a_restore(empty_cluster: Control
         assert await ids_and_secret_keys() == before
         await kubectl("delete", "projects.arubacloud.com", "--all", f"--timeout={WAIT_TIMEOUT}s")
         assert await kubectl.list_objects() == []
-        statistics = await fetch_statistics(endpoints)
+        statistics = await fetch_statistics(endpoints)  # `refused` counts the writes that the cloud has rejected
     assert (statistics.created, statistics.refused, statistics.duplicates, statistics.leftovers) == (created, 0, 0, 0)
     assert created >= sum(item["kind"] != "DBaaSRestore" for item in samples.all_samples())  # it has no cloud resource

@@ -46,9 +46,9 @@ class LoadGenerator:
                 await self._call_on_one_connection(client, keep_alive=keep_alive)
 
     async def _call_on_one_connection(self, client: AsyncClient, *, keep_alive: bool) -> None:
-        """A stopping replica must close idle connections in the end, and HTTP cannot announce that.
+        """Sends calls and counts their results, except a call that is lost after SHUTDOWN_DELAY of idle time.
 
-        So a lost call is no fault if a busy machine left its connection idle for the replica's SHUTDOWN_DELAY.
+        A stopping replica closes idle connections after that delay, and HTTP cannot announce that.
         """
         now, last_used = asyncio.get_running_loop().time, math.inf  # inf: the connection is new
         while not self._stopped.is_set():

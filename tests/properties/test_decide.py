@@ -75,7 +75,7 @@ def test_delete_needs_an_unwanted_existing_resource_without_dependents(by_step: 
         assert case.history is not History.DELETED  # the status does not say Deleted yet
 
 
-def test_an_object_is_released_only_if_nothing_of_it_is_left(by_step: SituationsByStep) -> None:
+def test_an_object_is_released_only_if_its_resource_is_deleted_foreign_or_to_be_kept(by_step: SituationsByStep) -> None:
     for case in by_step[Step.RELEASE]:
         has_no_children = case.dependents in (DependentState.NONE, DependentState.IN_USE)  # IN_USE: others refer to it
         foreign = case.resource is ResourceState.NOT_OURS and has_no_children
@@ -130,7 +130,7 @@ def test_an_update_needs_a_resource_in_a_stable_state(by_step: SituationsByStep)
         assert case.goal is Goal.KEEP
 
 
-def test_the_intent_is_recorded_first_and_for_a_lost_resource_only_by_policy(by_step: SituationsByStep) -> None:
+def test_a_create_needs_a_recorded_intent_and_a_recreation_also_the_policy(by_step: SituationsByStep) -> None:
     assert {case.history for case in by_step[Step.CREATE]} == {History.INTENT_RECORDED}
     for case in by_step[Step.RECORD_INTENT]:
         assert case.goal is Goal.KEEP

@@ -56,7 +56,7 @@ def test_every_time_and_duration_that_parses_can_be_used_without_an_exception(te
 
 
 @pytest.mark.parametrize("key", [annotations.CREATED_ID, annotations.RESOURCE_PATH, annotations.OWNER_TAG])
-async def test_an_invalid_record_counts_as_missing(key: str) -> None:  # a record is an annotation of the operator
+async def test_an_invalid_annotation_of_the_operator_counts_as_missing(key: str) -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "Project")
         uid = (await kinds.live_subject(system, "Project"))["metadata"]["uid"]
@@ -71,7 +71,7 @@ async def write_random_texts(system: System, rng: Random, keys: list[str]) -> No
 
     def text(uid: str) -> str:
         noise = "".join(chr(rng.randrange(0x3000)) for _ in range(8))
-        # The operator's records end with the object's UID.
+        # The annotations that the operator writes end with the object's UID.
         return rng.choice([*UNUSUAL_TEXTS, noise]) + rng.choice(["", f" {uid}", f" {uid}", f" {uid}"])
 
     uids = [item["metadata"]["uid"] for item in await system.objects()]

@@ -34,7 +34,7 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
 
 
 @pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
-async def test_a_plain_rename_gets_a_warning(prune, deletion):
+async def test_a_rename_without_moved_from_gets_a_warning(prune, deletion):
     async with running_with_volume() as system:
         report = await plan_report(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
         [note] = report.data["notes"]
@@ -51,7 +51,7 @@ async def test_there_is_no_warning_for_a_different_volume_or_if_the_old_volume_i
         assert (spared.data["notes"], spared.data["summary"]["destroy"]) == ([], 0)
 
 
-async def test_a_rename_that_keeps_the_cloud_name_would_wait():
+async def test_a_rename_that_keeps_the_cloud_name_without_moved_from_is_a_problem():
     async with running_with_volume() as system:
         report = await plan_report(system, PROJECT, renamed(VOLUME, "files", resource_name="shop"), prune="")
         assert (report.data["changes"], exit_codes(report)) == ([], (1, 1))
@@ -59,7 +59,7 @@ async def test_a_rename_that_keeps_the_cloud_name_would_wait():
 
 
 @pytest.mark.parametrize(("annotations", "warnings"), [({}, 1), ({"moved_from": "shop"}, 0)])
-def test_the_plan_of_a_component_warns_too(annotations, warnings):
+def test_the_plan_of_a_component_warns_about_a_rename_without_moved_from(annotations, warnings):
     new = renamed(VOLUME, "files", **annotations)
     changes = [
         ObjectChange(Wave(deletes=False, order=0), ChangeVerb.CREATE, Key.of(new), after=new),

@@ -115,7 +115,7 @@ async def test_the_deletion_of_a_suspended_object_is_blocked(kind: str, remedy: 
         assert (resource in await resource_ids(system)) == (remedy == "orphan")
 
 
-# Observed objects
+# Objects with `mode: observe`
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
@@ -189,7 +189,7 @@ async def test_observe_mode_applies_to_a_namespace_or_to_all_objects(level: str)
 
 
 @pytest.mark.parametrize("level", LEVELS)
-async def test_a_policy_can_be_set_in_three_places(level: str) -> None:
+async def test_a_policy_can_be_set_on_the_object_on_its_namespace_or_in_the_settings(level: str) -> None:
     """The annotation of the object has priority over its Namespace and over the settings."""
     environ = {"ARUBA_DRIFT_POLICY": "report"} if level == "everywhere" else {}
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s", **environ}) as system:  # frequent reads of the cloud
@@ -218,7 +218,7 @@ async def test_an_invalid_policy_of_a_namespace_is_reported() -> None:
 @pytest.mark.parametrize("kind", ["Project", "VPC", "BlockStorage"])
 @pytest.mark.field_case(59)
 async def test_a_rejected_update_is_reported_again_after_suspend_and_resume(kind: str) -> None:
-    """The message about the rejection appears again, and the pause before the next attempt continues."""
+    """The message about the cloud's rejection appears again, and the backoff before the next attempt continues."""
     rejection = {"status": 400, "body": {"title": "Bad", "status": 400, "errors": [{"field": "Tags", "message": "no"}]}}
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)

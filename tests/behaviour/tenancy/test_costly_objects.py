@@ -28,7 +28,7 @@ async def test_a_list_of_thousands_of_references_is_refused_and_not_followed() -
         assert max(len(rule["names"]) for rule in response.body["relatedResources"]) == MAX_LIST_LENGTH + 1
 
 
-async def test_too_many_entries_detach_nothing_from_a_server() -> None:
+async def test_too_many_security_group_references_detach_nothing_from_a_server() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
         server, since = await kinds.live_subject(system, "CloudServer"), await last_call_or_login_number(system)
@@ -56,7 +56,7 @@ async def test_references_into_many_namespaces_cost_few_reads_and_little_time() 
         assert system.clock.monotonic() - began < 0.1
 
 
-async def test_a_reference_to_an_impossible_namespace_is_reported() -> None:
+async def test_a_reference_to_an_invalid_namespace_name_is_reported() -> None:
     async with running_system(environ=GRANTED_POLICY) as system:
         await system.apply(kinds.subject("VPC", projectReference=ref("shop", "Not_A_Name")))
         await until_subject_has_reason(system, "VPC", "ReferenceNotPermitted")

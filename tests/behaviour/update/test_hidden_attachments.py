@@ -31,7 +31,7 @@ SERVER_QUIRKS: list[Object] = [
     {"thinServerList": True, "serverInterfaces": "withSubnet"},
     {"listsOmitTags": True},
 ]
-"""Quirks that change what the cloud shows of a server."""
+"""Quirks that change what the cloud shows of a server. hooks/fakes/aruba_cloud/quirks.py explains all quirks."""
 OTHER_QUIRKS: list[Object] = [
     {"backLinks": "empty"},
     {"thinServerList": True, "serverInterfaces": "withSubnet", "backLinks": "empty", "refuseSecondAssociate": True},
@@ -44,7 +44,7 @@ OTHER_QUIRKS: list[Object] = [
     {"listLag": 5.0, "networkFilter": True, "thinCreate": "noBody", "uriCasing": True, "errorShape": 3},
     {"emptyListIs404": True, "pageLimit": 2},
 ]
-"""Combinations of further quirks. hooks/fakes/aruba_cloud/quirks.py explains each key."""
+"""Combinations of further quirks. The test expects the same result whatever they mean."""
 TESTED_ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
 TESTED_ELSEWHERE |= {"parts_linger", "parts_without_uri", "mirror_stays"}
 TESTED_ELSEWHERE |= {
@@ -147,9 +147,9 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         assert sorted(await writes_since(system, since)) == sorted(
             [f"PUT {volume}", *(f"POST {action.name}" for action in ACTION_BY_REFERENCE_FIELD.values())]
         )
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # the cloud has rejected none
         await system.delete("Project", "shop")
-        await until_all_deleted(system, within=400)
+        await until_all_deleted(system, within=400)  # also checks the cloud for leftovers and duplicates
 
 
 @pytest.mark.parametrize("quirks", SERVER_QUIRKS, ids=quirks_id)
@@ -162,13 +162,12 @@ async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> Non
         imported, items = await run_import(system, (await system.resources("Project"))[0]["id"], take_over=True)
         assert imported.skipped == ()
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
-        # Plural fields are lists.
         names = [item["name"] for field in REPLACE_ALL for item in (spec[field] if field[-1] == "s" else [spec[field]])]
         assert names == ["shop", "shop", "shop", "shop-data"]  # subnet, group, address and data volume
         await check_adoption(system, items)  # applies and deletes them; the cloud must not change
 
 
-async def test_a_server_with_hidden_links_is_imported_if_its_vpc_leaves_no_choice() -> None:
+async def test_a_server_with_hidden_links_is_imported_if_its_vpc_has_one_subnet_and_group() -> None:
     async with running_system() as old_cluster:
         await old_cluster.set_quirks(**HIDDEN_LINKS)
         await old_cluster.apply_until_active(*stack_of("server"))
@@ -212,7 +211,9 @@ async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost()
 @pytest.mark.parametrize(
     "record", [None, pytest.param("{", marks=pytest.mark.sample(0)), '{"subnetReferences":["../x"]}']
 )
-async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: str | None) -> None:
+async def test_without_a_valid_attachments_annotation_a_server_stays_ready_and_gets_no_write(
+    record: str | None,
+) -> None:
     """An annotation records the attachments. Servers of earlier releases lack it, and `kubectl replace` removes it."""
     async with running_system() as system:
         await create_stack(system, HIDDEN_LINKS)
@@ -237,7 +238,7 @@ async def test_without_a_record_the_status_counts_and_nothing_is_sent(record: st
     ],
     ids=["no-effect", "outage", "refused"],
 )
-async def test_actions_that_never_settle_block_no_other(fault: Object) -> None:
+async def test_subnet_and_group_changes_that_never_succeed_block_no_other_attachment(fault: Object) -> None:
     async with running_system() as system:
         await create_stack(system, quirks={})
         await system.inject_faults({"match": {"path": "Disassociate(Subnets|SecurityGroups)"}, "then": fault})

@@ -70,7 +70,7 @@ async def test_several_conflicts_are_listed_by_owner(client):
     )
 
 
-async def test_the_same_value_is_shared(client):
+async def test_managers_that_apply_the_same_value_share_the_field(client):
     await apply(client, "a", widget(sizeGB=5))
     shared = (await apply(client, "b", widget(sizeGB=5))).json()
     assert set(owners(shared)) == {("a", "Apply", ""), ("b", "Apply", "")}

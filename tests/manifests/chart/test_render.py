@@ -100,7 +100,7 @@ def test_templates_use_no_random_values_and_no_lookups():
         assert found == (["(lookup"] if template["name"].endswith("_groups.tpl") else []), template["name"]
 
 
-def test_without_options_only_the_webhooks_remain():
+def test_with_all_optional_parts_disabled_only_the_webhook_server_is_rendered():
     kinds = sorted(item["kind"] for item in render(merged(MINIMAL_VALUES, OPTIONS_OFF)))
     assert kinds == ["ConfigMap", "Deployment", "Service", "Service"]
 

@@ -1,4 +1,4 @@
-"""Runs every `bao` command of the page about Vault against a real OpenBao. Each test has its own: `unshared_bao`."""
+"""Runs the `bao` commands of the manual against a real OpenBao. `unshared_bao` is a server for one test alone."""
 
 from __future__ import annotations
 
@@ -106,8 +106,8 @@ def test_the_policy_of_the_page_allows_only_reads(unshared_bao: OpenBao, tmp_pat
         assert unshared_bao.request(method, path, {}, token=token).status_code == 403, path
 
 
-def test_every_message_of_the_table_exists_in_the_code() -> None:
-    """Each part between the dots must be in the code or come from Vault."""
+def test_every_vault_error_on_the_page_about_outages_exists_in_the_code() -> None:
+    """Each part of a message between the placeholders "…" must be in the code or come from Vault."""
     packages = (PACKAGE_ROOT / "aruba" / package for package in ("credentials", "cloud"))
     code = "".join(path.read_text() for package in packages for path in package.glob("*.py"))
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")

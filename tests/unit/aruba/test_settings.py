@@ -14,7 +14,7 @@ API_KEY = {"client-id": "id", "client-secret": "s3cr3t"}
 
 
 def load(config=None, secret=API_KEY, **environ):
-    """Loads the files of --config-dir and of --secret-dir, and variables. Returns settings, errors and warnings."""
+    """Loads the files of --config-dir and of --secret-dir, and the environment. Returns settings, errors, warnings."""
     return Settings.load(config or {}, secret, environ)
 
 
@@ -104,7 +104,7 @@ def test_a_short_propagation_window_is_raised_with_a_warning():
 
 
 @pytest.mark.parametrize(("key", "text", "expected"), INVALID_VALUES)
-def test_an_invalid_value_is_reported_with_its_key_and_the_expected_one(key, text, expected):
+def test_an_invalid_value_is_reported_with_its_key_and_the_expected_format(key, text, expected):
     settings, (line,), _ = load({key: text})
     assert settings is None
     assert line.startswith(f"{key}: {text!r} (file {key}): ")

@@ -1,4 +1,4 @@
-"""How the Namespaces red and blue share the work of unpacking. The tests count steps, and measure no time."""
+"""How the Namespaces red and blue share the work of unpacking. A turn has STEPS_PER_YIELD short steps."""
 
 import asyncio
 
@@ -13,7 +13,7 @@ from tests.support.time import LoopClock
 
 @pytest.fixture
 def steps(monkeypatch):
-    """A list that gets the archive of each step of unpacking."""
+    """Records for each step of unpacking which archive it has worked on."""
     taken, original = [], archive.unpack_in_steps
 
     def recorded(data, budget):
