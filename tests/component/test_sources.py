@@ -111,7 +111,7 @@ async def test_an_archive_with_a_link_or_an_escaping_path_is_refused() -> None:
     [
         scenarios.one_revision_for_a_tag,
         scenarios.tag_comes_later,
-        pytest.param(scenarios.server_is_down, marks=pytest.mark.quick),
+        pytest.param(scenarios.server_is_down, marks=pytest.mark.quick),  # the Git server
         scenarios.url_is_down,
     ],
 )
@@ -151,7 +151,7 @@ async def test_a_watched_source_is_not_polled(cluster, user) -> None:
 
 
 @pytest.mark.component_scenario(19)
-async def test_a_setting_forbids_other_namespaces(cluster, user) -> None:
+async def test_a_setting_forbids_sources_in_other_namespaces(cluster, user) -> None:
     cluster.operator = cluster.start_hooks(cross_namespace_sources=False)
     flux = await FakeSourceController(user, ArtifactServer(cluster.net)).install()
     await deploy_from_git(flux, "own")

@@ -37,7 +37,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], edit=_adapt_to_cluster)
         await _deploy_first_component(env)
         await follow_page(env, "docs/reference/security.md", ["Run the Component operator without cluster-admin"])
-        await env.sh(f"kubectl -n {NAMESPACE} rollout status deployment/{ACCOUNT}")
+        await env.sh(f"kubectl -n {NAMESPACE} rollout status deployment/{ACCOUNT}")  # named as its ServiceAccount
         await _check_restricted_operator(env)
         password = await env.sh(GET_PASSWORD)
 
@@ -56,7 +56,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         wake_and_read = (
             f"kubectl -n shop label component shop --overwrite wake=$RANDOM > /dev/null; sleep 1; {GET_PASSWORD}"
         )
-        assert await env.until(lambda: env.sh(wake_and_read)) == password, "the key has outlived the release"
+        assert await env.until(lambda: env.sh(wake_and_read)) == password, "the key for passwords must be kept"
         await env.sh("kubectl delete -f shop.yaml")
         await follow_page(env, WITHOUT_HELM, ["Undo"], {"delete -k aruba": skip_command})
         assert await env.sh(GET_PASSWORD) == ""
@@ -139,7 +139,7 @@ spec: {sourceRef: {blueprint: {name: chart}}}
 
 
 async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None:
-    """Its chart and its webhooks install two Components. The new ones continue both, and write to no object."""
+    """The last release installs two Components. The current code continues both, and writes to no dependent."""
     old = extract_release(RELEASES[-1], tmp_path / "old", "helm", "hooks")
     use_old_code = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"

@@ -22,7 +22,7 @@ MODULES_BY_PAGE = {
     "docs/operate/upgrade.md": ("test_install", "helm_installation", "test_install_command"),
     "docs/cloud/from-go-operator.md": ("test_migrate",),
 }
-"""For each page, the modules that follow it."""
+"""For each page, the modules of tests/e2e that run its commands."""
 
 
 @pytest.mark.parametrize("page", MODULES_BY_PAGE)

@@ -15,7 +15,7 @@ from hooks.common.http import ConnectError, LocalProtocolError, ReadTimeout, Rem
 from hooks.common.http.errors import describe_connection_error
 
 
-def test_no_other_module_makes_a_context() -> None:
+def test_only_the_tls_module_creates_an_ssl_context() -> None:
     package, makes = Path(hooks.__file__).parent, re.compile(r"SSLContext\(|create_(default|ssl)_context\(")
     found = [str(file.relative_to(package)) for file in package.rglob("*.py") if makes.search(file.read_text("utf-8"))]
     assert found == ["common/http/tls.py"]

@@ -68,7 +68,7 @@ async def test_a_mirror_is_not_adopted_by_its_id() -> None:
         assert "names the mirror" in await until_reason_message(system, "VPCPeering", "IntentionValidationFailed")
 
 
-async def test_a_peering_with_our_tag_is_found_even_if_the_cloud_calls_it_a_mirror() -> None:
+async def test_a_peering_with_the_owner_tag_is_found_even_if_the_cloud_calls_it_a_mirror() -> None:
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("VPCPeering"))
         await system.inject_faults({"match": {"method": "POST"}, "times": 1, "then": {"drop": "after"}})
@@ -82,9 +82,9 @@ async def test_a_peering_with_our_tag_is_found_even_if_the_cloud_calls_it_a_mirr
 
 @pytest.mark.parametrize("deleted_first", ["shop", "other"])
 async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order(deleted_first: str) -> None:
-    """The second deletion comes a minute later. The mirrors have our tags, and the create of the route has no body."""
+    """The second Project is deleted a minute after the first."""
     async with running_system() as system:
-        await system.set_quirks(mirrorsHaveTags=True)
+        await system.set_quirks(mirrorsHaveTags=True)  # a mirror gets the owner tag of its original
         local = [item for item in kinds.prerequisites(ROUTE) if item["metadata"]["name"] == "shop"]
         subnet = cloud_object("Subnet", "remote", {"vpcReference": ref("remote"), "cidr": "10.30.1.0/24"})
         await system.apply_until_active(
@@ -99,7 +99,7 @@ async def test_two_peered_projects_are_deleted_without_leftovers_in_either_order
         await system.delete("Project", "other" if deleted_first == "shop" else "shop")
         await system.until(system.all_gone, within=60)
         assert await system.resources() == []
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # the cloud has accepted every write
 
 
 async def test_vpcs_that_are_peered_in_a_circle_can_be_deleted() -> None:
@@ -110,7 +110,7 @@ async def test_vpcs_that_are_peered_in_a_circle_can_be_deleted() -> None:
         for name in names:
             await system.delete("VPC", name)
         await system.delete("Project", "shop")
-        await until_all_deleted(system, within=60)
+        await until_all_deleted(system, within=60)  # also checks the cloud for leftovers and duplicates
         await assert_no_rejected_writes(system)
 
 
@@ -138,7 +138,7 @@ async def test_an_import_has_no_mirror_and_refers_to_the_right_subnets() -> None
 
 
 async def test_a_vpc_is_not_peered_with_itself() -> None:
-    """The warning at apply does not see that the short and the long form name the same VPC."""
+    """One reference is short, so the warning at apply does not see that both name the same VPC."""
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("VPCPeering"))
         await system.apply(kinds.subject("VPCPeering", remoteVpcReference={"name": "shop"}))

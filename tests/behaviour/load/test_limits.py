@@ -69,7 +69,7 @@ async def test_a_throttled_create_waits_as_long_as_the_cloud_asks(
 
 
 @pytest.mark.field_case(89)
-async def test_a_pause_applies_to_one_tenant() -> None:
+async def test_a_429_pauses_only_the_requests_of_the_throttled_tenant() -> None:
     async with two_tenants(ARUBA_LISTING_AGE="5s") as system:  # frequent reads of the cloud
         for name, tenant in (("ours", OWN_TENANT), ("theirs", OTHER_TENANT)):
             spec = {**kinds.subject("VPC")["spec"], "tenant": tenant, "projectReference": ref(name)}
@@ -83,7 +83,7 @@ async def test_a_pause_applies_to_one_tenant() -> None:
         await system.patch("VPC", "ours", {"spec": {"tags": ["changed-ours"]}})
         await system.patch("VPC", "theirs", {"spec": {"tags": ["changed-theirs"]}})
         await asyncio.sleep(50)
-        assert {row["clientId"] for row in await system.calls(since, path="/vpcs")} == {"two"}  # OTHER_TENANT
+        assert {row["clientId"] for row in await system.calls(since, path="/vpcs")} == {"two"}  # OTHER_TENANT's key
         assert len([row for row in await system.writes(since) if row["clientId"] == "two"]) == 1
         await asyncio.sleep(60)
         assert len([row for row in await system.writes(since) if row["clientId"] == "one"]) == 1
@@ -175,7 +175,7 @@ async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -
 @pytest.mark.field_case(88)
 @pytest.mark.sample(1)
 async def test_hundreds_of_cancelled_calls_create_one_resource(kind: str) -> None:
-    """Calls are cancelled at every moment. The operator finishes what it sent and repeats nothing."""
+    """Calls of `sync` are cancelled at varying moments. The operator finishes its create and does not repeat it."""
     async with manual_calls(kind) as caller:
         system = caller.system
         system.net.latency = 0.005
@@ -264,7 +264,7 @@ def assemble_with_threads(system: System, vault: FakeVault) -> assembly.Operator
 
 
 async def first_call_body(system: System, tenant: str) -> Object:
-    """Creates a Project and returns its first call, which needs credentials."""
+    """Creates a Project and returns the body of its first webhook call, whose pass needs the tenant's API key."""
     item = cloud_object("Project", f"prj-{tenant}", {"tenant": tenant})
     await system.apply(item)
     url = f"{system.path(item)}/prj-{tenant}"

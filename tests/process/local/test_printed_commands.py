@@ -24,7 +24,7 @@ OLD_EXPORTS = shell_exports(f"http://127.0.0.1:1{ADMIN_PATH}", {})
 
 @pytest.fixture
 def laptop(checkout):  # `checkout` is a temporary folder with links to this repository
-    """A reader behind a proxy that cannot be reached, whose terminal has variables of an earlier start."""
+    """A user's terminals, with a proxy that cannot be reached and the variables of an earlier `make local`."""
     with closing(GuideReader(checkout, **UNREACHABLE_PROXY, **OLD_EXPORTS)) as reader:
         yield reader
 
@@ -32,7 +32,7 @@ def laptop(checkout):  # `checkout` is a temporary folder with links to this rep
 def start_and_read_commands(laptop: GuideReader, command: str) -> list[str]:
     laptop.start(command)  # in a first terminal; `laptop.run` uses a second terminal
     load_variables, *commands = re.findall(r"^  (\S.*)", laptop.output.partition("Press Ctrl-C")[0], re.MULTILINE)
-    laptop.export(load_variables)  # the reader runs it before each later command
+    laptop.export(load_variables)  # `laptop` runs this line before each later command
     return commands
 
 

@@ -1,4 +1,4 @@
-"""Login and reads with every mount, path and login method."""
+"""Vault login and reads with every mount, path and login method. t-100 and t-200 are tenants with a secret."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def test_a_wrong_role_path_is_reported(mounts: VaultMounts) -> None:
 
 
 @pytest.mark.parametrize("key", ["role-secret", "secret-id"])
-def test_the_secret_id_can_have_two_names(mounts: VaultMounts, key: str) -> None:
+def test_the_secret_id_is_read_from_the_setting_role_secret_or_secret_id(mounts: VaultMounts, key: str) -> None:
     environ = mounts.environ()
     secret = {"role-id": mounts.role_id, key: environ.pop("ARUBA_ROLE_SECRET")}
     loaded = Settings.load({}, secret, environ)

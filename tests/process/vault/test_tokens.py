@@ -110,7 +110,7 @@ async def test_a_new_policy_of_the_role_applies_after_some_minutes(mounts: Vault
 
 
 @pytest.mark.parametrize("allowed", ["t-100", "*"])
-def test_a_changed_policy_applies_at_once(mounts: VaultMounts, proxy: Proxy, allowed: str) -> None:
+def test_an_edited_policy_needs_no_new_login(mounts: VaultMounts, proxy: Proxy, allowed: str) -> None:
     mounts.allow("t-200")
     reader = mounts.reader(proxy.url)
     denied = reader.look_up("t-100")

@@ -108,7 +108,7 @@ def test_an_invalid_flag_is_named(flag: str) -> None:
     assert flag in found.what
 
 
-def test_both_forms_of_flags_are_read_and_only_from_metacontroller() -> None:
+def test_flags_with_or_without_an_equals_sign_are_read_only_from_the_metacontroller_container() -> None:
     raw = installed.metacontroller(
         args=("-client-go-qps", "70", "--workers", "9", "--workers=8", "--cache-flush-interval=1h")
     )
@@ -164,7 +164,7 @@ async def test_without_a_metrics_service_the_port_of_the_hooks_is_used() -> None
     assert f"ok    webhooks at Service {installed.NAMESPACE}/{installed.NAME} are ready" in text
 
 
-async def test_problems_are_also_read_from_the_metrics_port() -> None:
+async def test_the_reasons_for_not_being_ready_are_read_from_the_metrics_port() -> None:
     installation = InstalledCluster()
     installation.paths[METRICS_SERVICE] = {"spec": {"ports": [{"port": 8081}]}}
     installation.paths[METRICS_READYZ] = (503, {"ready": False, "reasons": ["draining"], "notes": [], "peers": {}})

@@ -106,7 +106,6 @@ class Account:
         return CommandResult(code, printed)
 
     def save(self, *words):
-        """Downloads the backup to shop.sql."""
         return self.run("--backup", self.backup, "--output", "shop.sql", *words)
 
 
@@ -129,7 +128,7 @@ def files(folder):
     return {file.name: file.read_bytes() for file in folder.iterdir()}
 
 
-def test_a_backup_is_found_and_saved_without_its_server_and_without_a_cluster(account, tmp_path):
+def test_a_backup_is_found_and_saved_without_its_dbaas_and_without_a_cluster(account, tmp_path):
     code, table = account.run()
     backup, database, server, _, size, state = table.splitlines()[1].split()  # the row below the header
     assert (code, backup, database, server, state) == (0, account.backup, "shop", "shop-server", "Active")
@@ -141,7 +140,7 @@ def test_a_backup_is_found_and_saved_without_its_server_and_without_a_cluster(ac
     assert account.database in file.read_text()
 
 
-def test_a_name_from_the_cloud_chooses_no_other_folder(account, tmp_path):
+def test_a_backup_name_with_a_path_cannot_put_the_file_in_another_folder(account, tmp_path):
     account.simulator.world.store.find(account.backup).overrides["name"] = "../outside"
     assert account.run("--backup", account.backup).code == 0
     assert list(files(tmp_path)) == [f"{account.backup}.backup"]
@@ -196,7 +195,7 @@ def test_a_response_without_a_link_is_explained(account, body):
     assert "no HTTP URL in temporaryLink" in account.save().printed
 
 
-def test_an_api_with_tls_may_link_to_a_server_without_it_only_on_request(account, monkeypatch, tmp_path):
+def test_an_http_link_from_an_https_api_needs_allow_http(account, monkeypatch, tmp_path):
     monkeypatch.setenv("ARUBA_API_GATEWAY", "https://cloud.test")
     account.set_link_response(status=200, body={"temporaryLink": "http://cloud.test/file"})
     assert "pass --allow-http" in account.save().printed

@@ -48,7 +48,7 @@ async def replace_finalizers(harness, finalizers, version="41"):
     return await harness.kube.set_finalizers(target, finalizers, harness.deadline())
 
 
-async def test_finalizers_are_replaced_with_the_same_preconditions(harness):
+async def test_finalizers_are_replaced_with_uid_and_version_as_preconditions(harness):
     harness.api.put(VPC_PATH, vpc())
     assert isinstance(await replace_finalizers(harness, ["metacontroller.io/x"]), Patched)
     assert harness.api.requests[0].body == {
@@ -105,7 +105,7 @@ async def test_a_patch_of_a_missing_object_is_stale():
     assert isinstance(await annotate(KubeClientHarness(), {"a": "1"}), Stale)
 
 
-async def test_another_422_is_a_failure_with_the_servers_message(harness):
+async def test_a_422_that_is_not_about_the_uid_is_a_failure_with_the_servers_message(harness):
     causes = [{"field": "metadata.annotations", "message": "Too long"}]
     harness.api.responses = [status(422, "Invalid", "metadata.annotations: Too long", causes=causes)]
     result = await annotate(harness, {"a": "1"})
@@ -131,7 +131,7 @@ REFUSALS = [  # `permanent` means that the server will refuse the same call agai
 
 
 @pytest.mark.parametrize(("make_response", "expected"), REFUSALS)
-async def test_every_other_error_response_is_a_failure(harness, make_response, expected):
+async def test_an_error_response_that_means_no_stale_or_missing_object_is_a_failure(harness, make_response, expected):
     calls = (
         lambda: annotate(harness, {"a": "1"}),
         lambda: harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline()),
@@ -227,7 +227,7 @@ async def test_an_invalid_name_cannot_lead_to_another_path(harness, name):
     assert not harness.api.requests
 
 
-async def test_calls_are_reported_to_the_observer(harness):
+async def test_verb_resource_and_status_of_each_request_are_reported_to_a_callback(harness):
     harness.api.put(VPC_PATH, vpc())
     await annotate(harness, {"a": "1"})
     harness.net.cut("kube")

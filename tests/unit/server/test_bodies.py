@@ -1,4 +1,4 @@
-"""Large bodies, the memory that calls share, the order in which calls run, and the types in objects."""
+"""Webhook calls: large bodies, the memory that calls share, the order in which they run, and wrong JSON types."""
 
 from __future__ import annotations
 
@@ -62,7 +62,7 @@ async def test_related_objects_lose_only_what_no_pass_reads(padding):
     assert received.parent.metadata.annotations == metadata["annotations"]
 
 
-async def test_a_large_body_takes_less_memory_than_its_size_and_lets_others_run():
+async def test_a_large_body_takes_less_memory_than_its_size_and_does_not_block_the_event_loop():
     harness = WebhookHarness()
     body = encode(hook_call(related=related_subnets(400, {f"k{n}": "v" * 60 for n in range(200)})))
     tracemalloc.start()
@@ -78,7 +78,7 @@ async def test_a_large_body_takes_less_memory_than_its_size_and_lets_others_run(
 
 
 @pytest.mark.parametrize("chunk_size", [1, 2, 3, 7])
-async def test_a_body_may_be_cut_anywhere(chunk_size, monkeypatch):
+async def test_a_body_may_be_split_into_chunks_at_any_byte(chunk_size, monkeypatch):
     monkeypatch.setattr(streaming_json, "CHUNK_SIZE", chunk_size)
     body = {
         "n": -1.25e30,
@@ -106,7 +106,7 @@ async def test_large_invalid_calls_get_a_400():
         assert (await harness.post("finalize", body + b" " * SMALL_BODY)).status_code == 400, body[:300]
 
 
-async def test_an_endless_object_gets_a_400_in_finalize_too():
+async def test_a_parent_of_five_mebibytes_gets_a_400_even_in_finalize():
     assert (await WebhookHarness().post("finalize", hook_call(vpc(spec={"x": "y" * 5 * 2**20})))).status_code == 400
 
 
@@ -155,7 +155,7 @@ async def test_smaller_calls_do_not_overtake_a_large_one():
     await small
 
 
-async def test_customize_and_probes_overtake_a_wave_of_passes():
+async def test_customize_and_health_checks_overtake_many_waiting_passes():
     harness = WebhookHarness()
     passes = [asyncio.ensure_future(harness.post("finalize", hook_call(vpc(f"u-{n}")))) for n in range(200)]
     for _ in range(2):

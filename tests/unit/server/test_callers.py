@@ -50,7 +50,7 @@ async def test_during_a_rotation_both_tokens_are_accepted():
 
 @pytest.mark.parametrize(("trusted", "status"), [(True, 200), (False, 401)])
 async def test_without_a_configured_token_only_trusted_connections_are_accepted(trusted, status):
-    """`trusted` is true for a server that needed no token at startup. A token that disappears does not open it."""
+    """`trusted` means that the server needed no token at startup. Any other server refuses calls without a token."""
     assert (await harness_with_tokens(trusted=trusted).post("sync", headers={})).status_code == status
 
 

@@ -61,18 +61,18 @@ def test_the_namespace_of_the_component_is_the_default():
 
 
 @pytest.mark.parametrize(("scope", "namespace"), [("Namespaced", "home"), ("Cluster", "")])
-def test_a_definition_in_the_set_decides_about_the_scope(scope, namespace):
+def test_a_crd_in_the_manifests_decides_whether_its_objects_are_namespaced(scope, namespace):
     other = ApiResource("x.io", "v1", "Widget", "widgets", namespaced=scope == "Cluster")  # contradicts the CRD
     for cluster in (SERVED_KINDS, ApiResources([*SERVED, other])):
         assert valid_dependents(widget(), crd(scope), cluster=cluster)[0].key.namespace == namespace
 
 
-def test_objects_of_an_api_service_in_the_set_keep_the_namespace_that_they_name():
+def test_objects_of_an_api_service_in_the_manifests_keep_the_namespace_that_they_name():
     first, second, _ = valid_dependents(gadget(), gadget(namespace="shop"), api_service())
     assert (first.key.namespace, second.key.namespace) == ("", "shop")
 
 
-def test_objects_of_additional_types_can_come_before_their_kind():
+def test_objects_of_additional_managed_types_are_valid_before_the_cluster_serves_their_kind():
     selector = {"group": "*.z.io", "kind": "*"}
     early = manifest("Thing", "t", "a.z.io/v1")
     assert valid_dependents(early, additionalManagedTypes=[selector])[0].key == Key("a.z.io", "Thing", "", "t")
@@ -229,7 +229,7 @@ def test_orders_that_contradict_a_dependency_are_refused(needed, member, names):
     )
 
 
-def test_a_wrong_order_is_reported_once():
+def test_an_invalid_apply_order_is_not_also_reported_as_contradicting_a_dependency():
     assert len(validation_fault(crd(apply_order="abc"), widget(apply_order="-5")).details) == 1
 
 
@@ -253,7 +253,7 @@ def test_a_crd_or_api_service_that_does_not_name_its_kinds_is_refused():
     assert "spec.group, spec.version" in str(validation_fault(everything))
 
 
-def test_no_objects_are_a_valid_set():
+def test_manifests_without_objects_are_valid():
     assert valid_dependents() == ()
 
 
@@ -265,7 +265,7 @@ def test_too_many_objects_are_refused():
     assert len(valid_dependents(*many[1:])) == MAX_OBJECTS
 
 
-def test_all_faults_come_together_and_the_status_names_the_first_ones():
+def test_all_faults_are_collected_and_the_status_names_the_first_five():
     found = validation_fault(*[config_map(f"a{number}", apply_order="x", delete_order="y") for number in range(4)])
     assert len(found.details) == 8  # two for each of four objects
     assert found.text.count("expected an integer") == 5  # the status names five
@@ -361,7 +361,7 @@ def test_string_data_of_a_secret_is_folded_into_data():
     assert plain == before
 
 
-def test_string_data_of_other_kinds_stays():
+def test_string_data_of_a_custom_kind_named_secret_is_kept():
     known = ApiResources([*SERVED, ApiResource("x.io", "v1", "Secret", "secrets", namespaced=True)])
     (found,) = valid_dependents(manifest("Secret", "s", "x.io/v1", stringData={"a": 1}), cluster=known)
     assert found.body["stringData"] == {"a": 1}

@@ -45,7 +45,7 @@ CONFIG_FILE = ".component-config.yaml"
         (chart(meta={"type": "library"}), "a library chart cannot be installed"),
     ],
 )
-def test_an_error_names_its_place(files, message):
+def test_an_error_names_the_file_or_field_at_fault(files, message):
     assert message in render_error(in_folder("app", files), path="app")
 
 
@@ -90,7 +90,7 @@ def test_json_may_be_indented_with_tabs():
     assert render_objects({"a.yaml": json.dumps(item, indent="\t")}) == [item]
 
 
-def test_wrong_values_are_named_but_not_shown():
+def test_an_error_about_invalid_values_names_their_source_but_not_their_content():
     job = build_render_job({})._replace(values_from=(("Secret default/a, key values", b"password: *hunter2"),))
     assert run_render_job(job).fault == "Secret default/a, key values: this is not a valid YAML object"
     assert render_error({}, values=[1]) == "spec.values must be an object with names and values"
@@ -102,7 +102,7 @@ def test_an_error_of_kustomize_does_not_show_the_object():
     assert fault == "spec.postBuild: …: yaml: control characters are not allowed"
 
 
-def test_patches_change_nothing_else():
+def test_a_patch_keeps_strings_that_look_like_other_yaml_types():
     data = {"a": "on", "b": "1e3", "c": "é😀\n", "d": "012", "e": "", "f": "2026-01-01", "g": "12:30"}
     text = json.dumps(data, ensure_ascii=False)
     head = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: "

@@ -19,7 +19,7 @@ EXPECTED_RULES = {
     Cause.CONFLICT: (("Conflict", False, 300.0), ("DeleteRefused", False, 300.0)),
     Cause.TRANSIENT: (("CloudRefused", False, 300.0), ("DeleteRefused", False, 300.0)),  # any other 4xx
     Cause.ACCOUNT: (("AccountOrBilling", False, 300.0), ("AccountOrBilling", False, 300.0)),
-    Cause.IN_USE: (("DependencyInUse", False, 30.0), ("InUse", True, 300.0)),
+    Cause.IN_USE: (("DependencyInUse", False, 30.0), ("InUse", True, 300.0)),  # held by another resource
     Cause.NOT_VISIBLE: (("TenantUnreadable", False, 60.0), ("TenantUnreadable", False, 60.0)),
     Cause.THROTTLED: (("Throttled", False, 60.0), ("Throttled", False, 60.0)),
     Cause.CREDENTIALS: (("CredentialsUnavailable", False, 120.0), ("CredentialsUnavailable", False, 120.0)),
@@ -30,7 +30,7 @@ EXPECTED_RULES = {
 """For each cause: the reason, the condition Stalled and the longest backoff of a write, and those of a deletion."""
 
 
-def test_both_tables_have_a_rule_for_every_class() -> None:
+def test_every_cause_has_a_rule_for_writes_and_a_rule_for_deletions() -> None:
     assert set(EXPECTED_RULES) == set(Cause) == set(WRITE_RULES) == set(DELETE_RULES)
 
 
@@ -56,7 +56,7 @@ def delay(
 ) -> float:
     """Returns the delay after a failure that has lasted for `elapsed` seconds. The goal KEEP means no deletion.
 
-    `is_down` means that a replacement which deletes the old resource first is under way.
+    `is_down` means that a replacement which deletes the old resource first is under way; `edited`, a changed spec.
     """
     rule, began = rule_for(failure, goal is Goal.DELETE), EPOCH - timedelta(seconds=elapsed)
     previous = SimpleNamespace(refused_since=began, condition=lambda _: {"reason": rule.reason})
@@ -83,7 +83,7 @@ def test_every_refusal_is_retried_within_a_minute_at_first(cause: Cause, goal: G
 
 
 @pytest.mark.parametrize("cause", Cause)
-def test_every_failure_is_retried_within_a_minute_while_a_server_is_down(cause: Cause) -> None:
+def test_every_failure_is_retried_within_a_minute_during_a_replacement_that_deletes_first(cause: Cause) -> None:
     assert delay(Failure(cause, "text", status=400), elapsed=100_000, is_down=True) < 60
 
 
