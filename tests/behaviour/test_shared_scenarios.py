@@ -18,5 +18,5 @@ async def test_a_scenario_has_its_recorded_result(name: str) -> None:
 
 def test_every_scenario_has_a_result_without_leftovers() -> None:
     assert [*recorded_results()] == [*SCENARIOS]
-    # No refused write, and no resource left.
+    # The cloud has refused no write, and has no resource left.
     assert {(found["refused"], *found["left"]) for found in recorded_results().values()} == {(0,)}

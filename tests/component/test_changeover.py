@@ -83,7 +83,7 @@ async def hand_back(cluster: ComponentSystem) -> int:
 
 
 @pytest.mark.quick
-async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
+async def test_the_takeover_writes_no_dependent_and_a_reapply_changes_nothing() -> None:
     async with observing_saps_component() as (cluster, user):
         before, status = await sap.dependents(user), await user.status()
         assert (await sap.forecasts(user))[-1] == "Would change nothing"  # the Events of the mode `observe`
@@ -98,7 +98,7 @@ async def test_nothing_is_written_and_a_reapply_changes_nothing() -> None:
         assert {item["digest"] for item in after["inventory"]} == {item["digest"] for item in status["inventory"]}
 
 
-async def test_a_later_change_writes_only_what_it_changes() -> None:
+async def test_a_change_after_the_takeover_writes_only_the_affected_objects() -> None:
     async with observing_saps_component() as (cluster, user):
         await leave_observe_mode(cluster)
         await user.apply(secret("values", values="text: new"))
@@ -121,7 +121,7 @@ async def test_the_digests_of_saps_operator_are_kept_if_the_first_pass_fails() -
         assert written_names(cluster) == set()
 
 
-async def test_a_change_during_the_switch_is_forecast_and_not_lost() -> None:
+async def test_a_change_in_observe_mode_is_forecast_and_applied_after_the_takeover() -> None:
     async with observing_saps_component() as (cluster, user):
         before = await sap.dependents(user), await user.status(), await cluster.list(BLUEPRINT_VERSION)
         await user.patch(
@@ -177,15 +177,15 @@ async def test_the_revision_is_the_one_that_saps_operator_would_use(changes: Obj
         assert (await user.status())["revision"] == revision
 
 
-@pytest.mark.parametrize("before_switch", [True, False])
-async def test_a_deletion_is_left_to_saps_operator_until_the_switch(before_switch: bool) -> None:
+@pytest.mark.parametrize("before_takeover", [True, False])
+async def test_a_deletion_is_left_to_saps_operator_until_the_takeover(before_takeover: bool) -> None:
     async with observing_saps_component() as (cluster, user):
-        if not before_switch:
+        if not before_takeover:
             await leave_observe_mode(cluster)
         for kind in ("Component", "Blueprint"):
             await user.delete(kind, "app")
         await asyncio.sleep(60)
-        if before_switch:
+        if before_takeover:
             for kind in ("Component", "Blueprint"):
                 assert (await user.live(kind, "app"))["metadata"]["finalizers"] == [SAP_OPERATOR_NAME]
             assert await sap.dependents(user)
@@ -237,7 +237,7 @@ async def test_a_component_with_all_fields_has_the_digest_that_saps_operator_giv
     assert sap_digest(raw, references) == raw["status"]["processingDigest"]
 
 
-async def test_the_same_file_behind_a_redirect_is_no_change() -> None:
+async def test_an_archive_that_saps_operator_fetched_from_another_url_starts_no_revision() -> None:
     def edit(component: Object) -> None:
         component["spec"]["sourceRef"] = {"httpRepository": {"url": "http://artifacts.test/a"}}
         source = {"digest": "theirs", "artifact": {"url": "http://mirror.test/a", "digest": "1", "revision": "1"}}

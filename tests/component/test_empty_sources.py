@@ -20,13 +20,13 @@ BLANK = {  # sources that have no manifest with any values
     "zero bytes": {"a.yaml": ""},
     "comments": {"a.yaml": "# kind: ConfigMap\n---\n\n"},
     "comments of templates": {"a.yaml": "{{/* kind:\nConfigMap */}}\n# {{ .a }}"},
-    "a helper": {"a.yaml": '{{ define "a" }}a{{ end }}'},
+    "only a define block": {"a.yaml": '{{ define "a" }}a{{ end }}'},
     "an empty list": {"a.yaml": "{apiVersion: v1, kind: List, items: []}"},
     "all ignored": {"a.yaml": config_map("a"), ".component-ignore": "*"},
     "a kustomization": {"kustomization.yaml": "resources: []\nnamespace: a", "a.yaml": config_map("a{{ .a }}")},
     "a kustomization of empty files": {"kustomization.yaml": "resources: [a.yaml]", "a.yaml": ""},
     "a chart": chart(),
-    "a chart of helpers": chart(_a='{{ define "a" }}a{{ end }}', b="# b") | {"templates/NOTES.txt": "Hello"},
+    "a chart without manifests": chart(_a='{{ define "a" }}a{{ end }}', b="# b") | {"templates/NOTES.txt": "Hello"},
     "a chart with an empty subchart": chart() | in_folder("charts/a", chart("a")),
 }
 SWITCHED_OFF = {  # sources whose manifests the values have switched off

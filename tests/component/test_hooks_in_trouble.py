@@ -29,12 +29,12 @@ async def deploy_in_team_namespace(user: AppUser, files: Object, **spec: object)
     await user.apply(*(obj | {"metadata": {"name": "app", "namespace": "team"}} for obj in objects))
 
 
-async def hook_secrets(user: AppUser) -> list[Object]:
+async def stored_hook_secrets(user: AppUser) -> list[Object]:
     return [item for item in await user.list_secrets() if item["metadata"]["name"].startswith("component-hooks")]
 
 
 @pytest.mark.parametrize("renamed", [False, True])  # whether `app` first installs a release with its own name
-@pytest.mark.parametrize("pre_hook", [{}, chart(hook=hook_job("hook", "pre-upgrade"))], ids=["plain", "pre-hook"])
+@pytest.mark.parametrize("pre_hook", [{}, chart(hook=hook_job("hook", "pre-upgrade"))], ids=["no hook", "pre-upgrade"])
 async def test_no_delete_hook_runs_for_the_release_of_another_component(user, runs, renamed, pre_hook) -> None:
     await user.apply(blueprint("first") | {"spec": {"files": RELEASE_NAMED_CHART}}, component("first"))
     await user.until_state("Ready", "first")
@@ -44,7 +44,7 @@ async def test_no_delete_hook_runs_for_the_release_of_another_component(user, ru
     await user.until_status("Error", "is owned by")
     await user.remove()
     assert runs.take_started() == (["clean-app"] if renamed else [])  # Jobs and Pods started since the last call
-    assert len(await hook_secrets(user)) == 1  # that of the Component `first`
+    assert len(await stored_hook_secrets(user)) == 1  # that of the Component `first`
 
 
 async def test_the_namespace_of_a_component_can_be_deleted_although_the_stored_hooks_are_in_it(user, runs) -> None:
@@ -58,7 +58,7 @@ async def test_the_namespace_of_a_component_can_be_deleted_although_the_stored_h
 @pytest.mark.parametrize(
     "job_yaml",
     [hook_job("job", "pre-install", takes="never"), with_ttl(job("job", ready_after="never"), seconds=5)],
-    ids=["hook", "plain"],
+    ids=["hook Job", "ordinary Job"],
 )
 async def test_no_finalizer_blocks_the_deletion_of_a_namespace_that_contains_the_permissions(job_yaml: str) -> None:
     async with running_operator_and_job_recorder() as (user, _):
@@ -73,7 +73,7 @@ async def test_no_finalizer_blocks_the_deletion_of_a_namespace_that_contains_the
         await user.delete_and_wait("Namespace", "team")
 
 
-async def test_a_finished_hook_needs_no_permissions(user, runs) -> None:
+async def test_an_upgrade_needs_no_permissions_in_the_namespace_of_a_finished_hook(user, runs) -> None:
     files = chart(a=config_map("a"), hook=hook_job("hook", "pre-install,pre-upgrade"))
     for revision, namespace in enumerate(("old", "new"), 1):
         await user.apply(
@@ -105,17 +105,17 @@ async def test_the_stored_hooks_are_deleted_with_a_component_that_abandons_its_c
         await user.until_status("Ready")
         await user.remove()
     await asyncio.sleep(5)
-    assert (await hook_secrets(user), await remote.get("Job", "before")) == ([], None)
+    assert (await stored_hook_secrets(user), await remote.get("Job", "before")) == ([], None)
 
 
-async def test_delete_hooks_run_in_the_remote_cluster_and_in_the_foreground(cluster, user, runs) -> None:
+async def test_delete_hooks_run_in_the_remote_cluster_also_in_a_foreground_deletion(cluster, user, runs) -> None:
     remote = add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
     await user.install_files(DELETE_HOOKS_CHART, kubeConfig=KUBECONFIG_REF)
     await delete_component(user, "app", propagation="Foreground")
     await user.until_gone("Component", "app")
     assert await remote.get("Job", "after")
-    assert (runs.take_started(), await hook_secrets(user)) == ([], [])
+    assert (runs.take_started(), await stored_hook_secrets(user)) == ([], [])
 
 
 async def test_the_message_says_that_the_finished_job_of_another_component_can_be_deleted(user, runs) -> None:
@@ -132,7 +132,7 @@ async def test_the_message_says_that_the_finished_job_of_another_component_can_b
 async def test_a_chart_can_have_only_hooks(user, runs) -> None:
     await user.install_files(chart(hook=hook_job("hook", "pre-install,post-install,pre-delete,post-delete")))
     await user.remove()
-    assert (runs.take_started(), await hook_secrets(user)) == (["hook"] * 4, [])
+    assert (runs.take_started(), await stored_hook_secrets(user)) == (["hook"] * 4, [])
 
 
 @pytest.mark.sample(3)

@@ -19,12 +19,12 @@ async def test_a_restart_between_the_inventory_write_and_the_create_loses_no_obj
 
 
 @pytest.mark.component_scenario(46)
-async def test_an_instance_is_created_after_its_definition(user) -> None:
+async def test_a_custom_resource_is_created_after_its_crd(user) -> None:
     await scenarios.definition_and_instance(user)
 
 
 @pytest.mark.component_scenario(47)
-async def test_an_api_service_is_applied_late(user) -> None:
+async def test_an_api_service_is_applied_after_the_regular_objects_of_its_wave_are_ready(user) -> None:
     await scenarios.api_service_and_instance(user)
 
 

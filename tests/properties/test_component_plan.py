@@ -36,7 +36,7 @@ OWNER, OTHER = owner_id("cluster", "home", "app"), owner_id("cluster", "home", "
 WAVE_NUMBERS = st.sampled_from(("0", "1", "2"))  # also used as arbitrary data
 PHASES_WITHOUT_PURGE = (Phase.SCHEDULED_FOR_APPLICATION, Phase.CREATING, Phase.UPDATING, Phase.READY)
 MAX_PASSES = 20
-"""More passes than any of the generated sets needs."""
+"""More passes than any generated set of dependents needs."""
 
 
 @st.composite
@@ -131,7 +131,7 @@ def _check_steps(steps: Sequence[Step], recorded: set[Key], applied: set[Key], v
 
 
 def _apply_step(step: Step, live: dict[Key, Raw]) -> Item:
-    """Changes the live object as the API server does. A CRD with our finalizer is kept until its release."""
+    """Changes the live object as the API server does. A CRD with our finalizer is kept until that is removed."""
     key = step.item.key
     if step.dependent is not None and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
         live[key] = _as_established(applied_object(step.dependent, OWNER))

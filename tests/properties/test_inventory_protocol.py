@@ -20,8 +20,8 @@ from tests.properties.inventory_protocol import DELETED, MAX_WRITE_DELAY, Existi
 
 
 @pytest.fixture(autouse=True)
-def _fresh_decisions() -> Iterator[None]:
-    """Lets the search ask the engine again, since some tests change it."""
+def _clear_cached_decisions() -> Iterator[None]:
+    """Some tests patch the engine, so the search must not reuse its cached results."""
     decide.cache_clear()
     find_settled.cache_clear()
     yield

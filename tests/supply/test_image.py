@@ -35,7 +35,7 @@ def find(tmp_path):
     return lambda name: str(path) if (path := tmp_path / name).exists() else None
 
 
-def test_without_an_engine_the_message_names_all(capsys, find):
+def test_without_an_engine_the_message_names_all_supported_engines(capsys, find):
     assert build_image(ROOT, "x", find=find) == 2
     assert capsys.readouterr().err == (
         "image: no container engine is installed: install one of docker, podman, buildah\n"
@@ -66,7 +66,7 @@ def test_the_image_is_built_with_the_given_name_and_base(capfd, fake_engine, fin
     assert f"--build-arg BASE=python@sha256:abc --tag shop.example/operator:1 {ROOT}" in output
 
 
-def test_the_component_image_has_its_extra_but_not_local_mode(capfd, fake_engine, find):
+def test_the_component_image_has_its_own_dependencies_but_not_those_of_local_mode(capfd, fake_engine, find):
     fake_engine("podman", "exit 0")
     assert build_image(ROOT, "x", find=find, operator="component") == 0
     assert "--build-arg REQUIREMENTS=runtime-component " in capfd.readouterr().out

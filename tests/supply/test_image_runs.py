@@ -38,7 +38,7 @@ users: [{name: none, user: {}}]
 
 
 def build_wheel(folder: Path) -> Path:
-    """Builds the wheel like the build stage."""
+    """Builds the wheel like the build stage of the Containerfile."""
     words = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(folder)]
     subprocess.run(words, cwd=ROOT, check=True, capture_output=True)
     return next(folder.glob("*.whl"))
@@ -190,7 +190,7 @@ for package in packages.split():
 
 
 def test_serve_needs_only_the_packages_of_the_image():
-    """The test above has all packages of the test environment. The image has only the runtime list."""
+    """The test above has all packages of the test environment. The image has only requirements/runtime.txt."""
     pinned = {pin.name for pin in read_pins(ROOT / "requirements" / "runtime.txt").pins}
     owners = {
         name: {canonicalize_name(o) for o in distributions} for name, distributions in packages_distributions().items()

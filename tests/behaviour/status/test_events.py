@@ -40,7 +40,7 @@ async def test_the_event_of_a_change_has_the_old_and_the_new_value() -> None:
 @pytest.mark.parametrize(
     ("environ", "extra_reasons"), [({}, set()), (ALL_EVENTS, {"WaitingForReferences", "Active", "Deleted"})]
 )
-async def test_events_that_repeat_the_status_need_the_setting(environ: dict[str, str], extra_reasons: set[str]) -> None:
+async def test_events_that_repeat_the_status_are_opt_in(environ: dict[str, str], extra_reasons: set[str]) -> None:
     async with running_system(environ=environ) as system:
         await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(5)

@@ -21,16 +21,16 @@ DENIED = "AdoptionNotAllowed"
 SCOPE_NAMESPACE, SCOPE_NONE = ({"ARUBA_ADOPTION_SCOPE": scope} for scope in ("namespace", "none"))
 EARLIER_OWNER_TAG = owner_tag("earlier")  # the tag of an object with the UID "earlier"
 CLAIMS = {
-    "name": {},
+    "same name only": {},
     "id": {"resource_id": "{id}", "allow_adoption_in": "*"},
     "unknown id": {"resource_id": "0" * 24},  # an ID that no resource has
-    "policy": {"adoption_policy": "always"},
+    "adoption policy": {"adoption_policy": "always"},
     "observe by name": {"mode": "observe", "adoption_policy": "always"},
     "observe by id": {"mode": "observe", "resource_id": "{id}"},
     "created-id": {"created_id": "{id} {uid}", "resource_path": "/projects {uid}"},
     "lost response": {"create_pending": "{past} {uid}"},  # the time of a create request
     "tag": {"owner_tag": EARLIER_OWNER_TAG + " {uid}", "create_pending": "{past} {uid}"},
-    "tag of a backup": {"created_id": "{id} earlier", "resource_id": "{id}"},
+    "tag and created-id of an earlier object": {"created_id": "{id} earlier", "resource_id": "{id}"},
     "finalizer": {},  # the test adds that of the Go operator
 }
 """The annotations with which an object could claim an existing project.
@@ -66,7 +66,7 @@ async def test_forged_metadata_neither_adopts_nor_reveals_an_existing_project(cl
             assert foreign not in events.replace(advice, "")
 
 
-async def test_a_namespace_adopts_only_in_its_projects_and_keeps_what_it_adopted() -> None:
+async def test_a_namespace_adopts_only_in_allowed_projects_and_can_delete_when_no_longer_allowed() -> None:
     async with running_system(environ=SCOPE_NAMESPACE) as system:
         await system.annotate("Namespace", "default", allow_adoption_in="another")
         item = await kinds.create_prerequisites(system, "VPC")
@@ -107,7 +107,7 @@ async def test_a_refusal_of_the_cloud_does_not_reveal_that_an_id_exists() -> Non
         await until_subject_has_reason(system, "Project", DENIED)
 
 
-async def test_the_setting_none_overrides_the_namespace() -> None:
+async def test_the_adoption_scope_none_overrides_the_annotation_of_the_namespace() -> None:
     async with running_system(environ=SCOPE_NONE) as system:
         await system.annotate("Namespace", "default", allow_adoption_in="*")
         await system.apply(with_resource_id(project("shop"), await create_foreign_resource(system, "Project", tags=[])))

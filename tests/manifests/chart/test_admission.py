@@ -95,7 +95,7 @@ def test_objects_in_deletion_are_not_rejected():
 
 
 @pytest.mark.parametrize(("uid", "rejected"), [("its-uid", False), ("copied-uid", True)])
-def test_the_old_object_of_a_rename_can_be_pruned(uid, rejected):
+def test_the_old_object_of_a_rename_can_be_deleted_although_it_is_protected(uid, rejected):
     """The annotation names the new object and the old object's UID, so a copy of the annotation has no effect."""
     old = cloud_object({PROTECTION: "true", "arubacloud.com/handed-over": f"shop/new {uid}"}, uid="its-uid")
     assert bool(Policy(PROTECTED).rejection(old)) is rejected
@@ -188,7 +188,7 @@ def test_a_namespace_allows_only_its_tenants(listed, tenant, allowed):
     assert allowed or f"tenant '{tenant}' is not allowed in Namespace team" in str(message)
 
 
-def test_existing_objects_can_be_updated_with_any_tenant():
+def test_an_update_may_keep_but_not_set_a_tenant_that_is_not_allowed():
     """Metacontroller removes finalizers with an update. If that was rejected, the object could never be deleted."""
     old = cloud_object(tenant="t-1")
     assert Policy(TENANTS).rejection(old, new=cloud_object(tenant="t-1")) is None

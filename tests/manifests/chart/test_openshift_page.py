@@ -10,7 +10,7 @@ from tests.support.pages import steps
 VOLUMES = {"configMap", "downwardAPI", "emptyDir", "projected", "secret"}  # the types that the constraint allows
 
 
-def test_openshift_can_choose_the_user():
+def test_the_pods_leave_the_user_id_to_openshift():
     (values,) = [
         yaml.safe_load(step.text) for step in steps("docs/reference/installation.md") if step.file == "openshift.yaml"
     ]

@@ -144,14 +144,14 @@ async def test_what_is_visible_after_a_404_for_a_resource(case_name: str) -> Non
 
 @pytest.mark.parametrize("case_name", UNUSABLE_LISTS)
 @pytest.mark.field_case(14)
-async def test_for_a_project_the_list_of_projects_must_respond(case_name: str) -> None:
+async def test_a_404_for_a_project_is_a_failure_if_the_project_list_does_not_confirm_it(case_name: str) -> None:
     projects, expected, calls = UNUSABLE_LISTS[case_name]
     harness = harness_with(PROJECT_FOUND, projects)
     assert comparable(await visibility(harness, PROJECTS, "p1")) == expected
     assert requested_paths(harness) == [PROJECTS] * calls
 
 
-async def test_for_a_missing_project_other_projects_are_listed() -> None:
+async def test_a_404_for_a_project_is_trusted_if_other_projects_are_listed() -> None:
     harness = harness_with(projects=list_reply("p2"))
     assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS  # others exist: the 404 counts
     assert requested_paths(harness) == [PROJECTS]
@@ -266,7 +266,7 @@ NO_SIGNS_OF_USE = {
 
 
 @pytest.mark.parametrize("case_name", NO_SIGNS_OF_USE)
-async def test_responses_that_do_not_show_that_the_project_was_in_use(case_name: str) -> None:
+async def test_the_only_project_counts_as_gone_if_no_request_has_shown_contents(case_name: str) -> None:
     make_request, responses = NO_SIGNS_OF_USE[case_name]
     harness = harness_with(**responses)
     await _let_client_see_project(harness)
@@ -276,8 +276,7 @@ async def test_responses_that_do_not_show_that_the_project_was_in_use(case_name:
     assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.LAST_PROJECT_GONE
 
 
-async def test_earlier_contents_matter_only_for_the_project_itself() -> None:
-    """For a missing resource the result stays NOTHING_VISIBLE."""
+async def test_earlier_contents_of_the_project_do_not_matter_after_a_404_for_a_resource() -> None:
     harness = harness_with(**{VPCS: list_reply("v1")})
     await _list_resources(harness)
     assert await visibility(harness, VPCS, "v2") is ProjectVisibility.NOTHING_VISIBLE
@@ -306,7 +305,7 @@ async def test_a_recent_result_is_reused_if_it_is_new_enough() -> None:
 @pytest.mark.parametrize(
     ("vpcs", "inventory", "is_404_trusted"),
     [
-        pytest.param(NOT_FOUND_REPLY, list_reply("v1"), False, id="the service returns only 404"),
+        pytest.param(NOT_FOUND_REPLY, list_reply("v1"), False, id="even the list of VPCs returns 404"),
         pytest.param(EMPTY_LIST, list_reply("v1"), True, id="the inventory lags"),
         pytest.param(NOT_FOUND_REPLY, list_reply("other"), True, id="an empty collection returns 404"),
     ],
@@ -351,7 +350,7 @@ async def test_failures_are_not_cached() -> None:
     assert result is ProjectVisibility.PROJECT_EXISTS
 
 
-async def test_a_caller_with_little_time_gets_a_failure() -> None:
+async def test_the_check_fails_if_the_api_does_not_answer_before_the_deadline() -> None:
     harness = harness_with(Reply(200, resource_json("p1"), delay=5.0))
     result = await harness.cloud.project_visibility("t", VPCS, "v1", harness.ago(0), harness.deadline(seconds=2))
     assert comparable(result) == (Cause.TECHNICAL, f"the Aruba API did not answer GET {PROJECT_PATH} within 2 s")

@@ -93,10 +93,10 @@ async def test_reserve_returns_the_reason_of_a_failure():
     [("7", 7.0), (format_datetime(EPOCH.replace(second=9), usegmt=True), 9.0), (None, 5.0), ("100000", 600.0)],
 )
 @pytest.mark.field_case(89)
-async def test_a_pause_applies_to_all_calls_to_the_collection(value, pause):
+async def test_the_pause_after_a_429_applies_to_all_calls_to_the_collection(value, pause):
     headers = {} if value is None else {"retry-after": value}
     harness = CloudHarness(lambda request: Reply(429, {"title": "Too Many Requests"}, headers))
-    # `reserve` takes no path, so it learns the collection from the `Requester`, the object of the pass.
+    # `reserve` learns the collection from the `Requester`, the object of the pass. `activity` selects its rate share.
     harness.cloud.begin_pass(Requester(namespace="shop", path=CREATE.path, activity=Activity.WORKING))
     failure = await harness.send()
     assert (failure.cause, failure.sent, failure.status, failure.retry_after) == (Cause.THROTTLED, False, 429, pause)

@@ -1,4 +1,4 @@
-"""The retries of commands: they wait longer than a pass, up to a limit, and print the reason."""
+"""Commands retry failed cloud requests: they wait longer than a pass, up to a limit, and print the reason."""
 
 from __future__ import annotations
 

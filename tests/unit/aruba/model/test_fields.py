@@ -59,8 +59,8 @@ class UnmarkedNestedSpec(CommonSpec):
     inner: Inner = Inner()
 
 
-class LooseReferenceSpec(CommonSpec):
-    """A reference that is not part of the path."""
+class ReferenceOnlySpec(CommonSpec):
+    """A reference that is valid only as part of the path."""
 
     userReference: Annotated[Ref | None, To("User")] = None  # noqa: N815 - as Kubernetes spells it
 
@@ -87,7 +87,7 @@ def toy_kind(spec: type[CommonSpec], path: str = "/toys", **more: Any) -> Kind:
 
 @pytest.mark.parametrize(
     ("spec", "field"),
-    [(UnmarkedFieldSpec, "size"), (UnmarkedNestedSpec, "inner.open"), (LooseReferenceSpec, "userReference")],
+    [(UnmarkedFieldSpec, "size"), (UnmarkedNestedSpec, "inner.open"), (ReferenceOnlySpec, "userReference")],
 )
 def test_a_kind_with_an_undeclared_field_is_rejected(spec: type[CommonSpec], field: str) -> None:
     with pytest.raises(
@@ -104,9 +104,9 @@ def test_each_way_to_declare_a_field_is_accepted() -> None:
 
 
 def test_only_references_named_by_the_path_are_part_of_it() -> None:
-    assert toy_kind(LooseReferenceSpec, "/users/{user}/toys").parent_field("user").name == "userReference"
+    assert toy_kind(ReferenceOnlySpec, "/users/{user}/toys").parent_field("user").name == "userReference"
     with pytest.raises(ValueError, match=r"^Toy: the path needs \{owner\}, but no reference leads there$"):
-        toy_kind(LooseReferenceSpec, "/owners/{owner}/users/{user}/toys")
+        toy_kind(ReferenceOnlySpec, "/owners/{owner}/users/{user}/toys")
 
 
 @pytest.mark.parametrize("change", [Put(("secret",)), Action("turn", "secret", "on", "off")])  # both change `secret`

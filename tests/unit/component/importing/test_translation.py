@@ -1,4 +1,4 @@
-"""What the fields of a Kustomization or a HelmRelease become, and which objects can be switched."""
+"""What the fields of a Kustomization or a HelmRelease become, and which objects a Component can take over."""
 
 from __future__ import annotations
 
@@ -160,19 +160,19 @@ def test_a_field_of_flux_is_translated_or_gets_a_note(kind, spec, expected, note
         ),
     ],
 )
-def test_a_component_that_would_differ_takes_nothing_over(kind, spec, error):
+def test_a_field_that_cannot_be_translated_blocks_the_takeover(kind, spec, error):
     result = import_results(flux_object(kind, **spec))["app"]
     assert error in notes(result)
     assert (result.is_blocked, result.takes_over) == (True, False)  # takes_over: it replaces Flux's object when applied
 
 
 @pytest.mark.parametrize("kind", ["apiextensions.k8s.io_CustomResourceDefinition", "_Namespace"])
-def test_a_release_with_crds_is_told_that_they_will_be_updated(kind):
+def test_a_helm_release_with_crds_gets_a_note_that_they_will_be_updated(kind):
     release = flux_object(HELM_RELEASE) | {"status": {"inventory": {"entries": [{"id": f"_a_{kind}"}]}}}
     assert ("also updates the chart's CRDs" in notes(import_results(release)["app"])) == (kind != "_Namespace")
 
 
-def test_the_table_names_only_fields_that_a_component_has():
+def test_the_translation_table_names_only_fields_that_a_component_has():
     names = {name.partition(".")[0] for rows in FIELDS.values() for row in rows for name in row.becomes.split()}
     assert names <= ComponentSpec.model_fields.keys()
 
@@ -253,7 +253,7 @@ def test_a_suspension_counts_only_if_git_sets_it(manager, suspend, takes_over):
     assert (result.takes_over, "suspend" in notes(result)) == (takes_over, True)
 
 
-def test_dependents_are_suspended_first_and_created_last():
+def test_flux_objects_are_suspended_before_their_dependencies_and_imported_after_them():
     objects = with_deps("c", "b"), with_deps("a"), with_deps("b", "a"), with_deps("x", "y"), with_deps("y", "x")
     setup = FluxSetup({Key.of(obj): obj for obj in objects})
     assert [[key.name for key in group] for group in switch_order(setup, setup.applied)] == [
@@ -263,7 +263,7 @@ def test_dependents_are_suspended_first_and_created_last():
     assert list(import_results(*objects[:3])) == ["a", "b", "c"]
 
 
-def test_an_object_stays_with_flux_as_long_as_one_of_its_dependents_does():
+def test_an_object_stays_with_flux_as_long_as_one_that_depends_on_it_does():
     objects = with_deps("a"), with_deps("b", "a"), with_deps("c", "b", namePrefix="c-"), with_deps("d", "a")
     results = import_results(*objects)
     assert {name for name, result in results.items() if result.takes_over} == {"d"}

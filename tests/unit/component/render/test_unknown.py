@@ -39,13 +39,13 @@ def names(files: dict[str, str]) -> list[str]:
 
 UNSEPARATED_OBJECTS = {
     "no separator": (A + B, 5),
-    "Windows": ((A + B).replace("\n", "\r\n"), 5),
-    "after a block": (f"{A}data:\n  a: |\n    kind: x\n{B}", 8),
+    "CRLF line ends": ((A + B).replace("\n", "\r\n"), 5),
+    "after a block scalar": (f"{A}data:\n  a: |\n    kind: x\n{B}", 8),
     "indented": (as_list_item(A + B, "  "), 5),
-    "quoted": (A + B.replace("metadata", '"metadata" ').replace("apiVersion: v1\nkind: ConfigMap\n", ""), 5),
-    "items": (LIST_HEADER + as_list_item(A) + as_list_item(B, "  "), 8),
-    "lists": (LIST_HEADER + as_list_item(A) + LIST_HEADER + as_list_item(B), 8),
-    "braces": ("{apiVersion: v1, kind: ConfigMap, metadata: {name: a},\n metadata: {name: b} }", 2),
+    "a quoted key": (A + B.replace("metadata", '"metadata" ').replace("apiVersion: v1\nkind: ConfigMap\n", ""), 5),
+    "in one List item": (LIST_HEADER + as_list_item(A) + as_list_item(B, "  "), 8),
+    "two Lists": (LIST_HEADER + as_list_item(A) + LIST_HEADER + as_list_item(B), 8),
+    "flow style": ("{apiVersion: v1, kind: ConfigMap, metadata: {name: a},\n metadata: {name: b} }", 2),
 }
 """Two objects without `---` between them, and the line at which that is noticed."""
 SOURCES = {
@@ -78,7 +78,7 @@ def test_objects_without_a_separator_between_them_are_refused(case: str, source:
         'data:\n  a: "x\nkind: y"\n  kind: a\n  kind: b\n',
     ],
 )
-def test_other_repeated_keys_render_as_with_helm(more: str) -> None:
+def test_repeated_keys_within_one_object_render_as_with_helm(more: str) -> None:
     assert names(chart(a=A + more)) == ["a"]
 
 
@@ -133,7 +133,7 @@ def test_files_of_other_tools_are_skipped(name: str, text: str) -> None:
     assert names({"a.yaml": A, CONFIG_FILE: "templateSuffix: .tpl", name: text}) == ["a"]
 
 
-def test_the_documents_of_values_are_merged() -> None:
+def test_the_yaml_documents_of_a_values_file_are_merged() -> None:
     text = "---\na: {b: 1, c: 1}\n---\n# nothing\n---\na: {c: 2}\n"
     files = chart(a=config_map_template("toJson .Values.a"))
     job = build_render_job(files)._replace(values_from=(("Secret", text.encode()),))
@@ -218,7 +218,7 @@ def test_api_versions_has_gives_exact_answers_also_through_a_variable() -> None:
     assert render_during_outage(chart(a=template)).objects[0]["data"]["text"] == "true false"
 
 
-def test_other_groups_are_answered_while_one_is_down() -> None:
+def test_a_capabilities_check_for_other_api_groups_works_while_one_is_down() -> None:
     pipeline = 'cat (.Capabilities.APIVersions.Has "v1/Secret") (.Capabilities.APIVersions.Has "a.example/v1")'
     result = render_during_outage(chart(a=config_map_template(pipeline)))
     assert (result.objects[0]["data"]["text"], result.unavailable) == ("true false", ())
@@ -233,5 +233,5 @@ def test_other_groups_are_answered_while_one_is_down() -> None:
         chart(a=config_map_template("toJson .Capabilities")),
     ],
 )
-def test_the_whole_list_is_marked_as_incomplete(files: dict[str, str]) -> None:
+def test_a_render_that_reads_the_whole_api_list_reports_the_unavailable_group(files: dict[str, str]) -> None:
     assert render_during_outage(files).unavailable == ("down.example",)  # the groups that the result may lack

@@ -44,7 +44,7 @@ def test_the_name_in_the_annotation_is_checked_if_there_is_one() -> None:
     assert len(violations_before_create(object_under_test("VPC", name="net", annotations={"resource_name": ""}))) == 1
 
 
-def test_the_name_is_not_checked_before_a_change() -> None:
+def test_the_name_is_not_checked_before_an_update() -> None:
     item = object_under_test("VPC", name="net", spec={"tags": ["shop"]})  # the name is too short
     assert violated_rules(item, *(f.name for f in item.kind.fields)) == []
 
