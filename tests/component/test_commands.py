@@ -149,7 +149,7 @@ async def test_a_component_that_contains_itself_is_shown_once(user) -> None:
     assert list(await kubectl.root_causes("aruba why app -A")) == ["Deployment/web"]
 
 
-async def test_objects_in_another_cluster_are_not_looked_up_here(cluster, user) -> None:
+async def test_why_does_not_look_for_remote_dependents_in_the_components_own_cluster(cluster, user) -> None:
     kubectl = Commands(user)
     add_cluster(cluster)
     await user.apply(secret("far", value=kubeconfig()))
@@ -161,7 +161,7 @@ async def test_objects_in_another_cluster_are_not_looked_up_here(cluster, user) 
 
 
 async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -> None:
-    async with both_operators() as (user, system):  # clients of the Component and of the Aruba operator
+    async with both_operators() as (user, system):  # test clients of the Component operator and the Aruba operator
         kubectl = Commands(user)
         await user.apply(blueprint("prj-a", *CLOUD_MANIFESTS), component("prj-a"))
         await system.apply(vpc("net-b", "team"))  # in the Namespace `team`, outside the Component
@@ -240,7 +240,7 @@ async def test_a_deleting_component_shows_its_cause_and_is_undeleted_as_a_whole(
         assert blocked["advice"][-1]["command"] == text.splitlines()[-1].strip()
 
 
-async def test_why_needs_no_details_from_an_older_operator(cluster, user) -> None:
+async def test_why_finds_the_cause_in_a_status_that_an_older_operator_wrote(cluster, user) -> None:
     kubectl = Commands(user)
     await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed")))
     await user.apply(component("user", dependencies=[{"name": "base"}], sourceRef={"blueprint": {"name": "app"}}))
@@ -302,6 +302,6 @@ async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_pat
 
     # `import` prints commands for a Namespace that Flux applies.
     namespaces = {"shop": {"metadata": {"labels": {"kustomize.toolkit.fluxcd.io/name": "teams"}}}}
-    grants = [Grant("shop", "arubacloud.com/grant", "a")]
+    grants = [Grant("shop", "arubacloud.com/grant", "a")]  # a Namespace, its annotation, and an entry to add there
     lines = format_commands(SimpleNamespace(imported=()), "shop", grants, namespaces, "shop.yaml")
     assert next(lines).endswith(" --field-manager=flux-client-side-apply")

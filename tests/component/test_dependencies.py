@@ -1,4 +1,4 @@
-"""Components wait for their dependencies, and are deleted before them."""
+"""Components wait for their dependencies, and are deleted before them. A depender is a Component that has some."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ async def test_a_ready_dependency_wakes_its_depender(user) -> None:
     await user.until_state("Pending/Retrying", "web", "default/app is not found")
     await user.deploy(deployment("db"))
     await user.until_state("Pending/Retrying", "web", "default/app is not ready", within=1)
-    await asyncio.sleep(203)  # polls are slow by then, so only a wake-up is in time
+    await asyncio.sleep(203)  # polls are slow by then, so only a triggered pass is in time
     assert await user.get("ConfigMap", "web") is None
     await user.mark_deployment_ready("db")
     await user.until_state("Ready", "web", within=1)

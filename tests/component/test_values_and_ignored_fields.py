@@ -39,7 +39,7 @@ def health_check(current: str, kind: str = "ConfigMap", version: str = "v1") -> 
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
-async def test_the_shared_scenario_for_these_fields_succeeds(user, name) -> None:
+async def test_the_scenarios_shared_with_the_e2e_tests_succeed(user, name) -> None:
     await SCENARIOS[name](user, name)
 
 
@@ -72,7 +72,7 @@ async def test_an_ignored_field_is_set_once_and_is_no_drift(cluster, user) -> No
         *((item, "which the operator needs") for item in ("/metadata", "/metadata/name", "/metadata/*", "/*", "/kind")),
     ],
 )
-async def test_a_wrong_pointer_is_refused(user, path, message) -> None:
+async def test_an_invalid_path_in_ignore_fields_is_refused(user, path, message) -> None:
     await user.deploy(config_map("a"), ignoreFields=[{"paths": [path]}])
     assert "spec.ignoreFields[0].paths" in (await user.until_status("Error", message)).replace("Spec", "spec")
 
@@ -131,7 +131,7 @@ async def test_variables_come_from_a_watched_config_map(user) -> None:
     await until_rendered_text(user, "second", within=5)
 
 
-async def test_a_wrong_expression_is_refused_before_any_hook(user, runs) -> None:
+async def test_an_invalid_health_expression_is_refused_before_any_helm_hook_runs(user, runs) -> None:
     await user.deploy_files(chart(a=config_map("a"), hook=hook_job("hook", "pre-install")), **health_check("data.a =="))
     await user.until_status("Error", "healthCheckExprs[0].current is not valid CEL, at 1:10")
     assert runs.take_started() == []  # no Job or Pod has started
@@ -186,7 +186,7 @@ async def test_list_items_with_the_same_name_each_keep_their_own_ignored_value(u
     assert [mount["subPath"] for mount in main["volumeMounts"]] == ["a1", "b1"]
 
 
-async def test_an_expression_sees_the_content_of_a_config_map_in_each_pass(user) -> None:
+async def test_a_health_expression_sees_the_content_of_a_config_map_in_each_pass(user) -> None:
     await user.deploy(config_map("a"), **health_check(current="data.text == 'filled'"))
     await user.until_status("Processing")
     await user.patch("ConfigMap", "a", {"data": {"text": "filled"}})
@@ -203,7 +203,7 @@ async def test_only_a_number_as_observed_generation_overrules_an_expression(user
     await user.until_status(state, "" if state == "Ready" else "has not yet seen the latest change")
 
 
-async def test_two_rules_for_one_kind_are_refused(user) -> None:
+async def test_two_health_checks_for_one_kind_are_refused(user) -> None:
     rules = [{"apiVersion": f"apps/{version}", "kind": "Deployment", "current": "true"} for version in ("v1", "v2")]
     await user.deploy(config_map("a"), healthCheckExprs=rules)
     await user.until_status("Error", "healthCheckExprs[1] is a second rule for")
@@ -237,7 +237,7 @@ def test_an_ignored_field_is_kept_in_an_atomic_list_and_in_a_map_of_two_field_ma
 
 
 @pytest.mark.parametrize("field", ["valuesFrom", "substituteFrom"])
-async def test_a_message_may_quote_a_config_map(user, field) -> None:
+async def test_a_value_from_a_config_map_is_not_redacted_in_the_status_message(user, field) -> None:
     refs = {field: [{"kind": "ConfigMap", "name": "plain"}]}
     await user.apply(config_map_with("plain", values="word: quite-public"))
     await user.deploy('{{ fail "quite-public" }}', **refs if field == "valuesFrom" else {"postBuild": refs})
@@ -254,7 +254,7 @@ def test_an_ignored_list_item_that_two_field_managers_own_keeps_its_key() -> Non
     assert with_live_values(dependent_ignoring({}, ("all",)), live).body == {"all": [{"name": "a", "x": 1}]}
 
 
-async def test_an_expression_that_has_stopped_a_worker_does_not_run_again_at_once() -> None:
+async def test_a_health_expression_that_has_timed_out_does_not_run_again_at_once() -> None:
     jobs = []
 
     async def time_out(job: object) -> RenderResult:

@@ -61,7 +61,7 @@ async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kin
 async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -> None:
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
-        await set_tunnel_key(system, kind)  # an adopted tunnel refuses changes until it has a key
+        await set_tunnel_key(system, kind)  # an adopted VPNTunnel refuses changes until it has a pre-shared key
         since = await last_call_number(system)
         await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["adopted"]}})
         await system.until(lambda: is_up_to_date(system, kind))
@@ -113,13 +113,13 @@ async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(20)
 async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_created(kind: str) -> None:
-    """The operator creates nothing and the message names the annotation. A correct ID is adopted at once."""
+    """The message names the annotation `resource-id`. Once it has the correct ID, the resource is adopted."""
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, kind)
         since = await last_call_number(system)
         await system.apply(with_resource_id(kinds.subject(kind), "0" * 24))  # an ID that no resource has
         if kind == "Project":
-            # A 404 proves a loss only while some project is visible.
+            # A 404 proves that a resource does not exist only while some project is visible.
             await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
         await system.until(lambda: is_stalled(system, kind, "IntentionValidationFailed"))
         message = await subject_message(system, kind)
@@ -172,7 +172,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_privileged_kinds
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # a restore is sent a second time only with a new consent
 @pytest.mark.sample(1)
 async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_their_own_resources(kind: str) -> None:
     """Two objects in different Namespaces may both create a resource. Each keeps its own and names the other.
@@ -212,7 +212,7 @@ async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_th
 async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it(kind: str) -> None:
     """The operator reports the loss. With `on-external-delete: recreate` it creates a new resource for the object."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
-        # A 404 proves a loss only while some project is visible.
+        # A 404 proves that a resource does not exist only while some project is visible.
         await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
         resource = await adopt_subject(system, kind)
         await system.admin("DELETE", f"resources/{resource}")

@@ -45,9 +45,8 @@ async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, bo
         await system.apply(another_project())
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        await system.inject_faults(
-            *EMPTY_TENANT_FAULTS[body_type]
-        )  # 404 with a JSON problem document, or without a body
+        # Each 404 has a JSON problem document ("problem") or no body ("bare").
+        await system.inject_faults(*EMPTY_TENANT_FAULTS[body_type])
         await system.delete(kind, kinds.name(kind))
         await asyncio.sleep(115)  # just under two windows
         await assert_deletion_waits(system, kind)

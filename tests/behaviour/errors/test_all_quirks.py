@@ -1,4 +1,4 @@
-"""Tests that the tutorial and the demo succeed on a cloud that has all plausible quirks together."""
+"""Tests that the tutorial and the demo succeed with all quirks that the real cloud plausibly has, at once."""
 
 from __future__ import annotations
 

@@ -45,11 +45,11 @@ RESPONSES: dict[str, Object] = {
     "500": {"status": 500, "body": {"title": "Internal Server Error"}},
     "html 502": {"status": 502, **HTML},
     "503": {"status": 503, "headers": {"retry-after": "3"}},
-    "cut": {"drop": "before"},  # the request is lost
+    "dropped": {"drop": "before"},  # the request never reaches the cloud
 }
-"""All responses except for 429, which pauses the collection and has its own test."""
+"""All responses except for 429, which pauses all requests to a collection and has its own test."""
 MESSAGE_PARTS = {"invalid": "Name: is not liked", "busy": "Status: is Updating", "in use": "BootVolume in use"}
-UNKNOWN_OUTCOME = ("408", "500", "html 502", "503", "cut")
+UNKNOWN_OUTCOME = ("408", "500", "html 502", "503", "dropped")
 """After these responses, the operator cannot know whether the request was performed."""
 
 
@@ -84,14 +84,14 @@ ON_DELETE = {
 KIND_WITH_ALL_RESPONSES = {"creating": "Subnet", "changing": "CloudServer", "deleting": "VPC"}
 """The kind that is tested with all responses. Other kinds get one response of each class."""
 ONE_RESPONSE_PER_CLASS = ("busy", "invalid", "422", "401", "403", "404", "503")
-DELETED_AFTER_REJECTION = "422"
+CASE_TO_DELETE = "422"
 """The response whose object the test deletes instead of correcting it."""
 FAULT_SECONDS = 70
 """Seconds for which each response is repeated. All retries start within this time."""
 
 
 class ErrorResponseHarness(ObjectPerResponse):
-    """Has one object for each response, which is called a case. Checks its status, retries and recovery."""
+    """Checks the status, retries and recovery of one object per case. A case is a key of `RESPONSES`."""
 
     def __init__(self, system: System, kind: str, operation: str, table: dict[str, ExpectedStatus]) -> None:
         self.operation = operation
@@ -136,14 +136,14 @@ class ErrorResponseHarness(ObjectPerResponse):
             assert (pauses[0] < 0.5) if at_once else (min(pauses) >= 0.5), case
 
     async def assert_recovery(self, tag: str) -> None:
-        """Ends the responses. Of the objects with an invalid request, one is deleted and the others are edited.
+        """Ends the error responses. Of the objects with an invalid request, one is deleted and the others are edited.
 
         These succeed at once. All remaining objects recover without an edit.
         """
         self.cloud_stub.responses.clear()  # the cloud responds normally again
         invalid = [case for case, expected in self.expected.items() if expected is INVALID]
         for case in invalid:
-            await (self.delete(case) if case == DELETED_AFTER_REJECTION else self.edit(case, tag))
+            await (self.delete(case) if case == CASE_TO_DELETE else self.edit(case, tag))
         await self.system.until(lambda: self.have_recovered(invalid), within=15)
         await self.system.until(lambda: self.have_recovered([*self.expected]), within=200, every=2)
         await assert_no_duplicates(self.system)
@@ -153,7 +153,7 @@ class ErrorResponseHarness(ObjectPerResponse):
 
     async def _has_recovered(self, case: str) -> bool:
         item, ready = await self.live_object(case), await self.ready(case)
-        if case == DELETED_AFTER_REJECTION:
+        if case == CASE_TO_DELETE:
             return item == {}
         return (ready.get("status"), ready.get("observedGeneration")) == ("True", item["metadata"]["generation"])
 
@@ -185,7 +185,7 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str) -> None:
-    """The same rules apply to PUTs and to a server's actions, but no object fails. Key pairs have no updates."""
+    """PUTs and a server's actions are retried as creates are, but no object gets the phase Failed."""
     async with running_system() as system:
         harness = ErrorResponseHarness(system, kind, "changing", ON_UPDATE)
         await harness.apply()
@@ -195,7 +195,7 @@ async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str)
             await harness.edit(case)
         await harness.assert_reasons(has_resource=True)
         await harness.assert_retries_are_paced()
-        deleted_id = await harness.id(DELETED_AFTER_REJECTION)
+        deleted_id = await harness.id(CASE_TO_DELETE)
         await harness.assert_recovery(tag="second")
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system)] == [deleted_id]
 
@@ -208,7 +208,7 @@ async def test_every_error_response_to_a_delete_is_shown_and_retried(kind: str) 
         harness = ErrorResponseHarness(system, kind, "deleting", ON_DELETE)
         await harness.apply()
         await system.until(system.all_active)
-        await asyncio.sleep(FAULT_SECONDS)  # a 404 for a new resource says that it is not known everywhere yet
+        await asyncio.sleep(FAULT_SECONDS)  # until then, the operator takes a 404 for a lag of the cloud
         await harness.start_responding(by_id=True)
         for case in harness.names:
             await harness.delete(case)

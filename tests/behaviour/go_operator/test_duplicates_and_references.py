@@ -27,7 +27,7 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 @pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.go_scenario(22)
 async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str) -> None:
-    """A name proves no ownership (W10). The operator names a resource, changes neither and creates no third."""
+    """A name proves no ownership (W10). The operator reports an ID, changes neither and creates no third."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         ids = [await create_foreign_resource(system, kind, tags=[]) for _ in range(2)]

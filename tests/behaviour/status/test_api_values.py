@@ -36,7 +36,7 @@ def rule(name: str, protocol: str, port: str | None = None, **target: str) -> Ob
 
 RULES_AS_SENT = {
     "everything": (rule("everything", "ALL", "ALL"), "ANY", None),
-    "any-bare": (rule("any-bare", "ALL", type="Ip", value="10.1.0.0/16"), "ANY", None),
+    "no-port": (rule("no-port", "ALL", type="Ip", value="10.1.0.0/16"), "ANY", None),
     "ping": (rule("ping", "ICMP"), "ICMP", None),
     "ping-all": (rule("ping-all", "ICMP", "ALL", type="Ip", value="10.2.0.0/16"), "ICMP", None),
     "open": (rule("open", "TCP", "ALL"), "TCP", "*"),
@@ -49,7 +49,7 @@ RULES_AS_SENT = {
 async def test_protocol_all_is_sent_as_any_without_a_port() -> None:
     """Port `ALL` is accepted with `ICMP` and `ALL`, since the Go operator's schema required a port, and is not sent.
 
-    The value that the cloud shows is no drift.
+    The protocol and port that the cloud then returns do not count as drift.
     """
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         await kinds.create_prerequisites(system, "SecurityRule")
@@ -60,7 +60,7 @@ async def test_protocol_all_is_sent_as_any_without_a_port() -> None:
         }
         sent = {name: (body["protocol"], body.get("port")) for name, body in bodies.items()}
         assert sent == {name: (protocol, port) for name, (_, protocol, port) in RULES_AS_SENT.items()}
-        assert ["port" in bodies[name] for name in ("everything", "any-bare", "ping", "ping-all")] == [False] * 4
+        assert ["port" in bodies[name] for name in ("everything", "no-port", "ping", "ping-all")] == [False] * 4
         since = await last_call_number(system)
         await asyncio.sleep(60)
         assert await system.all_active()
@@ -128,13 +128,13 @@ async def kill_operator_during_create(system: System, kind: str) -> None:
 
 
 async def create_other_resources(system: System, kind: str, number: int) -> None:
-    """Creates resources without objects."""
+    """Creates cloud resources that belong to no Kubernetes object."""
     project = (await system.status("Project", "shop"))["resourceID"]
     for index in range(number):
         await system.admin("POST", "resources", {"kind": kind, "projectId": project, "name": f"other-{index:03}"})
 
 
-@pytest.mark.parametrize(("number", "limit"), [(250, 100), (25, 10)], ids=["our pages", "pages cut by the cloud"])
+@pytest.mark.parametrize(("number", "limit"), [(250, 100), (25, 10)], ids=["requested page size", "smaller pages"])
 @pytest.mark.field_case(39)
 async def test_a_resource_on_the_last_page_of_the_list_is_found(number: int, limit: int) -> None:
     """The operator finds its resource by the owner tag behind `number` others. It asks for pages of 100 items."""
@@ -154,7 +154,7 @@ async def test_a_resource_on_the_last_page_of_the_list_is_found(number: int, lim
 
 @pytest.mark.field_case(39)
 async def test_a_list_that_changes_between_its_pages_proves_no_absence() -> None:
-    """The resource moves to another page while the operator reads. It sends no second POST until two reads agree."""
+    """The new VPC is skipped between two pages. The operator sends no second POST, and finds the VPC later."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
         await create_other_resources(system, "VPC", number=10)
@@ -223,7 +223,7 @@ def test_uris_compare_by_kind_and_id(head: str, collection: str, resource_id: st
 
 @pytest.mark.field_case(40)
 def test_an_empty_uri_refers_to_nothing() -> None:
-    """A response without links says nothing about them."""
+    """For a response without `linkedResources`, the links are unknown (None), and not empty."""
     assert last_segment("") == ""
     assert Live({"properties": {}}).linked("elasticIps") is None
     assert data_volumes(Live({"properties": {"linkedResources": None}})) is None

@@ -32,7 +32,7 @@ def ready_objects() -> dict[str, Object]:
 
 async def create_ready_objects() -> dict[str, Object]:
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
-        await system.set_quirks(serverInterfaces="noSubnet")  # the cloud shows the addresses of a server
+        await system.set_quirks(serverInterfaces="noSubnet")  # a server shows its addresses, but no subnets
         await kinds.create_subject(system, "CloudServer")
         await asyncio.sleep(30)
         return {kind: await live_subject(system, kind) for kind in SHOWN_KINDS}

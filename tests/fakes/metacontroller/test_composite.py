@@ -29,7 +29,7 @@ def test_time_outs_are_go_durations(timeout, seconds):
 
 
 def test_a_service_becomes_a_url():
-    """metacontroller.md §1.3: no `.svc`, port 80 for every protocol; `url` takes precedence."""
+    """The host has no `.svc`, the default port is always 80, and `url` takes precedence (metacontroller.md §1.3)."""
     service = {"name": "op", "namespace": "sys"}
     assert parse_webhook(service=service, path="/sync").url == "http://op.sys:80/sync"
     https_service = service | {"port": 8443, "protocol": "https"}
@@ -45,7 +45,7 @@ def test_all_generated_controllers_are_supported():
     assert all(sorted(item.webhooks) == ["customize", "finalize", "sync"] for item in parsed)
 
 
-def test_a_resync_is_at_least_a_second():
+def test_the_resync_period_is_at_least_a_second():
     assert Composite.parse(composite_manifest(resyncPeriodSeconds=0)).resync == 1
 
 

@@ -67,7 +67,7 @@ def test_values_set_the_name_annotations_common_labels_and_extra_objects():
     assert [item["metadata"]["name"] for item in of_kind("Extra", found)] == ["aruba", NAMESPACE]  # aruba: the release
 
 
-def test_the_certificate_is_mounted_and_valid_for_the_url():
+def test_the_certificate_is_mounted_and_valid_for_the_webhook_url():
     found = render(ALL_OPTIONS)
     spec = only("Certificate", found)["spec"]
     url = of_kind("CompositeController", found)[0]["spec"]["hooks"]["sync"]["webhook"]["url"]
@@ -76,7 +76,7 @@ def test_the_certificate_is_mounted_and_valid_for_the_url():
     assert [volume["secret"]["secretName"] for volume in volumes if volume["name"] == "tls"] == [spec["secretName"]]
 
 
-def test_only_the_charts_metacontroller_may_call():
+def test_only_the_charts_metacontroller_may_call_the_webhooks():
     found = render(ALL_OPTIONS)
     (rule,) = only("NetworkPolicy", found)["spec"]["ingress"]
     assert rule["from"] == [{"podSelector": only("StatefulSet", found)["spec"]["selector"]}]
@@ -92,5 +92,5 @@ def test_only_the_charts_metacontroller_may_call():
         ("metacontroller.serviceAccount", "other", "names an existing one"),
     ],
 )
-def test_contradictions_are_refused(path, value, message):
+def test_contradictory_values_are_refused(path, value, message):
     assert message in render_error(merged(ALL_OPTIONS, nested(path, value)))  # `nested` expands the dotted path

@@ -27,7 +27,7 @@ async def test_the_component_uses_the_blueprint(size):
 
 
 def test_the_full_samples_have_every_field():
-    """A digest would be outdated after each change of the Blueprint. `deploy` sets the two other omitted fields."""
+    """`digest` would be outdated after each change of the Blueprint. The command `deploy` sets the other two."""
     shown = {kind: set(KINDS[kind].samples["full"]["spec"]) for kind in ("Component", "Blueprint")}
     assert shown["Component"] == set(KINDS["Component"].spec["properties"]) - {"digest"}
     assert shown["Blueprint"] == set(KINDS["Blueprint"].spec["properties"]) - {"secretFilesDigest", "archive"}

@@ -1,4 +1,4 @@
-"""Tests logins that expire during a command, and the cases in which we cannot compare with kubectl."""
+"""Tests Kubernetes logins that expire during a command, and the cases that test_kubectl_agrees.py cannot cover."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class ManualClock(SystemClock):
 
 
 def with_counting_plugin(folder: Path, **status: str):
-    """A workstation whose plugin prints the number of its run as the token."""
+    """Sets up an API server and a kubeconfig whose exec plugin prints the number of its run as the token."""
     return workstation(
         folder, {"config": kubeconfig(user=plugin()), "login": plugin_script(V1, COUNT_RUNS, token="$n", **status)}
     )
@@ -106,14 +106,14 @@ async def test_a_new_certificate_gets_a_new_connection(tmp_path) -> None:
             assert (await client.get("/version")).status_code == 200
 
 
-def test_helm_gets_the_login_of_the_command_and_a_new_one_after_a_rejection(tmp_path) -> None:
+def test_helm_gets_the_commands_token_and_a_new_token_after_a_401(tmp_path) -> None:
     with with_counting_plugin(tmp_path) as station:
         access = station.access()
         access.plugin.log_in()
         with lend_access(access) as connection, Config(**connection) as helm:  # `connection` passes our login to Helm
             helm.list()
             station.api.accepts = lambda caller: caller.authorization != "Bearer 1"
-            with pytest.raises(HelmError):  # Helm does not repeat a request; its waits do
+            with pytest.raises(HelmError):  # Helm repeats a request only while it waits for objects
                 helm.list()
             helm.list()
         assert list(dict.fromkeys(tokens(station))) == ["1", "2"]
@@ -141,7 +141,7 @@ async def test_a_broken_kubeconfig_has_no_fallback_to_another_login(files, liste
         assert message in await station.call()  # `call` sends one request and returns its error
 
 
-async def test_a_closed_port_is_named(tmp_path) -> None:
+async def test_the_error_for_a_closed_port_says_that_the_connection_was_refused(tmp_path) -> None:
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         config = kubeconfig({"server": f"https://127.0.0.1:{closed.getsockname()[1]}"})
@@ -150,7 +150,7 @@ async def test_a_closed_port_is_named(tmp_path) -> None:
                 assert (await station.call(lean=lean)).endswith("could not be reached: the connection was refused")
 
 
-async def test_a_service_account_and_a_secret_get_the_same_certificate_rules(tmp_path) -> None:
+async def test_a_service_account_and_a_kubeconfig_from_a_secret_both_connect_over_tls(tmp_path) -> None:
     files = {"token": "\ufeffpod\r\n", "ca.crt": CA.pem, "namespace": "shop", "config": ""}
     files["remote"] = kubeconfig({"tls-server-name": "kube.test"})
     with workstation(tmp_path, files, POD_VARIABLES) as station:
@@ -162,7 +162,7 @@ async def test_a_service_account_and_a_secret_get_the_same_certificate_rules(tmp
         assert (tokens(station), command.namespace) == (["pod", "pod", "t"], "shop")  # "t" is from `remote`
 
 
-async def test_vault_and_other_servers_get_the_same_certificate_rules(tmp_path, monkeypatch) -> None:
+async def test_the_clients_for_vault_and_other_servers_trust_an_intermediate_ca(tmp_path, monkeypatch) -> None:
     intermediate = issue("middle", CA, ca=True)
     with workstation(
         tmp_path, {"ca": intermediate.pem}, chain=(issue("server", intermediate, hosts=HOSTS),)

@@ -26,12 +26,12 @@ OUTAGE_RESPONSES = {
     "other JSON with a 404": FakeResponse(404, '{"message": "no such route"}', "application/json"),
     "a redirect to a login page": FakeResponse(302, "", location="https://login.example/"),
     "a redirect from a standby": FakeResponse(307, "", location="https://active.example/v1/"),
-    "a gateway": FakeResponse(502, "<html>bad gateway</html>"),
+    "a gateway's 502": FakeResponse(502, "<html>bad gateway</html>"),
     "a gateway's timeout": FakeResponse(504, "<html>timeout</html>"),
-    "a standby": FakeResponse(473, '{"errors": []}', "application/json"),
+    "a standby node's 473": FakeResponse(473, '{"errors": []}', "application/json"),
     "too many calls": FakeResponse(429, '{"errors": ["request path: rate limit quota exceeded"]}', "application/json"),
-    "a state that is not known here": FakeResponse(412, '{"errors": ["required index state not present"]}'),
-    "nothing": FakeResponse(204, ""),
+    "a node that lags behind": FakeResponse(412, '{"errors": ["required index state not present"]}'),
+    "an empty response": FakeResponse(204, ""),
 }
 
 
@@ -96,7 +96,7 @@ def test_redirects_are_not_followed(mounts: VaultMounts, proxy: Proxy) -> None:
 
 
 @pytest.mark.field_case(93)
-def test_many_calls_share_one_timeout_of_vault(
+def test_concurrent_lookups_share_one_login_that_times_out(
     mounts: VaultMounts, proxy: Proxy, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(vault, "REQUEST_TIMEOUT", 2.5)

@@ -18,17 +18,17 @@ LOCAL_ENVIRON = {"KUBECONFIG": "local"}
 
 
 def selected_kubeconfig(environ, **options):
-    """Returns what is wrong, or the kubeconfig that the command then sees."""
+    """Returns the error of `select_cluster` for these command options, or else the resulting KUBECONFIG."""
     args = Namespace(**{"command": "tree", "local": False, "kubeconfig": None, "context": ""} | options)
     environ = dict(environ)
     return str(select_cluster(args, environ)) or environ.get("KUBECONFIG")
 
 
-def test_the_local_cluster_counts_only_while_it_runs(tmp_path):
+def test_the_local_cluster_is_selected_only_while_it_runs(tmp_path):
     home = {"HOME": str(tmp_path)}
     with ThreadPoolExecutor() as pool, lock_state_dir(default_state_dir(home)) as announce:
         early = pool.submit(find_running, default_state_dir(home))
-        announce(LOCAL_ENVIRON)  # local mode publishes its environment
+        announce(LOCAL_ENVIRON)  # local mode publishes its environment variables
         assert early.result() == LOCAL_ENVIRON
         with pytest.raises(ValueError, match="already running"), lock_state_dir(default_state_dir(home)):
             pass
@@ -59,7 +59,7 @@ GIT_DIRECT_URL = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id"
 
 
 @pytest.mark.parametrize(
-    # The file that shows the installer, pip's direct_url.json, and the advice for the extra x. TOP is the environment.
+    # The file that shows the installer, pip's direct_url.json, and the advice for the extra x. TOP is the virtualenv.
     ("marker", "direct_url", "command"),
     [
         ("", {"url": "file://TOP/my%20checkout"}, "TOP/bin/python -m pip install 'TOP/my checkout[x]'"),
@@ -74,7 +74,7 @@ GIT_DIRECT_URL = {"url": "file:///a.git", "vcs_info": {"vcs": "git", "commit_id"
         ("", None, "TOP/bin/python -m pip install --requirement TOP/requirements/x.txt"),
     ],
 )
-def test_the_install_hint_fits_the_environment_and_avoids_a_package_index(marker, direct_url, command, tmp_path):
+def test_the_install_hint_fits_the_installer_and_avoids_a_package_index(marker, direct_url, command, tmp_path):
     top = tmp_path / "tool"
     (top / "my checkout").mkdir(parents=True)
     (top / (marker or "other")).write_text("uv = 1\n")  # in pyvenv.cfg, this line shows that uv made it

@@ -68,5 +68,5 @@ def test_ordinary_values_leave_a_message_readable() -> None:
     assert redact(text, values) == text
 
 
-def test_a_document_of_any_depth_is_read() -> None:
+def test_a_secret_in_a_very_deeply_nested_document_is_hidden() -> None:
     assert redact("is swordfish", "a: " + "[" * 500_000 + "\nb: swordfish") == "is (hidden)"

@@ -33,7 +33,7 @@ def only_fault(text):
     ("text", "value"),
     [
         ("12:30", "12:30"),  # PyYAML: 750
-        ("1e-05", 1e-05),  # PyYAML: a text
+        ("1e-05", 1e-05),  # PyYAML: a string
         ("2026-07-01", "2026-07-01"),  # PyYAML: a date
         ("2026-07-01T08:00:00Z", "2026-07-01T08:00:00Z"),
         ("on", True),
@@ -55,7 +55,7 @@ def test_scalars_get_the_types_that_kubernetes_gives_them(text, value):
     assert type(found["a"]) is type(value)
 
 
-def test_keys_are_texts():
+def test_mapping_keys_become_strings():
     assert parse_objects(f"{HEAD}data: {{8080: a, on: b}}") == [thing(data={"8080": "a", "true": "b"})]
 
 
@@ -83,7 +83,7 @@ def test_digits_in_texts_stay_text(text):
     ]
 
 
-def test_documents_are_separated_at_markers():
+def test_a_file_is_split_at_yaml_document_markers():
     text = f"""%YAML 1.1
 ---# cert-manager writes its comments like this
 {HEAD}a: |
@@ -105,7 +105,7 @@ null
     assert parse_objects(text) == [thing(a="---\nlast line\n"), thing(a="kept\n\n"), thing(a=3), thing(a=4)]
 
 
-def test_a_dashed_line_inside_a_text_is_no_marker():
+def test_a_dashed_line_inside_a_string_is_no_document_marker():
     assert parse_objects(f'{HEAD}a: "\n-----BEGIN X\n"') == [thing(a=" -----BEGIN X ")]
 
 
@@ -179,7 +179,7 @@ def test_deep_objects_are_refused(levels):
     assert only_fault(nested_lists(levels)) == f"a.yaml, document 1: the object has more than {MAX_DEPTH} levels"
 
 
-def test_the_parser_refuses_still_deeper_ones():
+def test_the_yaml_parser_refuses_nesting_beyond_its_own_limit():
     assert only_fault(nested_lists(50_000)) == "a.yaml, document 1, near line 3: exceeded max depth of 10000"
 
 
