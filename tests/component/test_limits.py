@@ -79,7 +79,7 @@ async def test_an_inventory_entry_is_not_larger_than_its_estimate(user, monkeypa
 
 @pytest.mark.parametrize("levels", [300, 5000])
 @pytest.mark.parametrize("padding", [0, 300_000])
-async def test_a_call_about_a_very_deep_component_is_answered(cluster, user, levels, padding) -> None:
+async def test_a_webhook_call_with_deeply_nested_values_is_answered(cluster, user, levels, padding) -> None:
     await user.install(config_map("a"))
     parent = await user.live("Component", "app")
     # "HERE" is a placeholder, replaced in the JSON text.
@@ -106,7 +106,7 @@ async def test_a_malformed_component_still_blocks_the_deletion_of_what_it_uses(c
     await user.until_live("Blueprint", "app", lambda live: "default/other" in str(live.get("status")))
 
 
-async def test_a_call_about_an_earlier_component_of_the_same_name_changes_nothing(cluster, user) -> None:
+async def test_a_webhook_call_about_an_earlier_component_of_the_same_name_changes_nothing(cluster, user) -> None:
     await user.install(config_map("a"))
     earlier = await user.live("Component", "app")
     earlier["metadata"]["uid"] = "earlier"
@@ -115,7 +115,7 @@ async def test_a_call_about_an_earlier_component_of_the_same_name_changes_nothin
 
 
 @pytest.mark.quick
-async def test_the_setting_limits_http_sources_and_their_redirects(cluster, user) -> None:
+async def test_the_setting_http_sources_restricts_urls_and_their_redirects(cluster, user) -> None:
     server = ArtifactServer(cluster.net)
     archive = pack({"a.yaml": config_map("a")})
     allowed_url, other_url = (server.put(path, archive, etag="1") for path in ("/team/a", "/team-b/a"))

@@ -49,7 +49,7 @@ def chart_blueprint(*templates: str) -> dict:
 
 
 @asynccontextmanager
-async def component_with_depender() -> AsyncIterator[tuple[User, RunRecorder, Commands]]:
+async def app_required_by_another_component() -> AsyncIterator[tuple[User, RunRecorder, Commands]]:
     """Installs the Component `app`, and the Component `user`, which depends on it and so blocks its deletion."""
     async with running_operator_and_job_recorder() as (user, runs):
         await user.apply(chart_blueprint(*TEMPLATES), component("app", rollback={"history": 3}))
@@ -67,7 +67,7 @@ async def begin_deletion(user: User, runs: RunRecorder) -> dict:
     return await user.live("Secret", "generated")
 
 
-async def assert_unchanged(user: User, runs: RunRecorder, secret: dict, state: str = "Ready") -> None:
+async def assert_restored_unchanged(user: User, runs: RunRecorder, secret: dict, state: str = "Ready") -> None:
     await asyncio.sleep(15)
     await user.until_state(state, "app")
     live = await user.live("Component", "app")
@@ -85,11 +85,11 @@ async def assert_deletable(user: User, runs: RunRecorder) -> None:
     assert (await user.client.get("/api/v1/namespaces/default/secrets")).json()["items"] == []
 
 
-async def test_an_install_and_a_rollback_continue_without_a_write_or_a_hook() -> None:
-    async with component_with_depender() as (user, runs, kubectl):
+async def test_undelete_after_an_install_or_a_rollback_keeps_generated_values_and_runs_no_hook() -> None:
+    async with app_required_by_another_component() as (user, runs, kubectl):
         secret = await begin_deletion(user, runs)
         assert "Undeleted: Component default/app is Ready" in await kubectl("component undelete app")
-        await assert_unchanged(user, runs, secret)
+        await assert_restored_unchanged(user, runs, secret)
 
         await user.patch("Component", "app", {"spec": {"values": {"version": 2}}})
         await user.until_state("Ready", "app")
@@ -97,12 +97,12 @@ async def test_an_install_and_a_rollback_continue_without_a_write_or_a_hook() ->
         await kubectl("component rollback app")
         secret = await begin_deletion(user, runs)
         await kubectl("aruba undelete component/app")
-        await assert_unchanged(user, runs, secret, "Pending/RolledBack")
+        await assert_restored_unchanged(user, runs, secret, "Pending/RolledBack")
         await assert_deletable(user, runs)
 
 
 async def test_undelete_continues_an_interrupted_run(tmp_path) -> None:
-    async with component_with_depender() as (user, runs, kubectl):
+    async with app_required_by_another_component() as (user, runs, kubectl):
         for step in count():
             secret, writes = await begin_deletion(user, runs), count()
 
@@ -116,14 +116,14 @@ async def test_undelete_continues_an_interrupted_run(tmp_path) -> None:
                 break
             await asyncio.sleep(5)
             await kubectl("component undelete app")
-            await assert_unchanged(user, runs, secret)
+            await assert_restored_unchanged(user, runs, secret)
         assert step > 8  # `step` is now the number of the command's writes, each of which was interrupted
         assert not list(tmp_path.rglob("*.json"))  # no journal file is left
         await assert_deletable(user, runs)
 
 
 async def test_undelete_restores_the_status_also_if_another_tool_creates_the_component_first() -> None:
-    async with component_with_depender() as (user, runs, kubectl):
+    async with app_required_by_another_component() as (user, runs, kubectl):
         secret = await begin_deletion(user, runs)
 
         async def create_component_first(method, request):
@@ -133,7 +133,7 @@ async def test_undelete_restores_the_status_also_if_another_tool_creates_the_com
 
         kubectl.before_write = create_component_first
         await kubectl("component undelete app")
-        await assert_unchanged(user, runs, secret)
+        await assert_restored_unchanged(user, runs, secret)
 
 
 async def test_a_deletion_that_an_older_operator_began_is_cancelled_too(user, runs) -> None:
@@ -184,7 +184,7 @@ async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion(us
 
 
 async def test_undelete_refuses_before_its_first_write() -> None:
-    async with component_with_depender() as (user, runs, kubectl):
+    async with app_required_by_another_component() as (user, runs, kubectl):
         await begin_deletion(user, runs)
         before = await user.live("Component", "app")
         for path in ("/status", "/secrets"):
@@ -239,7 +239,7 @@ async def test_a_parent_is_undeleted_with_its_child_and_their_cloud_objects() ->
         assert not {"arubacloud.com/mode", "arubacloud.com/suspend"} & {*live["metadata"]["annotations"]}
 
 
-async def test_an_object_that_its_component_prunes_needs_its_manifest_first() -> None:
+async def test_undelete_refuses_a_cloud_object_that_its_component_would_prune_again() -> None:
     async with both_operators() as (user, system):
         kubectl, manifests = Commands(user), [yaml.safe_dump(project()), yaml.safe_dump(vpc())]
         await user.apply(blueprint("app", *manifests), component("app"))

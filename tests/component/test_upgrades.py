@@ -10,7 +10,7 @@ from hooks.component.controllers.customize import CONFIG_POLL  # seconds between
 from hooks.component.model.names import CONFIG_DIGESTS, RESTART_POLICY
 from tests.support.component.app import WIDGET_GROUP, AppUser, job, manifest, widget
 from tests.support.component.plans import plan
-from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, roll_back
+from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, roll_back  # spec fields: history, 20 s timeout
 from tests.support.component.runs import hook_job, start_new_revision
 from tests.support.component.scenarios_protection import change_manifests, deploy, live_uid
 from tests.support.component.scenarios_transitions import create_owned_claim, reapply
@@ -49,7 +49,7 @@ async def pod_template(user: AppUser) -> Object:
 
 
 async def forget_rules_version(user: AppUser) -> None:
-    """Removes the field of the operation that older operators do not write."""
+    """Makes the running operation look as if an older operator had begun it, so that newer rules do not apply."""
     await user.set_status("Component", "app", operation={"rulesVersion": None})
 
 
@@ -114,7 +114,7 @@ async def test_a_workload_restarts_once_when_its_config_changes(user) -> None:
     assert await pod_template(user) == third
 
 
-async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(user) -> None:
+async def test_a_rolled_back_config_map_and_a_new_optional_secret_restart_the_workload(user) -> None:
     web, exempt = (
         workload(name, pod_using(config_map="conf", secret="late", optional=True)) for name in ("web", "exempt")
     )
@@ -134,7 +134,7 @@ async def test_config_of_a_rollback_and_an_optional_secret_restart_the_workload(
 
 
 @pytest.mark.quick
-async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_last(user) -> None:
+async def test_an_autoscaler_owns_the_replicas_while_it_is_in_the_manifests(user) -> None:
     await deploy(user, "app", workload("web", spec={"replicas": 4}))
     await change_manifests(user, "app", workload("web"), autoscaler("web"))
     assert (await spec_of(user))["replicas"] == 4
@@ -150,7 +150,7 @@ async def test_an_autoscaler_owns_the_replicas_from_its_first_upgrade_to_its_las
     assert (await spec_of(user))["replicas"] == 3
 
 
-async def test_an_autoscaler_outside_the_manifests_counts_as_long_as_it_exists(user) -> None:
+async def test_an_autoscaler_outside_the_manifests_owns_the_replicas_as_long_as_it_exists(user) -> None:
     await deploy(user, "app", workload("web", spec={"replicas": 2}), **WITH_QUICK_ROLLBACK)
     await user.apply(autoscaler("web"))
     await scale(user, "deployments", "web", replicas=6)
@@ -198,7 +198,7 @@ async def test_volumes_grow_and_a_rollback_keeps_their_size(user) -> None:
     assert after == {name: value for name, value in before.items() if name != "volumeClaimTemplates"}
 
 
-async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request(cluster, user) -> None:
+async def test_a_recreated_stateful_set_keeps_its_replicas_although_the_operator_is_killed(cluster, user) -> None:
     await deploy_scaled_database(user)
     kills = []
 
@@ -225,9 +225,11 @@ async def test_a_replacement_keeps_the_replicas_after_a_kill_at_any_request(clus
             marks=pytest.mark.quick,
             id="smaller",
         ),
-        pytest.param(database_stateful_set("2Gi", serviceName="other"), "a field cannot be changed", id="other field"),
+        pytest.param(database_stateful_set("2Gi", serviceName="other"), "a field cannot be changed", id="immutable"),
         pytest.param(
-            database_stateful_set("2Gi", minReadySeconds=5), "would reset a field in spec.ignoreFields", id="ignored"
+            database_stateful_set("2Gi", minReadySeconds=5),
+            "would reset a field in spec.ignoreFields",
+            id="ignoreFields",
         ),
         pytest.param(
             database_stateful_set("2Gi", updateStrategy={"rollingUpdate": {"partition": 1}}).replace(
@@ -265,12 +267,12 @@ async def test_volumes_grow_only_if_the_templates_do_not_depend_on_the_stateful_
 @pytest.mark.parametrize(
     "new_workload_options",
     [
-        pytest.param({"spec": RECREATE}, marks=pytest.mark.quick, id="no surge"),
-        pytest.param({"pod": pod_mounting("data")}, id="volume"),
-        pytest.param({"pod": {"hostNetwork": True}}, id="host port"),
+        pytest.param({"spec": RECREATE}, marks=pytest.mark.quick, id="Recreate strategy"),
+        pytest.param({"pod": pod_mounting("data")}, id="mounts a PVC"),
+        pytest.param({"pod": {"hostNetwork": True}}, id="host network"),
     ],
 )
-async def test_a_renamed_workload_does_not_wait_for_its_predecessor(user, new_workload_options) -> None:
+async def test_a_workload_is_pruned_early_if_its_successor_cannot_run_beside_it(user, new_workload_options) -> None:
     await deploy(user, "app", workload("old"), config_map("old"))
     await user.set_manifests(workload("new", ready_after="never", **new_workload_options))
     await user.until_gone("Deployment", "old")
@@ -289,11 +291,11 @@ async def test_a_renamed_workload_replaces_the_old_one_early_only_if_its_pods_ca
     await user.until_gone("Deployment", "old")
 
 
-@pytest.mark.parametrize("case", ["data", "kept", "delete order", "finalizer", "older operator"])
+@pytest.mark.parametrize("case", ["deletes PVCs", "orphan", "delete order", "finalizer", "older operator"])
 async def test_nothing_is_pruned_early_that_may_still_be_needed(user, case) -> None:
     old = {
-        "data": [database_stateful_set(**DELETES_CLAIMS)],
-        "kept": [workload("db", delete_policy="orphan")],
+        "deletes PVCs": [database_stateful_set(**DELETES_CLAIMS)],
+        "orphan": [workload("db", delete_policy="orphan")],
         "delete order": [workload("db", delete_order=1), config_map("first")],
         "finalizer": [workload("db"), widget("served")],
         "older operator": [workload("db")],
@@ -308,7 +310,7 @@ async def test_nothing_is_pruned_early_that_may_still_be_needed(user, case) -> N
         await forget_rules_version(user)
     await user.set_status("Deployment", "new", conditions=[{"type": "ReplicaFailure", "status": "True"}])
     await user.until_status("Error/Timeout")
-    assert await live_uid(user, "StatefulSet" if case == "data" else "Deployment", "db")
+    assert await live_uid(user, "StatefulSet" if case == "deletes PVCs" else "Deployment", "db")
 
 
 @pytest.mark.parametrize(("mode", "state"), [("WaitForFirstConsumer", "Ready"), ("Immediate", "Error/Timeout")])
@@ -327,7 +329,7 @@ async def test_a_namespace_of_a_chart_is_deleted_although_a_hook_ran_in_it(user)
     await user.until_gone("Namespace", "shop")
 
 
-async def test_only_a_pause_in_the_manifest_counts_as_ready(user) -> None:
+async def test_a_paused_deployment_is_ready_only_if_its_manifest_pauses_it(user) -> None:
     await user.deploy(workload("web", ready_after="never"), timeout="30s")
     await user.until_live("Deployment", "web")
     await user.patch("Deployment", "web", {"spec": {"paused": True}})

@@ -1,6 +1,7 @@
 """`probe --managed` checks databases and clusters. A simulated Kubernetes API stands in for the cloud's cluster.
 
-The probe's exit code is 0 if all is confirmed, and 1 after a contradiction.
+The probe's exit code is 0 if all is confirmed, and 1 after a contradiction. Assumptions about the cloud have keys
+such as `pods-reach`, which hooks/cli/probe/findings.py defines.
 """
 
 from __future__ import annotations
@@ -67,7 +68,7 @@ class CloudWithCluster(ProbedCloud):
         return Response(200, text=text, headers={"Content-Type": "application/json"}, request=request)
 
 
-async def test_all_assumptions_are_confirmed_in_time_and_no_output_shows_a_password_or_a_login(tmp_path, capsys):
+async def test_all_assumptions_are_confirmed_in_time_and_no_output_shows_a_password_or_a_token(tmp_path, capsys):
     cloud = CloudWithCluster(tmp_path)
     cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
     await cloud.set_kubeconfig()
@@ -113,7 +114,7 @@ async def test_the_probe_reports_shifted_dates_a_short_lived_kubeconfig_and_an_u
     assert cloud.assumptions_with("contradicted") == observations | {"date-stable": "another one for a DBaaSDatabase"}
 
 
-async def test_a_pod_that_fails_for_another_reason_proves_nothing(tmp_path):
+async def test_a_pod_whose_command_is_missing_does_not_show_that_the_database_is_unreachable(tmp_path):
     cloud = CloudWithCluster(tmp_path, exit_code=127)  # command not found
     await cloud.set_kubeconfig()
     assert (await cloud.probe("--managed"), "pods-reach" in cloud.assumptions_with("not tried")) == (0, True)
@@ -121,11 +122,10 @@ async def test_a_pod_that_fails_for_another_reason_proves_nothing(tmp_path):
 
 @pytest.mark.parametrize("start", range(0, 16, 4))
 @pytest.mark.sample(1)
-async def test_a_cleanup_after_a_kill_at_later_writes_leaves_nothing(tmp_path, start):
+async def test_a_cleanup_leaves_nothing_after_a_kill_at_a_write_to_a_database_or_cluster(tmp_path, start):
     first = ProbedCloud(tmp_path)
     await first.probe("--managed")
     paths = [write.url.path for write in first.writes]
-    # Every 16th write to a database or a cluster.
     for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][start::16]:
         cloud = ProbedCloud(tmp_path, kill_at)
         assert await cloud.probe("--managed") is None
@@ -146,7 +146,7 @@ async def test_a_probe_that_only_reads_confirms_what_existing_resources_show(tmp
 
 
 @pytest.mark.parametrize("year", [2031, 2060])
-def test_the_expiry_of_a_login_is_read_from_its_certificate(year):
+def test_the_expiry_of_a_kubeconfig_is_read_from_its_certificate(year):
     end = datetime(year, 3, 4, 5, 6, 7, tzinfo=UTC)
     pem = trustme.CA().issue_cert("admin.test", not_after=end).cert_chain_pems[0].bytes()
     assert login_expiry(RestConfig("", certificate=pem)) == end

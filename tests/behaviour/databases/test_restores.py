@@ -9,8 +9,8 @@ import pytest
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
-from tests.support.apply_and_delete import until_all_deleted
-from tests.support.checks import assert_no_rejected_writes
+from tests.support.apply_and_delete import until_all_deleted  # also checks the cloud for leftovers
+from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
 from tests.support.databases import allow_any_adoption, create_in_console, delete_in_console
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
@@ -96,7 +96,7 @@ async def test_a_restore_without_consent_blocks_the_deletion_of_its_backup_too()
 
 @pytest.mark.quick
 async def test_the_consent_of_another_database_does_not_count():
-    """The request has no target, so it would overwrite the database that has not agreed."""
+    """The request names only the backup, so it would overwrite the backup's own database, which has not agreed."""
     async with running_system() as system:
         await system.apply(database("other", allow_restore="undo"))
         await create_stack(system)
@@ -106,7 +106,7 @@ async def test_the_consent_of_another_database_does_not_count():
         assert await restore_requests(system) == []
 
 
-async def test_the_consent_of_a_database_of_the_same_name_on_another_server_does_not_count():
+async def test_the_consent_of_a_database_of_the_same_name_on_another_dbaas_does_not_count():
     async with running_system() as system:
         server = cloud_object("DBaaS", "second", kinds.subject("DBaaS", elasticIPReference=None)["spec"])
         namesake = cloud_object(
@@ -145,14 +145,13 @@ async def test_a_request_is_not_repeated_if_a_saved_manifest_says_that_it_was_ne
         await system.apply(restore())
         await until_object_has_reason(system, "MayHaveRun")
         meta = (await system.get(KIND, "undo"))["metadata"]
-        # The operator's records end with the object's UID.
-        not_sent_yet = f"none {meta['creationTimestamp']} {meta['uid']}"
+        not_sent_yet = f"none {meta['creationTimestamp']} {meta['uid']}"  # a create mark of this object
         await system.annotate(KIND, "undo", create_pending=not_sent_yet)
         await asyncio.sleep(LONG_WAIT)
         assert len(await restore_requests(system)) == 1
 
 
-async def test_a_restore_sends_nothing_while_the_server_is_busy():
+async def test_a_restore_sends_nothing_while_the_dbaas_is_busy():
     async with running_system() as system:
         await create_stack(system, allow_restore="undo")
         [server] = await system.resources("DBaaS")
@@ -186,7 +185,7 @@ async def test_a_restore_waits_some_seconds_if_the_cloud_shows_no_progress():
         assert 15 <= await system.seconds_until(system.all_active) < 40  # it waits 15 s for the DBaaS to become busy
 
 
-async def test_a_restore_fails_if_its_server_fails_while_it_runs():
+async def test_a_restore_fails_if_its_dbaas_fails_while_it_runs():
     async with running_system(timings=SLOW_RESTORE) as system:
         await create_stack(system, allow_restore="undo")
         await system.apply(restore())
@@ -241,15 +240,15 @@ async def test_a_rename_does_not_repeat_the_restore_although_the_consent_is_rena
         assert len(await restore_requests(system)) == 1
 
 
-@pytest.mark.parametrize("source", ["git", "early backup", "late backup", "backup with status"])
+@pytest.mark.parametrize("source", ["git", "backup before run", "backup after run", "backup with status"])
 @pytest.mark.sample(2)
 async def test_a_restored_cluster_does_not_repeat_the_restore(source):
     async with running_system() as first:
         await create_stack(first, allow_restore="undo")
-        saved = {"git": [*stack(allow_restore="undo"), restore()], "early backup": [*await first.objects(), restore()]}
+        saved = {"git": stack(allow_restore="undo"), "backup before run": await first.objects()}
         await first.apply(restore())
         await until_object_has_reason(first, "Available")
-        objects = saved.get(source) or await first.objects()
+        objects = [*saved[source], restore()] if source in saved else await first.objects()
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
             await allow_any_adoption(second)  # sets allow-adoption-in to "*" on the Namespace
@@ -261,7 +260,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source):
             assert len(await restore_requests(first)) == 1
 
 
-async def test_with_the_restore_policy_a_finished_restore_is_ready_again():
+async def test_with_the_adoption_policy_restore_a_finished_restore_is_ready_in_a_new_cluster():
     """The guide to restoring a cluster waits until all objects are Ready."""
     async with running_system() as first:
         await run_restore(first)

@@ -83,9 +83,9 @@ async def test_a_child_that_must_be_kept_blocks_the_whole_deletion(parent: str, 
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("where", ["namespace", "everywhere"])
+@pytest.mark.parametrize("where", ["namespace", "operator"])
 async def test_the_protection_of_a_namespace_or_of_all_objects_blocks_a_deletion(where: str) -> None:
-    async with running_system(environ={"ARUBA_DELETION_PROTECTION": "true"} if where == "everywhere" else {}) as system:
+    async with running_system(environ={"ARUBA_DELETION_PROTECTION": "true"} if where == "operator" else {}) as system:
         await system.apply(*kinds.prerequisites("VPC"))
         vpc = kinds.subject("VPC")
         vpc["metadata"]["namespace"] = "team-b"
@@ -132,7 +132,7 @@ async def test_orphan_releases_an_object_without_credentials(kind: str) -> None:
 
 @pytest.mark.parametrize("forbidden", ["namespaces", "customresourcedefinitions"])
 async def test_a_missing_permission_blocks_a_deletion_until_the_object_is_orphaned(forbidden: str) -> None:
-    """An old role lacks the permission to read the Namespace or CRD. The message says so, and nothing is deleted."""
+    """The operator lacks the permission to read the Namespace or CRD. The message says so, and nothing is deleted."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, "VPC")
         since = await last_call_number(system)
@@ -147,12 +147,12 @@ async def test_a_missing_permission_blocks_a_deletion_until_the_object_is_orphan
 
 
 @pytest.mark.quick
-async def test_a_deletion_waits_while_kubernetes_denies_its_lists() -> None:
+async def test_a_deletion_waits_while_the_operator_may_not_list_objects_by_label() -> None:
     async with running_system(timings=REALISTIC) as system:
         await system.apply(project(), vpc())
         await asyncio.sleep(5.2)  # the resource is ready in the cloud, but the object does not show it yet
         assert (await system.status("VPC", "net-a"))["phase"] == "Provisioning"
-        injection = forbid(system, has_label_selector)  # lists with a label selector
+        injection = forbid(system, has_label_selector)
         await system.delete("VPC", "net-a")
         await asyncio.sleep(90)
         item = await system.get("VPC", "net-a")

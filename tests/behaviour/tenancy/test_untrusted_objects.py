@@ -37,7 +37,7 @@ async def apply_forged_dependent(system: System, kind: str, target_kind: str, **
     item["metadata"] |= {"labels": await forged_labels(system, target_kind), "finalizers": ["example.com/stay"]}
     await system.apply(item)
     uid = (await until_subject_has_reason(system, kind, "Suspended", UNTRUSTED))["metadata"]["uid"]
-    # The operator's records end with the object's UID.
+    # The values of the operator's own annotations end with the object's UID.
     forged = annotations_patch(create_pending=f"{format_time(system.clock.now())} {uid}", created_id=f"abc {uid}")
     await system.patch(kind, kinds.name(kind), forged, UNTRUSTED)
     await asyncio.sleep(2)
@@ -56,7 +56,7 @@ async def test_descendants_without_a_resource_block_no_deletion(policy: str, pro
         assert ["deletionTimestamp" in item["metadata"] for item in await system.objects()] == [deleted] * 2
 
 
-async def test_a_server_that_was_never_created_does_not_use_an_address() -> None:
+async def test_a_server_that_was_never_created_does_not_use_an_elastic_ip() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "ElasticIP")
         await apply_forged_dependent(system, "CloudServer", "ElasticIP")
@@ -80,11 +80,11 @@ async def test_a_server_does_not_count_as_the_user_of_an_address_that_it_may_not
         await assert_unused(system)
 
 
-async def test_a_child_stays_protected_after_its_grant_is_withdrawn_and_an_invalid_value_is_reported() -> None:
+async def test_an_invalid_protection_value_protects_a_child_that_may_no_longer_refer_to_its_owner() -> None:
     async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
         await system.annotate("Namespace", "default", allow_references_from="guest")
         await system.apply_until_active(in_namespace(await kinds.create_prerequisites(system, "VPC"), "guest"))
-        await system.annotate("Namespace", "default", allow_references_from=None)  # withdraws the grant
+        await system.annotate("Namespace", "default", allow_references_from=None)
         await system.annotate("VPC", "shop", namespace="guest", deletion_protection="nope")
         await system.delete("Project", "shop")
         message = (await until_subject_has_reason(system, "Project", "DeletionBlocked"))["status"]["message"]
@@ -140,9 +140,9 @@ async def test_large_objects_with_the_label_of_an_address_do_not_stop_its_update
     async with running_system(environ={"ARUBA_BODY_LIMIT": str(2**20)}) as system:  # eight objects exceed it
         await kinds.create_subject(system, "ElasticIP")
         item = in_namespace(kinds.subject("CloudServer"), UNTRUSTED)
-        item["metadata"] |= annotations_patch(suspend="true", ballast="x" * 200_000)["metadata"]  # ballast is padding
+        item["metadata"] |= annotations_patch(suspend="true", padding="x" * 200_000)["metadata"]
         item["metadata"]["labels"] = await forged_labels(system, "ElasticIP")
-        await system.apply(*({**item, "metadata": {**item["metadata"], "name": f"fat-{n}"}} for n in range(8)))
+        await system.apply(*({**item, "metadata": {**item["metadata"], "name": f"large-{n}"}} for n in range(8)))
         await asyncio.sleep(5)
         await system.patch("ElasticIP", "shop", {"spec": {"tags": ["edited"]}})
         await asyncio.sleep(10)
@@ -153,11 +153,11 @@ async def test_untrusted_objects_do_not_displace_the_real_user_of_an_address_fro
     async with running_system() as system:
         await kinds.create_prerequisites(system, "CloudServer")
         item, labels = in_namespace(kinds.subject("CloudServer"), UNTRUSTED), await forged_labels(system, "ElasticIP")
-        # Sizes of the annotations, which fill a call to its limit.
+        # Sizes of the annotations, which fill a webhook call to its limit.
         for number, size in enumerate((120_000, 120_000, 8000, 4000, 2000, *[0] * 20)):
-            named = {"name": f"fat-{number}", "labels": labels}
-            ballast = annotations_patch(suspend="true", ballast="x" * size)["metadata"]
-            await system.apply({**item, "metadata": item["metadata"] | ballast | named})
+            named = {"name": f"large-{number}", "labels": labels}
+            padding = annotations_patch(suspend="true", padding="x" * size)["metadata"]
+            await system.apply({**item, "metadata": item["metadata"] | padding | named})
         await system.apply(in_namespace(kinds.subject("CloudServer"), "team"))
         await until_subject_has_reason(system, "CloudServer", "Available", namespace="team")
         await asyncio.sleep(5)
@@ -166,14 +166,14 @@ async def test_untrusted_objects_do_not_displace_the_real_user_of_an_address_fro
 
 
 @pytest.mark.parametrize(("allowed", "kept"), [("another-project", False), ("*", True)])
-async def test_annotations_without_a_status_count_only_if_their_author_may_adopt(allowed: str, kept: bool) -> None:
-    """The object in the other Namespace is too large for a call, so it never gets a status."""
+async def test_an_object_without_a_status_keeps_a_resource_only_if_it_may_adopt_it(allowed: str, kept: bool) -> None:
+    """The object in the other Namespace is too large for a webhook call, so only its annotations name the resource."""
     async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "namespace", "ARUBA_BODY_LIMIT": str(2**16)}) as system:
         [project] = (await create_orphaned_resources(system, kinds.subject("Project"))).values()
         await system.annotate("Namespace", "default", allow_adoption_in=project)
         await system.apply_until_active(with_resource_id(kinds.subject("Project"), project, delete_policy="delete"))
         await system.apply(
-            with_resource_id(in_namespace(kinds.subject("Project"), UNTRUSTED), project, ballast="x" * 2**16)
+            with_resource_id(in_namespace(kinds.subject("Project"), UNTRUSTED), project, padding="x" * 2**16)
         )
         await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=allowed)
         uid = (await system.get("Project", "shop", UNTRUSTED))["metadata"]["uid"]
@@ -188,7 +188,7 @@ async def test_annotations_without_a_status_count_only_if_their_author_may_adopt
 async def test_a_forged_user_label_does_not_stop_a_schedule_from_deleting_an_old_copy() -> None:
     async with running_system() as system:
         await schedules.create_schedule(system, schedules.schedule(kind="Snapshot", keep=1))
-        await schedules.run_on_july_days(system, 2)
+        await schedules.run_on_july_days(system, 2)  # the nightly run of 2 July
         [old] = await system.list("Snapshot")
         untrusted_volume = with_annotations(in_namespace(kinds.subject("BlockStorage"), UNTRUSTED), suspend="true")
         untrusted_volume["metadata"]["labels"] = {user_label(old["metadata"]["uid"]): "true"}
@@ -197,7 +197,7 @@ async def test_a_forged_user_label_does_not_stop_a_schedule_from_deleting_an_old
         assert await schedules.copy_names(system, "Snapshot") == schedules.copy_names_of_days(3)
 
 
-async def test_a_rename_does_not_write_to_an_object_that_only_has_the_label() -> None:
+async def test_a_rename_does_not_write_to_an_object_that_only_has_forged_labels() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, "ElasticIP")
         await apply_forged_dependent(system, "CloudServer", "ElasticIP")

@@ -79,7 +79,7 @@ async def test_the_command_serves_cuts_connections_and_stops(tmp_path: Path) -> 
 
 
 @pytest.mark.real_time
-async def test_unusable_timings_are_named(tmp_path: Path) -> None:
+async def test_a_missing_timings_file_is_named_in_the_error(tmp_path: Path) -> None:
     async with running_simulator("--timings", str(tmp_path / "none.yaml")) as process:
         _, log = await process.communicate()
     assert process.returncode == 2

@@ -67,7 +67,7 @@ def test_the_guide_about_other_operators_can_be_followed(reader: GuideReader) ->
     cloudnative_pg.follow_guide(reader)
 
 
-def test_the_guide_to_the_environment_can_be_followed(reader: GuideReader) -> None:
+def test_the_guide_to_a_server_and_its_application_can_be_followed(reader: GuideReader) -> None:
     page = "docs/together/environment.md"
     reader.follow_page(page, "1.", "2.", "Check")
     assert reader.run("kubectl get aruba").count(" Active ") == 9  # all cloud objects of the page

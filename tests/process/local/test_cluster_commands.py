@@ -23,7 +23,7 @@ COMPOSITE_CONTROLLERS = "compositecontrollers.metacontroller.k8s.io"
 
 @pytest.fixture(scope="module")
 def local(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LocalModeProcess]:
-    """Without a Metacontroller, so that objects stay as they were applied."""
+    """Runs local mode without a Metacontroller, so that objects stay as they were applied."""
     with running_local_mode(tmp_path_factory.mktemp("local"), "--metacontroller", "external") as local:
         local.kubectl("apply", "-f", "-", text=PROJECT)
         local.kubectl("apply", "-f", "-", text=VPC_WITH_FINALIZER)
@@ -82,7 +82,7 @@ def test_why_lists_no_other_kinds_if_the_kind_is_given(monkeypatch: pytest.Monke
     assert main(["why", "vpc/net-a"]) == 0
 
 
-def test_release_accepts_every_name_and_needs_yes(local: LocalModeProcess, capsys: pytest.CaptureFixture[str]) -> None:
+def test_release_accepts_aliases_and_needs_yes(local: LocalModeProcess, capsys: pytest.CaptureFixture[str]) -> None:
     """Must be the last test of this module, since it installs and removes the CompositeControllers."""
     for word in ("VPC", "vpc", "vpcs", "aruvpc", "vpcs.arubacloud.com"):
         assert main(["release", word, "net-a", "--force"]) == 0

@@ -85,8 +85,7 @@ def test_client_certificates_are_required(tmp_path, start_serve, tls_version):
     assert status(other_ca, FIRST_TOKEN) not in (0, 401)
 
 
-def test_large_and_deeply_nested_bodies_are_rejected(start_serve):
-    """The process answers with an error and keeps running."""
+def test_large_and_deeply_nested_bodies_are_rejected_and_the_process_keeps_running(start_serve):
     serve = start_serve(ARUBA_BODY_LIMIT="2000")
     serve.wait_until_serving()
     deep = b'{"parent": ' + b'{"a":' * 300 + b"1" + b"}" * 301  # deeper than MAX_DEPTH, which is 200

@@ -55,7 +55,7 @@ async def test_the_estimate_is_compared_with_the_limit(limit, level, text):
 
 
 @pytest.mark.parametrize(("controller", "limit"), [({"spec": {"parentResource": {}}}, "1Gi"), (WITH_TOKEN, None)])
-async def test_no_secret_is_read_without_a_reference_to_one_or_without_a_limit(controller, limit):
+async def test_no_secret_is_read_without_a_secret_ref_or_without_a_memory_limit(controller, limit):
     cluster = ClusterWithSecrets(controller | {"spec": controller["spec"] | {"resources": [{"resource": "in/valid"}]}})
     assert (await check_memory(cluster, metacontroller(limit), OperatorSetup(ARUBA))).level == "ok"
     assert cluster.reads == 0

@@ -22,7 +22,7 @@ ZEROS = gzip.compress(bytes(MIB)) * 400
 
 
 def header(content=b"", **fields):
-    """Returns one header that can claim anything, as a member of a gzip file."""
+    """Returns a gzipped tar header with this content. Its fields, such as `size`, need not match the content."""
     block = tar_entry("x", **{"size": len(content), **fields}).tobuf(tarfile.GNU_FORMAT)
     return gzip.compress(block + content + bytes(-len(content) % 512))
 
@@ -33,13 +33,13 @@ HOSTILE = {
     "device": (pack({}, tar_entry("a", type=tarfile.CHRTYPE)), "is a device"),
     "sparse": (header(type=tarfile.GNUTYPE_SPARSE), "sparse file"),
     "sparse by pax": (pack({}, tar_entry("a", pax_headers={"GNU.sparse.major": "1"})), "sparse file"),
-    "absolute": (pack({"/a": ""}), "not a valid path"),
+    "absolute path": (pack({"/a": ""}), "not a valid path"),
     "parent folder": (pack({"a/../../b": ""}), "not a valid path"),
     "parent folder by pax": (pack({}, tar_entry("a", pax_headers={"path": "../a"})), "not a valid path"),
     "null in a path": (pack({}, tar_entry("a", pax_headers={"path": "a\0b"})), "not a valid path"),
     "no name": (pack({".": ""}), "not a valid path"),
     "long path": (pack({"a" * 1025: ""}), "more than 1024 characters"),
-    "twice": (pack({"a": "1", "./a": "2"}), "'a' is in the archive twice, with different content"),
+    "file twice": (pack({"a": "1", "./a": "2"}), "'a' is in the archive twice, with different content"),
     "CRD twice": (pack(CHART | {"c/crds/a": "1", "./c/crds/a": "2"}), "twice"),
     "subchart twice": (pack(CHART | {"c/charts/a.tgz": "1", "./c/charts/a.tgz": "2"}), "twice"),
     "other fields in Chart.yaml": (pack(CHART | {"./c/Chart.yaml": "version: 1"}), "twice"),
@@ -48,9 +48,9 @@ HOSTILE = {
     "link as values": (pack(CHART, tar_entry("c/prod.yaml", type=tarfile.LNKTYPE)), "is a link"),
     "link beside a chart": (pack(CHART, tar_entry("d/a", type=tarfile.SYMTYPE)), "is a link"),
     "parent folder on Windows": (pack(CHART | {"c\\..\\a": ""}), "not a valid path"),
-    "no end": (gzip.compress(UNCOMPRESSED[:1024]), "damaged"),  # 1024 bytes are the first entry
+    "no end marker": (gzip.compress(UNCOMPRESSED[:1024]), "damaged"),  # 1024 bytes are the first entry
     "file and folder": (pack({"a/b/c": "", "a.b": "", "a": ""}), "a file and a folder"),
-    "bomb": (header(size=399 * MIB) + ZEROS, "larger than 300 MiB"),
+    "gzip bomb": (header(size=399 * MIB) + ZEROS, "larger than 300 MiB"),
     "huge pax header": (header(type=tarfile.XHDTYPE, size=200 * MIB) + ZEROS, "has a header of"),
     "huge name": (header(type=tarfile.GNUTYPE_LONGNAME, size=200 * MIB) + ZEROS, "has a header of"),
     "chain of headers": (header(type=tarfile.XHDTYPE) * 10 + VALID_ARCHIVE, "damaged"),
@@ -83,11 +83,11 @@ def test_an_archive_with_a_global_header_of_git_and_several_gzip_members_is_unpa
     assert unpack(data) == {"a": b"1", "b": b"2"}
 
 
-def test_identical_repeats_are_accepted_and_backslashes_are_kept_outside_a_chart():
+def test_identical_duplicate_files_are_accepted_and_backslashes_are_kept_outside_a_chart():
     assert unpack(pack({"a": "1", "./a": "1", "b\\c": ""})) == {"a": b"1", "b\\c": b""}
 
 
-def test_packed_subcharts_share_one_limit_which_ends_the_work():
+def test_packed_subcharts_share_one_size_limit_and_unpacking_stops_at_it():
     def chart(**subcharts):
         return pack(CHART | {"c/big": bytes(MIB)} | {f"c/charts/{name}.tgz": data for name, data in subcharts.items()})
 

@@ -1,4 +1,4 @@
-"""The setting http-sources."""
+"""The setting http-sources, which lists the URLs from which Components may download their files."""
 
 from __future__ import annotations
 

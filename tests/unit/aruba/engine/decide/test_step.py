@@ -22,17 +22,17 @@ EXISTING_STATES = {
     ResourceState.DELETING,
 }
 RESIZE, RETAG = PendingChange(UPDATE, ("sizeGB",), "digest-a"), PendingChange(UPDATE, ("tags",), "digest-b")
-WRONG_PARENT = Violation("ProjectMustMatchCloud", "text")
+WRONG_PARENT = Violation("ProjectMustMatchCloud", "text")  # the cloud shows the resource in another project
 
 
 def volume(
     annotations: dict[str, str] | None = None,
     spec: dict[str, Any] | None = None,
-    ready: str = "Updating",
+    ready_reason: str = "Updating",
     **status: Any,
 ) -> ObjectUnderTest:
-    """Returns an existing volume whose condition Ready has the reason `ready` for the current generation."""
-    ready_now = {"type": "Ready", "status": "False", "reason": ready, "observedGeneration": 1}
+    """Returns an existing volume whose condition Ready has the reason `ready_reason` for the current generation."""
+    ready_now = {"type": "Ready", "status": "False", "reason": ready_reason, "observedGeneration": 1}
     full_status = {
         "phase": "Active",
         "resourceID": "thing-id",
@@ -72,7 +72,7 @@ def test_rules_for_a_creation_apply_only_before_a_creation(cloud: ResourceState)
     )
 
 
-def test_for_an_existing_resource_only_fields_of_the_next_call_are_checked() -> None:
+def test_for_an_existing_resource_only_fields_of_the_next_change_are_validated() -> None:
     item = volume(spec={"billingPeriod": "Month", "tags": ["web"]})  # both are invalid: the tag is too short
     assert violated_rules(item) == []
     assert violated_rules(item, Diff(changes=(RESIZE,))) == []
@@ -88,7 +88,7 @@ def test_rules_about_references_always_apply() -> None:
         assert violated_rules(item, cloud=cloud) == ["ProjectReferenceRequired"]
 
 
-def test_values_of_reported_drift_are_not_checked() -> None:
+def test_a_field_is_not_validated_if_its_drift_is_only_reported() -> None:
     item = volume(spec={"tags": ["web"]})  # the tag is too short
     assert violated_rules(item, Diff(drift=(RETAG,))) == []
     assert violated_rules(item, Diff(changes=(RETAG,))) == ["TagsFit"]
@@ -139,7 +139,7 @@ def test_a_backoff_applies_only_to_the_change_that_caused_it(
 
 # `lastChange` has the digest of a change, and then "taken" if the cloud accepted it, or "refused".
 @pytest.mark.parametrize(("value", "due"), [("taken", False), ("refused", True)])
-def test_a_new_generation_repeats_a_change_only_if_it_was_rejected(value: str, due: bool) -> None:
+def test_a_new_generation_repeats_a_change_only_if_the_cloud_rejected_it(value: str, due: bool) -> None:
     """An accepted change is not sent again when another field is edited. A rejected change is, because the rejection
     concerned the old spec, and other changes wait behind it.
     """
@@ -171,7 +171,7 @@ IS_SENT_AGAIN = {
 @pytest.mark.parametrize("reason", IS_SENT_AGAIN)
 def test_an_accepted_change_is_awaited_only_while_the_status_reports_it(reason: str) -> None:
     """With another reason in the status, the user cannot see that the operator waits, so it sends the change again."""
-    item = volume(ready=reason, lastChange="digest-a", nextAttemptTime=time_ago(seconds=-30))
+    item = volume(ready_reason=reason, lastChange="digest-a", nextAttemptTime=time_ago(seconds=-30))
     assert situation(item, RESIZE).retry_due is IS_SENT_AGAIN[reason]
 
 
