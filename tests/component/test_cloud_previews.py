@@ -1,4 +1,4 @@
-"""`plan`, `remove` and `rollback --dry-run` pass the cloud objects of a Component to the cloud's checks."""
+"""`plan`, `remove` and `rollback --dry-run` also run the Aruba operator's plan for a Component's cloud objects."""
 
 from __future__ import annotations
 
@@ -122,7 +122,7 @@ async def test_remove_is_not_blocked_by_a_dependent_resource_that_it_deletes_too
         assert "4 to destroy" in await Commands(platform.user)("component remove app --dry-run")
 
 
-async def test_a_user_who_sees_less_than_the_operator_is_not_stopped(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_previews_work_for_a_user_with_access_to_only_one_namespace(monkeypatch: pytest.MonkeyPatch) -> None:
     async with running_with_cloud(monkeypatch) as platform:
         user = platform.user
         assert await deploying.deploy(user, deploying.packed_manifests(PROJECT, disk())) == 0

@@ -39,7 +39,7 @@ async def add_pod(user: AppUser, owner: Object, status: Object, labels: Object |
     await user.set_status("Pod", "pod-0", **status)
 
 
-async def test_the_history_names_the_chart_and_what_changed_but_no_value(user) -> None:
+async def test_the_history_names_the_chart_and_the_changed_keys_but_not_their_values(user) -> None:
     page = config_map("a", text="{{ .Values.image.tag }}")
     for number, word in enumerate(("first-word", "other-word"), 1):
         if number > 1:  # both changes below must arrive as one revision
@@ -140,7 +140,7 @@ async def test_why_names_a_pod_that_must_be_deleted(user, kind, strategy, pod_re
     assert ("kubectl delete pod/pod-0 -n default" in await Commands(user)("component why app")) == advised
 
 
-async def test_a_denial_by_a_policy_gets_no_advice_to_replace_the_object(cluster, user) -> None:
+async def test_a_denial_by_an_admission_policy_gets_no_advice_to_replace_the_object(cluster, user) -> None:
     await user.install(config_map("a"))
     denial = "ValidatingAdmissionPolicy 'p' with binding 'b' denied request: text is immutable"
     refuse(cluster, "PATCH", "/configmaps", 422, denial)

@@ -38,14 +38,14 @@ async def test_a_new_password_reaches_the_application_which_is_deleted_before_it
 
 # `first` is what is deleted first: the Project object, or the managed cluster in the cloud's console.
 @pytest.mark.parametrize("first", [pytest.param("Project", marks=pytest.mark.sample(0)), "console"])
-async def test_the_deletion_ends_if_somebody_deletes_the_cluster_first(first: str) -> None:
+async def test_the_component_is_deleted_although_its_cluster_was_deleted_first(first: str) -> None:
     async with running_platform() as platform:
         (cluster, user, system), _ = platform, await platform.new_cluster()
         await user.apply(MANIFESTS.read_text())
         await platform.until_ready()
         cluster.net.cut("kaas.test")  # the managed cluster's API server becomes unreachable
         await (delete_in_console(system, "KaaS") if first == "console" else user.delete(first, "shop"))
-        assert await platform.remove() < 900  # seconds
+        assert await platform.remove() < 900  # seconds until the deleted Component is gone
         await assert_no_leftovers(system)
 
 

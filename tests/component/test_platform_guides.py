@@ -97,7 +97,7 @@ async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
 
 
 @pytest.mark.sample(0)
-async def test_a_changed_password_is_kept_although_the_source_has_its_secret() -> None:
+async def test_a_reapply_keeps_a_changed_password_although_the_manifests_contain_its_secret() -> None:
     (annotation,) = re.findall(r"```yaml\n(.*)\n```", (REPO_ROOT / "docs/cloud/with-gitops.md").read_text())
     async with running_platform() as platform:
         await platform.new_cluster()

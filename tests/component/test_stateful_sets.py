@@ -76,16 +76,16 @@ REPLACEMENTS = {
     "only Pods remain": (db(1), db(1), (), range(3), range(3)),
     "no record": (db(1), db(1), range(3), range(1), range(3)),  # the inventory entry lacks `statefulSet`
     "no status": (db(1), db(1), range(3), (), range(3)),  # the Component is created again
-    "lowered in the manifest": (db(3), db(2), range(3), range(3), range(2)),
+    "replicas lowered in the manifest": (db(3), db(2), range(3), range(3), range(2)),
     "lowered, but scaled up unseen": (db(3), db(2), range(4), range(4), range(4)),
     "a PVC of an earlier scale-down": (db(2), db(2), (0, 1, 7), range(2), range(2)),
-    "a gap and a copy": (db(1), db(1), (0, 3, 2024), (), range(4)),  # data-db-2024 is a manual copy, not a replica
+    "a gap and a copied PVC": (db(1), db(1), (0, 3, 2024), (), range(4)),  # data-db-2024 belongs to no replica
     "replicas removed from the manifest": (db(3), DB_WITHOUT_REPLICAS, range(3), range(3), range(3)),
     "replaced by an older operator": (RETAINING_DB, RETAINING_DB, (), (), range(3)),
     "another first ordinal": (db(2, start=5), db(2, start=5), range(5, 8), (), range(5, 8)),
-    "moved unseen": (db(2), db(2), (4, 5), (4, 5), range(4, 6)),
+    "ordinals shifted unseen": (db(2), db(2), (4, 5), (4, 5), range(4, 6)),
     "the first replica is lost": (db(2), db(2), (1, 2), (1, 2), range(3)),
-    "moved in the manifest": (db(2), db(2, start=1), range(2), range(2), range(1, 3)),
+    "ordinals shifted in the manifest": (db(2), db(2, start=1), range(2), range(2), range(1, 3)),
     "retained, without replicas": (database_stateful_set(), database_stateful_set(), range(5), range(3), range(3)),
     "retained, with replicas": (RETAINING_DB, RETAINING_DB, range(3), range(3), range(1)),
 }
@@ -131,7 +131,7 @@ async def test_a_scale_down_that_no_pass_has_seen_is_not_undone(user) -> None:
     assert await ordinals(user) == range(2)
 
 
-async def test_nothing_is_created_while_a_listing_fails(cluster, user) -> None:
+async def test_the_stateful_set_is_not_created_while_the_pvcs_cannot_be_listed(cluster, user) -> None:
     await deploy(user, "app", db(replicas=1))
     await create_claims_and_pods(user, claims=range(3))
     await suspend(user)
@@ -141,7 +141,7 @@ async def test_nothing_is_created_while_a_listing_fails(cluster, user) -> None:
     assert (len(outage.requests), await ordinals(user)) == (3, range(3))
 
 
-async def test_kept_replicas_are_no_drift(user) -> None:
+async def test_scaling_is_no_drift_if_the_manifest_has_no_replicas(user) -> None:
     await deploy(user, "app", DB_WITHOUT_REPLICAS, annotations={"drift": "correct"})
     await scale(user, "statefulsets", "db", replicas=3)
     before = (await user.inventory_entry("db"))["lastAppliedAt"]
@@ -159,7 +159,7 @@ async def test_an_autoscaler_outside_the_manifests_keeps_the_recorded_replicas_o
     assert await ordinals(user) == range(3)
 
 
-async def test_without_the_permission_to_list_the_claims_are_retained_until_surplus_pods_are_gone(user) -> None:
+async def test_pvcs_that_the_operator_may_not_list_are_retained_until_surplus_pods_are_gone(user) -> None:
     async def when_scaled() -> str:
         return (await spec_of(user))["persistentVolumeClaimRetentionPolicy"]["whenScaled"]
 
@@ -189,7 +189,7 @@ async def test_no_update_policy_resets_replicas_that_the_manifest_lacks(user, po
     assert await ordinals(user) == range(3)
 
 
-async def test_the_end_of_an_autoscaler_or_of_a_rollback_is_no_scale_down(user) -> None:
+async def test_removing_an_autoscaler_or_upgrading_after_a_rollback_does_not_scale_down(user) -> None:
     await deploy(user, "app", db(replicas=2), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", db(replicas=3), autoscaler("db", "StatefulSet"))
     await scale(user, "statefulsets", "db", replicas=5)
@@ -216,7 +216,7 @@ async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
 
 
 @pytest.mark.quick
-async def test_a_rollback_in_the_middle_of_a_growth_keeps_replicas_and_size(user) -> None:
+async def test_a_rollback_during_a_re_creation_for_larger_volumes_keeps_replicas_and_size(user) -> None:
     await deploy(user, "app", db(replicas=2), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", db(replicas=4))
     await create_claims_and_pods(user, claims=range(4))

@@ -12,7 +12,7 @@ from hooks.aruba.manifests.admission import admission_warnings, warning_rules
 from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.model.annotations import RESOURCE_ID, RESOURCE_NAME
 from hooks.aruba.model.groups import GROUPS
-from hooks.aruba.model.marks import USER_DATA
+from hooks.aruba.model.marks import USER_DATA  # the type of a Secret with the user data of a server
 from hooks.aruba.names import ACCOUNT, NAMESPACE  # of the operator; ACCOUNT is its ServiceAccount
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient, Response
@@ -48,7 +48,7 @@ def count_warnings(response: Response, old: Any = None) -> int:
     return len(texts)
 
 
-async def test_other_names_tags_and_impossible_values_cause_a_warning_and_stay_valid(cluster: ControlPlane) -> None:
+async def test_names_tags_and_values_that_the_cloud_refuses_only_cause_a_warning(cluster: ControlPlane) -> None:
     # The name is too short for the cloud, and one tag has a space.
     wrong = cloud_object("Project", "db", {"tags": ["fine", "a b"]})
     async with cluster.client() as kube:
@@ -90,7 +90,7 @@ async def _check_impossible_values(kube: AsyncClient) -> None:
     assert (await kube.delete(f"{url}/sample")).is_success
 
 
-async def test_a_cluster_keeps_its_pools_by_name_and_its_version_only_goes_up(cluster: ControlPlane) -> None:
+async def test_a_kaas_refuses_duplicate_node_pools_and_a_lower_version(cluster: ControlPlane) -> None:
     url = f"{API}/namespaces/default/kaases"
     async with cluster.client() as kube:
         await install(kube)
@@ -162,7 +162,7 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(
             await system.kube.delete(f"{rbac_url}/{item['kind'].lower()}s/{name_of(item)}")
 
 
-async def test_a_patch_applies_only_if_the_object_matches_the_webhook_call(cluster: ControlPlane) -> None:
+async def test_a_patch_based_on_a_forged_copy_of_the_object_fails(cluster: ControlPlane) -> None:
     async with cluster.client() as kube:
         await install(kube)
         await check_conditional_patch(kube, SystemClock())

@@ -63,7 +63,7 @@ QUIRKS = [
     ("second-associate", {"refuseSecondAssociate": True}),
     ("incremental", {"incrementalNeedsFull": True}),
 ]
-"""Pairs of the key of an assumption and a quirk that contradicts it."""
+"""A key of ASSUMPTIONS, and a quirk that contradicts it. hooks/fakes/aruba_cloud/quirks.py defines the quirks."""
 MANAGED_QUIRKS = [
     ("dbaas-network", {"hiddenNetworking": True}),
     *(("date-form", {"flatDates": value}) for value in ("seconds", "noZone", "null")),
@@ -192,7 +192,7 @@ async def test_the_simulator_confirms_every_assumption_and_the_report_is_anonymo
 
 
 @pytest.mark.quick
-async def test_the_probe_only_reads_by_default_and_a_trial_leaves_other_projects_alone(tmp_path):
+async def test_the_probe_only_reads_by_default_and_with_the_option_network_changes_no_other_project(tmp_path):
     cloud = ProbedCloud(tmp_path)
     foreign = await make_foreign_project(cloud.http)  # a project with resources that the probe has not made
     before, sent = await cloud.resources(), len(cloud.writes)
@@ -225,7 +225,7 @@ async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
 
 
-async def test_a_cleanup_clears_a_default_flag_that_the_cloud_does_not_show(tmp_path):
+async def test_a_cleanup_deletes_a_default_vpc_although_the_cloud_omits_its_default_flag(tmp_path):
     quirks = {"firstVpcDefault": True, "omitted": [{"kind": "VPC", "member": "properties.default"}]}
     cloud = await cloud_with_quirks(tmp_path, quirks, kill_at=2)  # after the project and the VPC
     await cloud.probe("--network")  # killed, so that its resources stay
@@ -301,7 +301,7 @@ def test_an_anonymized_response_keeps_its_structure_but_no_names_or_ids():
 
 
 async def test_the_simulator_can_replay_a_report(tmp_path):
-    """With PROBE_REPORT, this is the report of a real account. A failure shows where the simulator lacks a quirk."""
+    """The variable PROBE_REPORT may name the report of a real account. A failure shows what the simulator lacks."""
     if not (file := os.environ.get("PROBE_REPORT")):
         cloud = await cloud_with_quirks(
             tmp_path, {"serverLinks": "noVolumes", "uniqueNames": False, "deletedRead": 403}

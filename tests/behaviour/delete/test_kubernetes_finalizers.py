@@ -115,7 +115,7 @@ async def assert_new_replica_finalizes(system: System, kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None:
-    """`kubectl replace` removed the finalizer, and the operator sees that late. No resource is left behind."""
+    """The Project is deleted before the operator sees that its child lost the finalizer. No resource is left."""
     async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:  # events come 3 s late
         await kinds.create_subject(system, kind)
         await asyncio.sleep(10)
@@ -126,7 +126,7 @@ async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None
 
 
 async def test_the_finalizer_of_another_metacontroller_controller_is_not_ours() -> None:
-    """That controller may release the child at once, which would leave its resource behind."""
+    """That controller may remove its finalizer from the VPC at once, which would leave the cloud resource behind."""
     foreign_finalizer, name = "metacontroller.io/decoratorcontroller-backup", kinds.name("VPC")
     async with running_system(delivery=DelayedEvents(3, PLURALS["VPC"])) as system:
         await kinds.create_subject(system, "VPC")

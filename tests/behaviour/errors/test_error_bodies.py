@@ -41,31 +41,31 @@ def body_with_keys(field: str = "field", message: str = "message") -> bytes:
 MANY_ERRORS = [{"field": f"Field{n}", "message": "x" * 500} for n in range(5000)]
 BODIES: dict[str, tuple[int, str, bytes]] = {
     "list": (400, "application/problem+json", body_with_keys()),
-    "other keys": (400, "application/json", body_with_keys("fieldName", message="errorMessage")),
-    "third keys": (400, "text/json", body_with_keys("propertyName", message="errorMessage")),
+    "key fieldName": (400, "application/json", body_with_keys("fieldName", message="errorMessage")),
+    "key propertyName": (400, "text/json", body_with_keys("propertyName", message="errorMessage")),
     "dictionary": (400, "application/json", problem_body({FIELD: [MESSAGE]})),
     "text in dictionary": (400, "application/json", problem_body({FIELD: MESSAGE})),
     "wrapped": (400, "application/json", b'{"error": ' + body_with_keys() + b"}"),
-    "said to be text": (400, "text/plain", body_with_keys()),  # JSON with a wrong media type, like the next
-    "said to be a page": (400, "text/html", body_with_keys()),
+    "JSON as text/plain": (400, "text/plain", body_with_keys()),
+    "JSON as text/html": (400, "text/html", body_with_keys()),
     "byte order mark": (400, "application/json", b"\xef\xbb\xbf" + body_with_keys()),
     "another status inside": (400, "application/json", problem_body([ERROR_ENTRY], status=200)),
     "invalid UTF-8": (400, "application/json", body_with_keys().replace(b"Bad", b"B\xff\xfed")),
-    "2 MB before it": (400, "application/json", problem_body([ERROR_ENTRY], detail="d" * 2_000_000)),
+    "2 MB of detail": (400, "application/json", problem_body([ERROR_ENTRY], detail="d" * 2_000_000)),
     "2 MB of entries": (400, "application/json", problem_body([ERROR_ENTRY, *MANY_ERRORS])),
     "control characters": (400, "application/json", problem_body([ERROR_ENTRY], detail=CONTROL_CHARACTERS)),
 }
 """HTTP status, media type and body. Each of these bodies has a field, a message and a trace ID."""
 UNUSUAL_BODIES: dict[str, tuple[int, str, bytes, str]] = {
     "page": (502, "text/html", HTML_PAGE, "Bad Gateway"),
-    "page as JSON": (503, "application/json", HTML_PAGE, "Bad Gateway"),
+    "HTML as application/json": (503, "application/json", HTML_PAGE, "Bad Gateway"),
     "page of 2 MB": (502, "text/html", HTML_PAGE + b"<p>x</p>\n" * 250_000, "Bad Gateway"),
     "array": (500, "application/json", b'["first", {"field": "Name"}]', '["first", {"field": "Name"}]'),
     "plain text": (500, "text/plain", b"out of \xff\n order", "out of \ufffd order"),
     "nothing": (500, "application/json", b"", "HTTP 500"),
     "empty object": (500, "application/json", b"{}", "HTTP 500"),
     "null": (500, "application/json", b"null", "HTTP 500"),
-    "too deep": (500, "application/json", b"[" * 200_000, "HTTP 500"),
+    "JSON nested too deeply": (500, "application/json", b"[" * 200_000, "HTTP 500"),
     "503 with field errors": (503, "application/json", problem_body([ERROR_ENTRY]), TRACE_ID),
     "truncated page": (404, "text/html", b"<h1>404", "404"),
 }
@@ -83,7 +83,6 @@ def all_responses() -> dict[str, Object]:
 
 
 def expected_texts(name: str) -> list[str]:
-    """Returns the texts that the message must contain."""
     if name in BODIES:
         return [FIELD_ERROR, TRACE_ID, "HTTP 400"]
     status, _, _, text = UNUSUAL_BODIES[name]
@@ -140,7 +139,7 @@ async def test_any_error_body_of_a_rejected_write_becomes_a_readable_message(kin
 
 @pytest.mark.field_case(35)
 async def test_any_error_body_of_a_failed_read_becomes_a_readable_message() -> None:
-    """An Active object shows the same message and keeps its ID."""
+    """The object shows the cloud's error, but stays Active and keeps its resource ID."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, "VPC")
         cloud, since = StubbedCloud(system), await last_call_number(system)

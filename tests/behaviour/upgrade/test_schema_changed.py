@@ -24,7 +24,7 @@ KINDS_WITH_MUTABLE_TAGS = [kind for kind in kinds.WITH_ID if "tags" in kinds.KIN
 
 
 class OlderSchemaView(Delivery):
-    """Shows objects as an older schema returned them: without a new field, or with one that is gone."""
+    """Shows objects as an older schema returned them: without a newly added field, or with a removed field."""
 
     def __init__(self, kind: str, *, has_removed_field: bool) -> None:
         self._kind = kind

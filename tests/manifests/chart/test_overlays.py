@@ -142,7 +142,7 @@ def test_a_user_can_set_image_and_settings(workspace):
     assert only("ConfigMap", found, HOOKS_NAME)["data"] == {**before, "mode": "observe"}
 
 
-def test_the_page_has_the_current_version():
+def test_the_image_in_the_guide_has_the_app_version_of_the_chart():
     chart = yaml.safe_load((REPO_ROOT / "helm" / "aruba-cloud-operator" / "Chart.yaml").read_text())
     (image,) = yaml.safe_load(PAGE_KUSTOMIZATIONS["aruba/kustomization.yaml"])["images"]
     assert image["name"] == overlays.IMAGE_NAME
@@ -184,7 +184,7 @@ def secret_names(item: Any) -> set[str]:
 
 
 @FOR_EACH_OVERLAY
-def test_the_page_creates_every_secret(overlay):
+def test_the_helm_guide_creates_every_secret_that_the_overlay_refers_to(overlay):
     expected = secret_names(kustomize(REPO_ROOT / overlays.FOLDER / overlay))
     created = "".join(
         step.text for step in steps("docs/operate/install-with-helm.md") if "Aruba operator" in step.section
@@ -193,7 +193,7 @@ def test_the_page_creates_every_secret(overlay):
 
 
 @pytest.mark.parametrize("name", ["client-id", "client-secret", "role-id", "role-secret"])
-def test_the_page_names_every_key(name):
+def test_the_installation_pages_name_every_key_of_the_credential_secrets(name):
     assert f"`{name}`" in PAGES_TEXT
 
 
@@ -210,7 +210,7 @@ def test_the_page_applies_existing_folders_in_the_right_order(workspace):
     assert [line.split()[-1] for line in deletions] == ["aruba", "component"], "the CRDs are kept"
 
 
-def test_the_commands_use_the_overlays_names():
+def test_the_commands_of_the_guide_name_the_overlays_deployment_and_namespace():
     found = by_kind_and_name(kustomize(REPO_ROOT / overlays.FOLDER / "direct"))
     for line in (line for line in guide_commands() if "component" not in line):
         for kind, name in re.findall(r"(deployment)/(\S+)", line):

@@ -36,7 +36,7 @@ def until_kubectl_shows(reader: GuideReader, name: str, text: str) -> None:
     until_blocking(lambda: text in reader.run(f"kubectl get {name} -o wide || true"), every=0.5)
 
 
-def test_the_entries_about_cloud_objects_work_as_printed(reader: GuideReader) -> None:
+def test_the_troubleshooting_sections_about_cloud_objects_work_as_printed(reader: GuideReader) -> None:
     reader.follow_page("docs/cloud/tutorial.md", "1.", "2.", "3.", "4.")  # the beginnings of section titles
     reader.run(SUBNET_WITH_TYPO)
     reader.follow_page(PAGE, "An object is not Ready", "Credentials are refused", "Requests to the cloud fail")
@@ -53,7 +53,7 @@ def test_the_entries_about_cloud_objects_work_as_printed(reader: GuideReader) ->
     follow_entry(reader, "Somebody edited a live object", "aruba")
 
 
-def test_the_entries_about_components_work_as_printed(reader: GuideReader) -> None:
+def test_the_troubleshooting_sections_about_components_work_as_printed(reader: GuideReader) -> None:
     reader.follow_page("docs/apps/tutorial.md", "1.")
     reader.run(f"{DEPLOY}\nkubectl set image deployment/myapp web=nginx:hotfix")
     follow_entry(reader, "Somebody edited a live object", "myapp")

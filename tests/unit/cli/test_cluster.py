@@ -39,7 +39,7 @@ async def test_a_long_collection_is_read_page_by_page(httpx2_mock: HTTPXMock) ->
     assert [path_name(item) for item in found] == ["default/net-0", "default/net-1"]
 
 
-def test_missing_parts_of_an_object_are_none() -> None:
+def test_dig_returns_none_for_a_missing_field_and_path_name_omits_a_missing_namespace() -> None:
     item = {"metadata": {"name": "a"}, "list": [{"x": 1}], "text": "t"}
     assert dig(item, "list", 0, "x") == 1
     assert dig(item, "list", 1, "x") is None

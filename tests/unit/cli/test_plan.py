@@ -27,7 +27,7 @@ def write_file(folder: Path, name: str, text: str) -> str:
     return str(folder / name)
 
 
-def test_objects_of_other_groups_are_skipped_and_the_namespace_is_added(tmp_path: Path) -> None:
+def test_objects_of_other_api_groups_are_skipped_and_the_namespace_is_added(tmp_path: Path) -> None:
     file = write_file(
         tmp_path, "a.yaml", f"apiVersion: v1\nkind: Namespace\nmetadata: {{name: a}}\n---\n{PROJECT}---\n"
     )
@@ -74,7 +74,7 @@ def test_an_invalid_spec_refuses_only_its_object(tmp_path: Path, spec: str, expe
     assert expected_text in refusal.message
 
 
-def test_a_missing_file_ends_with_1_and_one_line(
+def test_a_missing_file_gives_exit_code_1_and_one_line(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("ARUBA_CLIENT_ID", "a")
@@ -91,7 +91,7 @@ def test_a_wrong_option_does_not_look_like_a_plan_with_changes() -> None:
         main(["plan", "-f", "a.yaml", "--detailed-exitcode", "--no-such"])
 
 
-def test_files_without_our_objects_are_an_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_files_without_an_operators_object_are_an_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["plan", "-f", write_file(tmp_path, "a.yaml", PROJECT.replace(".com", ".it"))]) == 1
     assert "check -f and apiVersion" in capsys.readouterr().err
 
@@ -117,7 +117,7 @@ def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:
     assert (objects.get(reapplied) or {})["metadata"]["generation"] == 4
 
 
-def test_invalid_yaml_is_not_quoted(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_yaml_error_does_not_show_the_content(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     file = write_file(tmp_path, "a.yaml", "kind: Secret\nstringData: {word: *sesame}")
     assert main(["plan", "-f", file]) == 1
     assert " ".join(capsys.readouterr().err.split()).endswith(

@@ -1,5 +1,6 @@
-"""HTTP requests: contents, time limits, retries and cancellation. `sent` means that one may have had an effect.
+"""The contents, time limits, retries and cancellation of requests to the cloud.
 
+`harness.send()` sends a write, by default a create. `Failure.sent` means that the request may have had an effect.
 `since` is the time of the oldest cached read to accept. With `proof`, `get` reads by the ID, not from a listing.
 """
 
@@ -40,7 +41,7 @@ async def test_method_query_headers_and_body_of_a_write():
     assert json.loads(request.body) == {"metadata": {"name": "é"}}
 
 
-async def test_reads_use_version_1_0_and_a_delete_has_no_body():
+async def test_reads_use_api_version_1_0_and_a_delete_has_no_body():
     harness = CloudHarness(vpc_collection(["v1"]))
     await harness.list(since=harness.ago(seconds=0))
     await harness.send(Call("DELETE", f"{VPCS}/v1"))
@@ -99,7 +100,7 @@ async def test_a_successful_response_with_a_broken_body_counts_as_empty():
 
 @pytest.mark.field_case(41)
 async def test_a_write_is_not_repeated_if_it_may_have_arrived():
-    for reply in (Reply(cut="head"), Reply(delay=60), Reply(503), Reply(502), Reply(408)):  # "head": a reset
+    for reply in (Reply(cut="head"), Reply(delay=60), Reply(503), Reply(502), Reply(408)):  # cut: connection reset
         harness = CloudHarness(lambda request, reply=reply: reply)
         failure = await harness.send(seconds=3)  # `seconds` is the deadline
         assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)
@@ -134,7 +135,7 @@ async def test_a_second_failed_connection_is_final(scripted_harness, httpx2_mock
     assert failure.text == "the request to cloud failed: refused again"
 
 
-async def test_a_full_pool_is_reported_as_busy(scripted_harness, httpx2_mock):
+async def test_a_full_connection_pool_is_reported_as_busy(scripted_harness, httpx2_mock):
     httpx2_mock.add_exception(PoolTimeout(""))
     failure = await scripted_harness.send()
     assert (failure.cause, failure.sent) == (Cause.BUSY, False)
@@ -235,7 +236,7 @@ async def test_requests_finish_after_their_pass_was_cancelled():
 
 
 @pytest.mark.field_case(88)
-async def test_cancelled_calls_free_their_slots():
+async def test_cancelled_reads_stop_counting_against_the_limit_of_parallel_requests():
     harness = CloudHarness(vpc_collection(["v1"]), max_in_flight=2)
     harness.net.latency = 1.0
     for _ in range(5):
@@ -281,7 +282,7 @@ async def test_reads_do_not_delay_a_create():
     await asyncio.gather(*reads)
 
 
-async def test_every_request_is_reported_to_the_observer():
+async def test_every_request_is_reported_to_the_observe_callback():
     harness = CloudHarness(vpc_collection(["v1"]))
     await harness.list(since=harness.ago(seconds=0))
     await harness.get("v2", since=harness.ago(seconds=0), proof=True)

@@ -1,4 +1,4 @@
-"""Resources that get no manifest, and the reasons. In `shop()`, the server c1 uses most other resources."""
+"""Why `import` writes no manifest for a resource. In the project `shop()`, the server c1 uses most resources."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def test_a_resource_that_is_being_deleted_is_left_out():
     assert set(reasons) == {"e1", "c1"}
 
 
-def test_a_resource_of_another_object_needs_take_over():
+def test_a_resource_with_the_owner_tag_of_an_object_needs_the_option_take_over():
     rows = shop() | {"k1": found_resource("KeyPair", "k1", {"value": "ssh-rsa A"}, tags=[owner_tag("some-uid")])}
     reasons = skip_reasons(import_resources(rows))
     assert owner_tag("some-uid") in reasons["k1"]
@@ -111,7 +111,7 @@ def test_a_left_out_resource_does_not_change_the_names_of_others():
     assert manifests(import_resources(rows))["k1"]["metadata"]["name"] == "keypair-k1"
 
 
-def test_a_server_with_a_volume_that_no_listing_contains():
+def test_a_server_with_a_volume_that_no_listing_contains_is_left_out():
     links = [*SERVER["linkedResources"], {"uri": f"{STORAGE}/blockStorages/b9"}]
     reasons = skip_reasons(import_shop_with(found_resource("CloudServer", "c1", SERVER | {"linkedResources": links})))
     assert reasons == {"c1": "it refers to BlockStorage b9, which was not found in this project"}

@@ -32,7 +32,7 @@ def test_only_a_successful_change_of_phase_counts_as_a_transition(ok, after):
     assert value(metrics, "aruba_phase_transitions_total", kind="VPC", **{"from": "Active", "to": after}) is None
 
 
-def test_the_number_of_label_values_is_limited():
+def test_label_values_beyond_the_limit_are_counted_as_other():
     metrics = Metrics("aruba")
     for n in range(MAX_LABEL_VALUES + 100):
         metrics.record_kube_request("GET", f"kind-{n}", 200, 0.1)

@@ -38,10 +38,10 @@ class CountingWorker(WorkerProcess):
 
 
 @pytest.mark.real_time
-async def test_all_allowed_lookups_need_one_run():
+async def test_a_job_with_the_maximum_number_of_lookups_is_started_only_once():
     async with aclosing(CountingWorker()) as worker:
         renderer = Renderer(WorkerPool([worker], TIMEOUT))
-        for name in LOOKUP_FUNCTION_BY_SOURCE:  # the forms of a source
+        for name in LOOKUP_FUNCTION_BY_SOURCE:  # a chart, a folder of templates, and one with mustLookup
             count = MAX_LOOKUPS if name == "chart" else 20
             result = await renderer.render(
                 name, build_render_job(chained_lookups(name, count))._replace(answers={}), answer_chained_lookup
@@ -69,7 +69,7 @@ async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_loo
         # `seconds` limits a render, and `trace` the second render after a worker has stopped.
         renderer = Renderer(pool := WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT))
         assert await renderer.render("a", JOB_WITH_ONE_LOOKUP, fail_lookup) is failure  # "a" is the Component's UID
-        assert (pool.running, pool.restarts) == (1, 0)  # workers that run, and that a job has stopped
+        assert (pool.running, pool.restarts) == (1, 0)  # counts of running workers, and of those that a job stopped
         assert (await renderer.render("b", JOB_WITH_ONE_LOOKUP, kill_worker)).objects[0]["data"] == {"text": "1"}
         rendering = asyncio.ensure_future(renderer.render("c", JOB_WITH_ONE_LOOKUP, cancel_render))
         with pytest.raises(asyncio.CancelledError):
@@ -120,7 +120,7 @@ class LookupChainWorker:
 
 
 def chain_job(links, work=0.0, namespace="red"):
-    """Returns a job with `links` lookups and `work` seconds before each, stored in its `values` and `revised`."""
+    """Returns a job with `links` lookups and `work` seconds before each. Two unrelated fields carry these numbers."""
     return build_render_job({})._replace(values=links, revised=work, component_namespace=namespace)
 
 
@@ -170,7 +170,7 @@ async def test_quick_answers_do_not_start_a_job_again_while_others_wait():
     assert worker.jobs == 3
 
 
-async def test_the_lookups_of_the_last_render_do_not_count_against_the_limit():
+async def test_the_lookups_of_the_previous_render_do_not_count_against_the_lookup_limit():
     async def answer_with_other_chain(question):
         # Index 4 of a question is the name of the object.
         return ({"data": {"next": "1000"}}, "") if question[4] == "0" else await answer_chained_lookup(question)

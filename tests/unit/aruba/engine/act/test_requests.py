@@ -14,7 +14,7 @@ from hooks.common.kube_types.object_meta import ObjectMeta
 
 @pytest.mark.parametrize(("changed", "sent_storage"), [("tags", None), ("sizeGB", {"sizeGb": 60})])
 def test_a_field_listed_in_if_changed_is_sent_only_when_it_has_changed(changed: str, sent_storage: object) -> None:
-    put = Put(("tags", "sizeGB"), body=("dataCenter",), if_changed=("sizeGB",))  # `body` is in every request
+    put = Put(("tags", "sizeGB"), body=("dataCenter",), if_changed=("sizeGB",))  # the fields in `body` are always sent
     spec = DBAAS.spec.model_validate({**DBAAS.sample, "sizeGB": 60})
     references = ResolvedRefs(spec, error="", objects=(), waits=(), update_waits=())
     subject = PutSubject(DBAAS, ObjectMeta(name="shop", uid="1"), references, created_by_us=False)
