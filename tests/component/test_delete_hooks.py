@@ -1,4 +1,4 @@
-"""The hooks that run before and after the objects of a chart are deleted."""
+"""The Helm hooks that run before and after the objects of a chart are deleted."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ async def test_delete_hooks_run_around_the_deletion_when_the_source_is_gone(clus
     await user.until_ready()
     assert runs.take_started() == []  # the names of the Jobs and Pods that have started since the last call
     del cluster.net.hosts["files.test"]
-    await user.restart_hooks()  # the new process has no copy of the archive
+    await user.restart_hooks()  # restarts the operator's webhooks; the new process has no copy of the archive
     await user.delete("Component", "app")
     assert (await user.until_status("Deleting", "pre-delete hook Job default/before")).endswith(SKIP_HOOKS_ADVICE)
     assert await user.get("ConfigMap", "a")
@@ -56,7 +56,7 @@ async def test_the_delete_hooks_of_the_last_upgrade_run(user, runs) -> None:
     # One Secret stores the hooks of the last two revisions.
     assert [len(secret["data"]) for secret in await user.list_secrets()] == [2]
     await user.patch("Component", "app", {"spec": {"namespace": "other", "suspend": True}})
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
     assert runs.take_started() == ["hook-3"]
     assert await user.get("Job", "hook-3")
 

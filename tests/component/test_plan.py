@@ -47,7 +47,7 @@ async def test_a_plan_writes_nothing_and_keeps_generated_values(user) -> None:
     assert (await plan(user, *objects, namespace="elsewhere")).says("with the random key is missing")
 
 
-async def test_hooks_run_again_only_in_a_new_revision(user) -> None:
+async def test_a_plan_runs_helm_hooks_again_only_in_a_new_revision(user) -> None:
     files = chart(
         a=hook_job("stays", "pre-install,pre-upgrade", policy="before-hook-creation"),
         b=hook_job("goes", "pre-install,pre-upgrade", policy="hook-succeeded"),
@@ -81,14 +81,14 @@ async def test_a_plan_follows_dependencies_and_finds_missing_ones_and_cycles(use
     assert (await plan(user, app, component("base", dependencies=[{"name": "app"}]))).says("form a cycle")
 
 
-async def test_a_long_chain_is_searched_for_cycles_in_one_list(user, monkeypatch) -> None:
+async def test_a_long_chain_of_dependencies_is_searched_for_cycles_with_one_list_request(user, monkeypatch) -> None:
     monkeypatch.setattr("hooks.component.controllers.dependencies.MAX_SINGLE_READS", 1)
     lists, original = [], PlannedKube.list_objects
     monkeypatch.setattr(PlannedKube, "list_objects", lambda *given: lists.append(given) or original(*given))
     source = {"blueprint": {"name": "app"}}
     chain = [component(f"c{n}", sourceRef=source, dependencies=[{"name": f"c{n - 1}"}] if n else []) for n in range(6)]
     output = await plan(user, blueprint("app", config_map("NAME").replace("NAME", "{{ name }}")), *chain)
-    # Exit code, one ConfigMap for each Component, one list.
+    # Exit code, one ConfigMap for each Component, one list request.
     assert (output.code, len(output.changes), len(lists)) == (0, 6, 1)
 
 

@@ -143,7 +143,7 @@ async def test_failed_is_recoverable(stuck: History) -> None:
         versions = stuck.of(kind, name)
         assert "Failed" in phase_sequence(versions)
         assert phase_sequence(versions)[-1] == end
-        # A 500 leaves the outcome of a POST unknown, so the operator waits for one window before the next POST.
+        # A 500 leaves the outcome of a POST unknown, so the operator waits for CREATE_WINDOW before the next POST.
         within = POLL_INTERVAL + CREATE_WINDOW if kind == "ElasticIP" else POLL_INTERVAL
         healed = stuck.marks["healed"]  # the time at which the history removes its faults
         assert first_in_phase([each for each in versions if each.at > healed], end).at - healed < within

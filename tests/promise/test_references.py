@@ -157,7 +157,7 @@ INCONSISTENT_OBJECTS = {
         "CloudServer", "x-5", {**IN_NET_B, **SERVER, "vpcReference": ref("net-a"), "zone": "ITBG-2"}
     ),
 }
-"""By the rule that each object breaks. The objects that they refer to are consistent."""
+"""Objects by the name of the validation rule that they break. The objects that they refer to are consistent."""
 
 
 @pytest.mark.promise("EN-31")

@@ -1,4 +1,4 @@
-"""A DBaaSGrant or KaaS writes only its own connection Secret, with only what its Namespace may know."""
+"""A DBaaSGrant or KaaS writes only its own connection Secret, and no credentials of another Namespace."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ async def create_cluster(system: System, **spec: Any) -> str:
 
 
 async def kubeconfig(system: System, cluster_id: str, *, renew: bool = False) -> str:
-    """Returns the kubeconfig that the cloud has for the cluster."""
+    """Returns the kubeconfig that the cloud has for the cluster. With `renew`, the cloud first issues a new one."""
     path = f"resources/{cluster_id}/kubeconfig"
     return (await (system.admin("POST", path, {}) if renew else system.admin("GET", path)))["content"]
 
@@ -98,7 +98,7 @@ async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() 
         assert await secret_values(system) == login | public | {"password": valid_password()}
         assert (await system.kube.get(secret_url())).json()["type"] == CONNECTION  # arubacloud.com/connection
 
-        await set_password(system, "weak")
+        await set_password(system, "weak")  # changes the Secret of the DBaaSUser to a password that is not valid
         await asyncio.sleep(45)  # longer than the 20 s between two reads of a Secret
         assert (await secret_values(system))["password"] == valid_password()
         await system.kube.delete(secret_url())
@@ -141,7 +141,7 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
 
 @with_database_kinds
 @pytest.mark.quick
-async def test_a_secret_of_another_type_or_object_is_never_touched() -> None:
+async def test_a_secret_of_another_type_or_without_the_owner_reference_is_never_touched() -> None:
     async with running_system() as system:
         await create_grant(system)
         owners = (await system.kube.get(secret_url())).json()["metadata"]["ownerReferences"]
@@ -234,7 +234,7 @@ async def test_the_kubeconfig_is_deleted_only_with_the_proof_that_its_cluster_is
             {"match": {"method": "GET", "path": "/projects"}, "times": 1000, "then": {"status": 404}}
         )
         await asyncio.sleep(900)
-        assert await secret_values(system), "a gateway that finds nothing proves nothing"
+        assert await secret_values(system), "a 404 for every path does not prove that the cluster is lost"
         await system.admin("DELETE", "faults")
         await system.admin("DELETE", f"resources/{cluster_id}")
         await until_secret_value(system, "value", text=None, within=900)
@@ -258,7 +258,7 @@ async def test_the_kubeconfig_is_renewed_daily() -> None:
 
 @with_cluster_kinds
 @pytest.mark.parametrize("policy", [{annotations.MODE: "observe"}, {annotations.SUSPEND: "true"}])
-async def test_an_object_that_may_change_nothing_writes_no_secret(policy: dict[str, str]) -> None:
+async def test_an_observed_or_suspended_object_writes_no_secret(policy: dict[str, str]) -> None:
     async with running_system() as system:
         await create_cluster(system)
         await system.patch(KAAS, "shop", {"metadata": {"annotations": policy}, "spec": WITH_SECRET})
@@ -279,7 +279,7 @@ async def test_without_the_permission_for_secrets_the_message_names_the_command(
 
 
 @with_cluster_kinds
-async def test_a_forged_call_gets_no_kubeconfig() -> None:
+async def test_a_forged_webhook_call_gets_no_kubeconfig() -> None:
     async with running_system() as system:
         await create_cluster(system)
         caller = HookCaller(system, KAAS, "shop")
@@ -292,7 +292,7 @@ async def test_a_forged_call_gets_no_kubeconfig() -> None:
 
 @with_cluster_kinds
 @pytest.mark.parametrize("may_refer", [False, True])
-async def test_another_namespace_gets_no_kubeconfig_without_a_grant_to_adopt(may_refer: bool) -> None:
+async def test_another_namespace_gets_no_kubeconfig_unless_it_may_adopt(may_refer: bool) -> None:
     """The cluster has no object any more, and all settings have their defaults."""
     async with running_system() as system:
         cluster_id = await create_cluster(system)

@@ -1,4 +1,4 @@
-"""Tests a project with presets: a default VPC that the cloud has created, with rules that it never deletes alone."""
+"""Tests a project with presets: the cloud's default VPC, whose security rules are deleted only with their group."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ async def test_the_deletion_of_only_a_preset_rule_advises_the_policy_orphan() ->
         assert await kinds.deleted_paths(system) == []
 
 
-async def test_a_project_without_an_object_keeps_its_default_vpc() -> None:
+async def test_a_default_vpc_is_not_deleted_if_the_object_of_its_project_is_gone() -> None:
     async with running_system() as system:
         vpc = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{vpc}", {"properties": {"default": True}})

@@ -34,7 +34,7 @@ def count_kubernetes_reads(system: System) -> float:
     )
 
 
-async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
+async def test_a_stack_in_a_fast_cloud_needs_few_seconds_passes_and_kubernetes_reads() -> None:
     rng, items = seeded_rng(1), stack_of("full")
     async with running_system() as system:
         assert await apply_all(system, items, rng) <= 3.5  # seconds
@@ -44,7 +44,7 @@ async def test_a_quick_stack_needs_few_seconds_passes_and_reads() -> None:
         assert len(items) < count_kubernetes_reads(system) <= 16 * len(items)
 
 
-async def test_waiting_objects_are_written_once_and_a_phase_starts_once() -> None:
+async def test_a_waiting_status_is_written_once_and_a_phase_keeps_its_start_time() -> None:
     async with running_system(timings=REALISTIC) as system, watching(system) as events:
         await system.apply_until_active(*stack_of("full"), within=300)
         await system.delete("Project", "shop")
@@ -95,7 +95,6 @@ async def test_the_polling_interval_adapts_to_a_slower_and_to_a_faster_cloud() -
 
 
 async def test_more_children_than_one_pass_can_delete_are_reported_and_deleted() -> None:
-
     async def slow_deletes(app, scope, receive, send) -> None:
         await (delay_request(4) if scope["method"] == "DELETE" else pass_through)(app, scope, receive, send)
 
@@ -134,4 +133,4 @@ async def test_a_stack_is_created_and_deleted_within_its_limits(seed: int) -> No
         calls = await system.admin("GET", "calls")
         assert len(calls) <= 120, Counter((call["method"], call["path"].rpartition("/")[2]) for call in calls)
         assert Counter(call["method"] for call in await system.writes()) == EXPECTED_WRITES
-        await assert_no_rejected_writes(system)
+        await assert_no_rejected_writes(system)  # the cloud has answered every write without an error

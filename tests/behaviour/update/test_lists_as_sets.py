@@ -30,7 +30,7 @@ def data_volume_spec() -> Object:
 
 
 def two_targets(field: str) -> list[Object]:
-    """Returns two objects that the list can name."""
+    """Returns two objects that the server's list `field` can refer to."""
     kind = KIND_BY_REFERENCE_FIELD[field]
     specs = [data_volume_spec() if kind == "BlockStorage" else kinds.subject(kind)["spec"] for _ in range(2)]
     if kind == "Subnet":
@@ -62,7 +62,7 @@ def reversed_with_duplicates(system: System, resource_id: str) -> Object:
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("field", LIST_FIELDS)
 async def test_another_order_is_no_difference(field: str) -> None:
-    """The order changes in the cloud and in the spec. Nothing is sent."""
+    """The order of a list changes in the cloud and in the spec. The operator sends no write to the cloud."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         resource_id = await create_server_with_two_targets(system, field)
         since = await last_call_number(system)
@@ -81,7 +81,7 @@ async def test_another_order_is_no_difference(field: str) -> None:
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("field", LIST_FIELDS)
 async def test_a_duplicate_in_a_list_is_rejected(field: str) -> None:
-    """The message names it and nothing is created. An existing server does not get the edit either."""
+    """The message names the duplicate and no server is created. Such an edit of an existing server is not sent."""
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites("CloudServer"), *two_targets(field))
         await system.apply(kinds.subject("CloudServer", **{field: [ref("one-more"), ref("one-more")]}))

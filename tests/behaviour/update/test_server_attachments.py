@@ -13,8 +13,8 @@ from tests.support.console import change_attachments, last_call_number
 from tests.support.edits import (
     ACTION_BY_REFERENCE_FIELD,
     as_list,
-    cloud_value,
-    initial_value,
+    cloud_value,  # a field's value in the simulated cloud; for references, a sorted list
+    initial_value,  # a field's value in the manifest of the subject
     is_up_to_date,
     objects_for_edits,
     referenced_uris,
@@ -34,7 +34,7 @@ DRIFT_POLICY = "arubacloud.com/drift-policy"
 
 
 async def create_server(system: System, field: str, annotations: dict[str, str] | None = None) -> str:
-    """Creates a server with two entries in the list, if the field is one. Returns its resource ID."""
+    """Creates a server and returns its resource ID. If `field` is a list, it gets two references."""
     server = kinds.subject(SERVER)
     if field in ("subnetReferences", "securityGroupReferences"):
         server["spec"][field] = [ref("shop"), ref("next")]  # `objects_for_edits` has the objects `next` and `third`
@@ -106,7 +106,7 @@ async def test_a_detached_resource_is_only_reported(field: str) -> None:
 
 
 async def wanted_and_actual(system: System, server: str, field: str) -> tuple[str, str]:
-    """Returns the wanted and the actual IDs in the form of a message."""
+    """Returns the resource IDs that `field` refers to and those that are attached, as the status message shows them."""
     item = await live_subject(system, SERVER)
     wanted = sorted(uri.rpartition("/")[2] for uri in await referenced_uris(system, field, item["spec"][field]))
     actual = sorted(uri.rpartition("/")[2] for uri in cloud_value(system, SERVER, server, field))

@@ -19,7 +19,7 @@ from schemathesis.core.result import Ok
 
 from hooks.common.http import Response
 from tests.fakes.aruba_cloud.harness import CloudClient, id_of
-from tests.fakes.contract.exceptions import known_difference
+from tests.fakes.contract.exceptions import known_difference  # an accepted deviation from the OpenAPI files
 from tests.fakes.contract.jobs_and_backups import add_job_and_backup
 from tests.fakes.contract.openapi import FILES, find_violations, load_openapi  # FILES: the published OpenAPI files
 from tests.fakes.contract.scenario import add_keys_and_registry, add_services, create_resources

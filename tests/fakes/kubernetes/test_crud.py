@@ -17,7 +17,7 @@ from tests.fakes.kubernetes.widgets import (
 )
 
 
-async def test_a_new_object_gets_its_identity_and_generation_one(client):
+async def test_a_new_object_gets_a_uid_a_creation_time_and_generation_one(client):
     created = await create_widget(client)
     meta = created["metadata"]
     assert meta["generation"] == 1
@@ -94,7 +94,7 @@ async def test_a_spec_change_increases_the_generation_and_a_label_does_not(clien
     assert changed["metadata"]["generation"] == 2
 
 
-async def test_a_write_that_changes_nothing_keeps_the_version(client):
+async def test_a_write_that_changes_nothing_keeps_the_resource_version(client):
     created = await create_widget(client)
     same = (await merge_patch(client, WIDGET_PATH, {"spec": {"region": "it"}})).json()
     assert same == created
@@ -118,7 +118,7 @@ async def test_the_main_resource_ignores_status_and_status_ignores_the_rest(clie
     assert int(status["metadata"]["resourceVersion"]) > int(created["metadata"]["resourceVersion"])
 
 
-async def test_a_put_must_name_a_version_and_the_right_one(client):
+async def test_a_put_must_name_the_current_resource_version(client):
     created = await create_widget(client)
     await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 20}})
     stale = await client.put(WIDGET_PATH, json=created)
@@ -132,7 +132,7 @@ async def test_a_put_must_name_a_version_and_the_right_one(client):
     assert "metadata.resourceVersion: Invalid value: 0: must be specified for an update" in unversioned.text
 
 
-async def test_a_put_of_another_object_of_that_name_is_refused(client):
+async def test_a_put_with_another_uid_is_refused(client):
     created = await create_widget(client)
     created["metadata"]["uid"] = "else"
     response = await client.put(WIDGET_PATH, json=created)
@@ -140,7 +140,7 @@ async def test_a_put_of_another_object_of_that_name_is_refused(client):
     assert "Precondition failed: UID in precondition: else, UID in object meta: " in response.json()["message"]
 
 
-async def test_answers_are_dated_by_the_same_clock_as_the_objects(client):
+async def test_the_date_header_and_the_creation_time_come_from_the_same_clock(client):
     await asyncio.sleep(61)  # the virtual clock starts at 08:00:00
     response = await client.post(WIDGETS, json=widget())
     assert response.headers["date"] == "Wed, 01 Jul 2026 08:01:01 GMT"
@@ -173,7 +173,7 @@ async def test_a_merge_patch_with_another_version_or_uid_is_refused(client):
     ]
 
 
-async def test_a_patch_of_what_is_gone_is_404(client):
+async def test_a_patch_of_a_missing_object_is_404(client):
     assert (await merge_patch(client, WIDGET_PATH, {"spec": {}})).status_code == 404
 
 

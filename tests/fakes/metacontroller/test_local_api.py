@@ -8,7 +8,7 @@ from tests.fakes.metacontroller.harness import MetacontrollerHarness, composite_
 from tests.support.time import LoopClock
 
 
-async def test_a_failing_hook_shows_as_one_counted_event():
+async def test_repeated_failures_of_a_webhook_increase_the_count_of_one_event():
     controller = composite_manifest("widgets", hooks=("sync",), parent={"apiVersion": f"{GROUP}/v1"})
     harness = MetacontrollerHarness(controller, kubernetes=KubernetesApi(LoopClock(), seeded_random(1)))
     harness.responses["sync"] = [b"<html>"]  # every call of the hook gets this invalid response

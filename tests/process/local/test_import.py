@@ -9,7 +9,7 @@ import pytest
 
 from tests.process.local.reader import GuideReader
 from tests.support import kinds
-from tests.support.samples import SAMPLES_FOLDER, all_samples, sample_secrets  # FOLDER is docs/reference/samples
+from tests.support.samples import SAMPLES_FOLDER, all_samples, sample_secrets  # in docs/reference/samples
 from tests.support.waiting import until_blocking
 
 pytestmark = pytest.mark.real_time
@@ -26,7 +26,7 @@ def cloud_writes(reader: GuideReader) -> list[str]:
     return [f"{call['method']} {call['path']}" for call in calls if call["method"] != "GET"]
 
 
-def test_all_kinds_are_ready_after_the_printed_steps_without_a_write(reader: GuideReader, checkout: Path) -> None:
+def test_the_printed_steps_adopt_all_kinds_without_a_write_to_the_cloud(reader: GuideReader, checkout: Path) -> None:
     (checkout / "secrets.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": sample_secrets()}))
     reader.run(f"kubectl apply -f secrets.json -f {SAMPLES_FOLDER}")
     reader.run(f"kubectl wait --for=condition=Ready --timeout=110s -f {SAMPLES_FOLDER}")

@@ -1,4 +1,4 @@
-"""The operator with real sockets, in real time and with a real server for secrets."""
+"""The Aruba operator in Vault mode, with real sockets, in real time and with a real OpenBao server."""
 
 from __future__ import annotations
 

@@ -29,7 +29,7 @@ def test_each_scheduled_time_occurs_once_across_a_change_of_daylight_saving_time
         assert timetable.latest(parse_time(start), now) == max((time for time in times if time <= now), default=None)
 
 
-def test_the_latest_time_is_found_after_a_long_outage():
+def test_the_last_missed_run_is_found_after_a_long_outage():
     timetable = parse_timetable("0 0 1 1 *", "UTC")
     assert timetable.latest(parse_time("2020-06-01T00:00Z"), parse_time("2026-07-01T00:00Z")) == parse_time(
         "2026-01-01T00:00Z"
@@ -44,7 +44,7 @@ def test_the_longest_span_includes_weekends_and_long_months(expression, runs, da
     assert longest_span(parse_timetable(expression, "UTC"), runs) == timedelta(days=days)
 
 
-def test_the_longest_span_is_computed_also_for_a_rare_schedule_with_many_copies():
+def test_the_longest_span_is_computed_also_for_many_runs_of_a_rare_schedule():
     assert longest_span(parse_timetable("0 0 29 2 *", "UTC"), 1000) > timedelta(days=3650)
 
 

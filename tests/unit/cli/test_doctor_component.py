@@ -77,16 +77,15 @@ class ComponentInstallation(installed.InstalledCluster):
         return "\n".join([str(item) async for item in check_operator(self.cluster, self.client) if item.level != "ok"])
 
 
-async def test_missing_decorators_are_a_failure_unless_the_controllers_are_older():
+async def test_missing_decorator_controllers_are_a_failure_except_in_an_older_release():
     installation = ComponentInstallation()
     installation.paths[DECORATORS]["items"].pop()  # the one for Leases
     assert "fail  no DecoratorController reports leases" in await installation.problems()
     with_flux = all_controllers(operator_names(flux_plurals=("buckets",)))
     installation.paths[installed.COMPOSITE_CONTROLLERS]["items"] = of_kind("CompositeController", with_flux)
     assert "reports buckets, leases" in await installation.problems()
-    installation.paths[installed.COMPOSITE_CONTROLLERS]["items"] = composite_controllers(
-        operator_names()
-    )  # as in older releases
+    older_controllers = composite_controllers(operator_names())  # as in older releases
+    installation.paths[installed.COMPOSITE_CONTROLLERS]["items"] = older_controllers
     assert "fail " not in await installation.problems()
     assert "from an older release" in await installation.problems()
 
@@ -118,7 +117,7 @@ async def test_missing_and_damaged_parts_of_the_installation_are_reported():
     assert "fewer than 32 bytes" in found
 
 
-async def test_the_random_key_is_missed_only_if_a_component_has_used_it():
+async def test_a_missing_key_for_random_functions_is_reported_only_if_a_component_has_used_it():
     installation = ComponentInstallation()
     del installation.paths[KEY_PATH]
     assert await installation.problems() == ""
@@ -157,7 +156,7 @@ async def test_doctor_understands_the_objects_that_the_chart_renders():
     assert (settings["COMPONENT_DEFAULT_SERVICE_ACCOUNT"], notes) == ("deployer", [])
 
 
-async def test_the_finalizer_of_sap_may_stay_after_the_change_over():
+async def test_the_finalizer_of_saps_operator_is_reported_only_until_the_takeover():
     installation, taken_over = ComponentInstallation(), component(finalizers=[SAP_OPERATOR_NAME])
     installation.paths[f"/apis/{API_VERSION}/components"] = {"items": [taken_over]}
     assert "wrote the current status of shop/app" in await installation.problems()
@@ -207,7 +206,7 @@ def test_an_object_without_a_status_is_a_failure_unless_others_get_one(seconds, 
     assert [finding.level for finding in check_components(items, start + timedelta(seconds=seconds))] == [level]
 
 
-async def test_an_empty_variable_is_not_taken_for_an_unreadable_one():
+async def test_an_environment_variable_without_a_value_is_reported_as_empty():
     container = {"env": [{"name": "COMPONENT_MODE"}]}  # as the API server returns `value: ""`
     raw = {
         "metadata": {"name": "hooks", "namespace": "system"},
@@ -219,7 +218,7 @@ async def test_an_empty_variable_is_not_taken_for_an_unreadable_one():
     assert (settings, finding.level, "mode: empty" in finding.what) == (None, "fail", True)
 
 
-async def test_operators_and_settings_are_found():
+async def test_doctor_finds_the_installed_operators_and_reads_their_settings():
     installation = ComponentInstallation()
     assert (await find_installed_operators(installation.cluster))[0] == ["aruba"]  # the operators to check
     installation.paths[f"/apis/{API_VERSION}"] = {"resources": [{"kind": "Component"}]}

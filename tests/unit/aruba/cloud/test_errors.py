@@ -62,14 +62,14 @@ STATUS_BODY_AND_CAUSE = [
 
 @pytest.mark.parametrize(("status", "body", "cause"), STATUS_BODY_AND_CAUSE)
 @pytest.mark.field_case(7)
-def test_the_same_status_code_can_have_two_meanings(status, body, cause):
+def test_the_status_code_and_the_body_decide_the_cause(status, body, cause):
     failure = classify(status, body)
     assert failure.cause is cause
     assert failure.status == status
 
 
 @pytest.mark.field_case(7)
-def test_a_400_with_html_does_not_reject_the_request():
+def test_a_400_with_html_is_not_an_error_in_the_spec():
     assert classify(400, b"<html><body>Bad gateway rule</body></html>", HTML_HEADERS).cause is Cause.NOT_READY
 
 
@@ -132,7 +132,7 @@ def test_the_user_sees_the_errors_in_every_shape(errors, line):
 
 
 @pytest.mark.field_case(35)
-def test_an_error_nested_in_another_object():
+def test_an_error_nested_in_another_json_object_is_read():
     body = {"error": {"title": "Bad Request", "errors": [BAD_NAME], "traceId": TRACE}}
     failure = classify(400, body)
     assert (failure.cause, failure.title, failure.trace) == (Cause.SEMANTIC, "Bad Request", TRACE)
@@ -156,7 +156,7 @@ def test_only_the_visible_text_of_html_is_shown():
 
 
 @pytest.mark.field_case(35)
-def test_plain_text_invalid_utf8_and_arrays():
+def test_plain_text_invalid_utf8_arrays_and_empty_bodies_give_a_readable_text():
     assert classify(500, b"out of \xff order", {}).detail == "out of \ufffd order"
     assert classify(400, b'["first", 2]', JSON_HEADERS).detail == '["first", 2]'
     assert classify(500, b"", {}).text == "Unknown API error (HTTP 500)"
@@ -164,7 +164,7 @@ def test_plain_text_invalid_utf8_and_arrays():
 
 
 @pytest.mark.field_case(35)
-def test_a_body_of_two_megabytes_keeps_the_field_and_the_trace():
+def test_the_shortened_text_of_a_huge_body_keeps_the_invalid_field_and_the_trace_id():
     body = {"title": "T" * 2_000_000, "detail": "d" * 2_000_000, "errors": [BAD_NAME], "traceId": TRACE}
     failure = classify(400, body)
     assert len(failure.text) <= 1024  # the limit of a message

@@ -1,4 +1,4 @@
-"""The worker is a real process: it is limited, and replaced when it fails."""
+"""The render worker is a real process with limits on memory and CPU time. It is replaced when it fails."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because it reads /proc")
-async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
+async def test_the_process_has_limits_and_inherits_no_secret_variable_or_open_file(monkeypatch):
     monkeypatch.setenv("SECRET", "s")
     inherited = os.open(__file__, os.O_RDONLY)
     os.set_inheritable(inherited, True)
@@ -66,7 +66,7 @@ async def test_the_process_has_limits_and_nothing_of_its_parent(monkeypatch):
 
 async def test_a_killed_process_is_replaced_and_its_job_is_finished():
     async with aclosing(WorkerProcess()) as worker:
-        pool = WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT)  # for a render, and for its traced repetition
+        pool = WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT)  # time limits of a render and of its trace
         await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
         running = asyncio.create_task(pool.run(JOB))
@@ -76,7 +76,7 @@ async def test_a_killed_process_is_replaced_and_its_job_is_finished():
         assert (result.objects, pool.restarts, pool.running) == ([RENDERED_OBJECT], 1, 1)
 
 
-async def test_what_an_earlier_job_wrote_about_errors_is_cleared():
+async def test_the_error_output_of_an_earlier_job_is_cleared():
     async with aclosing(WorkerProcess()) as worker:
         await send_job(worker)
         errors = Path(worker._scratch, "errors")
@@ -85,7 +85,7 @@ async def test_what_an_earlier_job_wrote_about_errors_is_cleared():
         assert "password" not in await worker._kill()  # it returns the worker's error output
 
 
-async def test_an_abandoned_request_leaves_no_reply_behind():
+async def test_the_next_job_does_not_get_the_reply_to_a_cancelled_job():
     async with aclosing(WorkerProcess()) as worker:
         await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
@@ -133,7 +133,7 @@ async def test_the_start_of_a_worker_is_not_part_of_the_time_limit():
     assert limits == [(True, TIMEOUT)]
 
 
-async def test_a_pass_that_ends_during_the_start_leaves_the_worker_running():
+async def test_a_job_that_is_cancelled_while_the_worker_starts_leaves_the_worker_running():
     async with aclosing(WorkerProcess()) as worker:
         await worker.start()
         os.kill(pid := worker._process.pid, signal.SIGSTOP)
@@ -146,7 +146,7 @@ async def test_a_pass_that_ends_during_the_start_leaves_the_worker_running():
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because it reads /proc")
-async def test_a_timeout_without_cpu_time_blames_the_machine():
+async def test_a_timeout_message_tells_a_lack_of_cpu_from_slow_templates():
     async with aclosing(WorkerProcess()) as worker:
         await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)

@@ -16,7 +16,7 @@ POD_ANNOTATIONS = "{template: {metadata: {annotations: {rollme: VALUE}}}}"
 ROLLING = DEPLOYMENT % POD_ANNOTATIONS  # a Deployment whose Pods are replaced when VALUE changes
 RENEWED = {
     "Pod annotation": [ROLLING],
-    "digest": [ROLLING.replace("VALUE", "SHA")],
+    "digest in a Pod annotation": [ROLLING.replace("VALUE", "SHA")],
     "Pod label": [DEPLOYMENT % "{template: {metadata: {labels: {rollme: VALUE}}}}"],
     "custom object": ["{apiVersion: a.example/v1, kind: A, metadata: {name: a}, spec: {podAnnotations: {x: VALUE}}}"],
     "name of a Job": [JOB % ("{name: run-VALUE}", POD_ANNOTATIONS)],
@@ -24,12 +24,14 @@ RENEWED = {
 }
 """Manifests in which a random VALUE only triggers a rollout. SHA and BASE are its digest and its base64 form."""
 STABLE = {
-    "variable": [DEPLOYMENT % "{template: {spec: {containers: [{env: [{name: PASSWORD, value: VALUE}]}]}}}"],
+    "environment variable": [
+        DEPLOYMENT % "{template: {spec: {containers: [{env: [{name: PASSWORD, value: VALUE}]}]}}}"
+    ],
     "selector": [DEPLOYMENT % "{selector: {matchLabels: {id: VALUE}}, template: {metadata: {labels: {id: VALUE}}}}"],
     "also in a Secret": [ROLLING, "{apiVersion: v1, kind: Secret, metadata: {name: a}, data: {key: BASE}}"],
-    "also derived elsewhere": [ROLLING, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {key: SHA}}"],
+    "digest in a ConfigMap": [ROLLING, "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {key: SHA}}"],
     "Job that cannot change": [ROLLING, JOB % ("{name: run}", POD_ANNOTATIONS)],
-    "hook": [JOB % ("{name: run-VALUE, annotations: {helm.sh/hook: pre-upgrade}}", "{}")],
+    "name of a Helm hook": [JOB % ("{name: run-VALUE, annotations: {helm.sh/hook: pre-upgrade}}", "{}")],
     "claim template": [DEPLOYMENT % "{volumeClaimTemplates: [{metadata: {annotations: {id: VALUE}}}]}"],
     "malformed": ["{kind: [], metadata: VALUE, spec: {annotations: VALUE}}"],
 }
@@ -49,7 +51,7 @@ def render(manifests: list[str], value: str) -> list:
 
 
 @pytest.mark.parametrize("case", RENEWED | STABLE)
-def test_only_triggers_are_renewed(case: str) -> None:
+def test_only_values_that_just_trigger_a_rollout_or_a_job_are_renewed(case: str) -> None:
     manifests = (RENEWED | STABLE)[case]
     # The second argument has the result of each random call, and the third renders again with some calls renewed.
     result = renew_triggers(render(manifests, "first"), {"call": "first"}, lambda _: render(manifests, "other"))

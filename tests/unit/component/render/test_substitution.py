@@ -41,7 +41,7 @@ def test_a_value_gets_its_yaml_type(value, expected):
     ["1\nkind: X", "[1]\rb: [2]", "a\n---\nb", "a: b", "1 # b", "*a", "&a 1", "!!int 1", "|", "-", "[a]]", " a\n",
      ".inf", "12:30", '"a', "[\x00]"],
 )  # fmt: skip
-def test_an_odd_value_stays_text_in_its_field(value):  # odd: text that YAML could read as syntax or as a number
+def test_a_value_that_yaml_could_misread_stays_a_string_in_its_field(value):
     assert with_variable({"a": "${V}", "metadata": 1}, value) == {"a": value, "metadata": 1}
 
 
@@ -57,7 +57,7 @@ def test_an_odd_value_stays_text_in_its_field(value):  # odd: text that YAML cou
         "@: key",
     ],
 )
-def test_text_stays_text_where_only_text_fits(text, value):
+def test_a_value_stays_a_string_in_fields_that_take_only_strings(text, value):
     expected = parse(text.replace("@", f"'{value}'"))  # @ marks where the value goes
     assert isinstance(expected, dict)
     assert with_variable(parse(text.replace("@", "'${V}'")), value) == expected
@@ -69,7 +69,7 @@ def test_a_whole_list_or_map_of_texts_can_be_a_variable():
     assert with_variable({"command": "${V}"}, "true") == {"command": "true"}
 
 
-def test_other_texts_keep_their_type():
+def test_a_string_that_is_not_just_one_variable_stays_a_string():
     assert with_variable({"a": ["1", "[${V}]", "${V}\n", "$$"]}, "2") == {"a": ["1", "[2]", "2\n", "$"]}
 
 
