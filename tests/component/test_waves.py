@@ -39,10 +39,8 @@ async def test_a_wave_that_never_becomes_ready_times_out_and_blocks_the_next(use
     await user.until_status("Processing/Processing", within=0)
     await user.until_status("Error/Timeout", within=20)
     unready = "Deployment default/web is not ready: 0 of 1 replicas are available"
-    assert (
-        await user.message()
-        == f"Not finished within 1m0s. {unready}. Held back until wave 0 is ready: ConfigMap default/later"
-    )
+    held_back = "Held back until wave 0 is ready: ConfigMap default/later"
+    assert await user.message() == f"Not finished within 1m0s. {unready}. {held_back}"
     assert await user.get("ConfigMap", "later") is None
     await user.set_manifests(deployment("web", ready_after="0s"), config_map("later", apply_order=1))
     await user.until_ready(revision=2, within=5)
@@ -77,12 +75,12 @@ async def test_a_job_is_ready_when_it_is_complete(user) -> None:
 
 
 WRONG_ORDER = {
-    "instance": ((crd_manifest(WIDGET_GROUP, apply_order=1), widget("one")), "Widget default/one"),
-    "namespace": (
+    "crd-applied-last": ((crd_manifest(WIDGET_GROUP, apply_order=1), widget("one")), "Widget default/one"),
+    "namespace-applied-last": (
         (manifest("Namespace", "default"), config_map("hello", apply_order=-1)),
         "ConfigMap default/hello",
     ),
-    "deletion": ((crd_manifest(WIDGET_GROUP), widget("one", delete_order=1)), "Widget default/one"),
+    "crd-deleted-first": ((crd_manifest(WIDGET_GROUP), widget("one", delete_order=1)), "Widget default/one"),
 }
 
 
@@ -148,7 +146,7 @@ async def test_a_purge_order_on_a_namespace_or_a_crd_is_an_error(user, kind) -> 
 
 
 async def test_an_object_that_blocks_its_wave_is_pruned_when_the_manifests_drop_it(user) -> None:
-    """What blocked the wave is no longer wanted: the next waves follow, and then it is deleted."""
+    """The later waves are applied first, and then the blocking object is deleted."""
     await user.deploy(deployment("stuck"), config_map("hello"), config_map("later", apply_order=1))
     await user.until_live("Deployment", "stuck")
     await user.set_manifests(config_map("hello"), deployment("better", apply_order=1))
@@ -177,7 +175,7 @@ async def test_a_purged_job_is_deleted_again_if_an_abandoned_pass_created_it(use
     await user.install(job("migrate", purge_order=0), config_map("hello"), requeueInterval="30s")
     owned_object = await user.live("ConfigMap", "hello")
     ownership = {name: owned_object["metadata"][name] for name in ("labels", "annotations")}
-    stray_job = yaml.safe_load(job("migrate"))
+    stray_job = yaml.safe_load(job("migrate"))  # the test creates it, as a late write of such a pass would
     await user.apply({**stray_job, "metadata": {"name": "migrate", **ownership}})
     await user.until_gone("Job", "migrate", within=35)
 

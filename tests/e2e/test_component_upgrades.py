@@ -47,7 +47,7 @@ pytestmark = pytest.mark.real_time
 RANDOM_TEXT = "{{ randAlphaNum 8 | lower }}"
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete", "whenScaled": "Delete"}}
 SHORT_TIMEOUT = "3s"
-"""Helm's timeout for what never becomes ready."""
+"""Helm's timeout for objects that never become ready."""
 
 
 class Release:
@@ -60,19 +60,19 @@ class Release:
         self.user, self.namespace = user, namespace
         self.is_helm = namespace.startswith("helm-")
         self._cluster, self._folder = cluster, folder / namespace
-        self._count = 0  # the charts so far; each has other values, so that it is an upgrade
+        self._charts_made = 0  # each chart has other values, so that it is an upgrade
         self.component_spec: Object = {}
 
     async def deploy(self, *manifests: str, helm_timeout: str = "", **annotations: str) -> str:
         """Installs or upgrades a chart with these templates. Returns the error, or an empty text."""
         if not self.is_helm:
             return await self._deploy_component(await self.set_manifests(*manifests), annotations)
-        folder = write_files(self._folder / str(self._count), self._next_chart(manifests))
+        folder = write_files(self._folder / str(self._charts_made), self._next_chart(manifests))
         flags = "--install", "--wait", "--wait-for-jobs", f"--timeout={helm_timeout or f'{REAL_TIMEOUT:g}s'}"
         return await self.helm("upgrade", "app", str(folder), *flags)
 
     async def helm(self, *arguments: str) -> str:
-        """Returns the error, or an empty text."""
+        """Runs Helm in the Namespace. Returns the error, or an empty text."""
         result = await run_helm(self._cluster.admin, *arguments, "-n", self.namespace)
         return result.stderr if result.returncode else ""
 
@@ -80,9 +80,9 @@ class Release:
         return AdminShell(self._cluster, self._folder)
 
     def _next_chart(self, manifests: tuple[str, ...]) -> Object:
-        self._count += 1
+        self._charts_made += 1
         files = chart(**{f"t{number}": text for number, text in enumerate(manifests)})
-        return files | {"values.yaml": f"run: {self._count}\n"}
+        return files | {"values.yaml": f"run: {self._charts_made}\n"}
 
     async def set_manifests(self, *manifests: str) -> Object:
         """Writes the Blueprint, and returns it."""
@@ -179,7 +179,7 @@ async def larger_volumes(release: Release) -> object:
     return errors, [size_of(await release.get(PVC, name)) for name in ("data-db-0", "data-db-1")]
 
 
-async def refused_volumes(release: Release) -> object:
+async def refused_volume_sizes(release: Release) -> object:
     """Returns whether each error explains the refusal, and the last size that reached the ConfigMap."""
     deploy = await _deploy_database(release, "fixed")  # a StorageClass without volume expansion
     advice = ["cannot shrink" in await deploy("1Gi"), "StorageClass fixed of" in await deploy("3Gi")]
@@ -253,7 +253,7 @@ async def advised_replacement(release: Release) -> None:
 
 
 async def advised_replacement_with_pods(release: Release) -> None:
-    """The volumes grow, and the selector no longer matches the Pods."""
+    """The user runs the advised command after an upgrade with larger volumes and a selector that no Pod matches."""
     small, large = (database_stateful_set(size, "expands", replicas=2, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))
     assert not await release.deploy(small)
     before, old = await _bind_claims(release, count=2), await release.get("StatefulSet", "db")
@@ -264,7 +264,7 @@ async def advised_replacement_with_pods(release: Release) -> None:
     assert size_of(await release.get(PVC, "data-db-1")) == "2Gi"
 
 
-async def rollback_during_a_growth(release: Release) -> None:
+async def rollback_while_volumes_grow(release: Release) -> None:
     """A finalizer holds the old StatefulSet until the rollback is requested."""
     user, namespace = release.user, release.namespace
     release.component_spec = {"rollback": {"history": 5, "automatic": False}}
@@ -289,7 +289,7 @@ async def rollback_during_a_growth(release: Release) -> None:
     assert (claims, spec["replicas"], size_of(spec["volumeClaimTemplates"][0])) == (before, 4, "2Gi")
 
 
-REPLACEMENTS = (advised_replacement, advised_replacement_with_pods, rollback_during_a_growth)
+REPLACEMENTS = (advised_replacement, advised_replacement_with_pods, rollback_while_volumes_grow)
 """Cases that replace a StatefulSet. They run only with a Component, and make their own assertions."""
 
 
@@ -305,7 +305,7 @@ CASES = {
     new_config: Outcomes(helm=1, component=3),
     new_autoscaler: Outcomes(helm=1, component=3),
     larger_volumes: Outcomes(helm=([True, True], ["2Gi", "2Gi"]), component=([False, False], ["3Gi", "3Gi"])),
-    refused_volumes: Outcomes(helm=([False, False], "3Gi"), component=([True, True], "2Gi")),
+    refused_volume_sizes: Outcomes(helm=([False, False], "3Gi"), component=([True, True], "2Gi")),
     claim_without_a_pod: Outcomes(helm=True, component=False),
     rollouts_that_wait_for_a_person: Outcomes(helm=True, component=False),
 }

@@ -79,7 +79,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
         await page.until_text("[aria-level='4']", "SecurityRule allow-https Active")
         await page.until_text("#events", "shop-back.*CloudServer shop-web|CloudServer shop-web.*shop-back")
         assert "GET" not in await page.until_text("#calls", r"POST …/cloudServers 20\d")
-        await page.type("#reads", " ")  # the space bar ticks the checkbox
+        await page.type("#reads", " ")  # the space bar ticks the checkbox that also shows GET calls
         await page.until_text("#calls", "GET")
 
         await asyncio.to_thread(fail_in_the_cloud, new_reader, "cloudservers.arubacloud.com/shop-web", HTML_INJECTION)
@@ -110,7 +110,7 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
     assert "Traceback" not in new_reader.output + second_reader.output
 
 
-async def test_a_component_has_its_own_view_with_an_address(new_reader, tmp_path):
+async def test_a_component_has_its_own_view_with_its_own_url(new_reader, tmp_path):
     new_reader.start_local_mode()
     new_reader.run(CREATE_COMPONENTS)
     async with chromium(tmp_path) as page:

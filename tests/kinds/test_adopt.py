@@ -134,7 +134,7 @@ REMOVABLE_FIELDS = [(kind, "tags") for kind in kinds.WITH_EDITABLE_TAGS] + [("Pr
 @pytest.mark.every_kind
 @pytest.mark.parametrize(("kind", "field"), REMOVABLE_FIELDS)
 async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(kind: str, field: str) -> None:
-    """From then on people may change it in the cloud. An empty value removes what is there."""
+    """From then on people may change the field in the cloud. An empty value in the spec clears the cloud's value."""
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await create_for_edits(system, kind)
         before, since = cloud_value(system, kind, resource_id, field), await last_call_number(system)
@@ -155,7 +155,7 @@ async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(k
         assert cloud_value(system, kind, resource_id, field) == empty
 
 
-async def test_a_default_of_the_schema_counts_once_the_spec_had_another_value() -> None:
+async def test_after_adoption_a_schema_default_is_sent_only_once_the_spec_had_another_value() -> None:
     """An adopted address is paid by the month. The manifest gets `Month`, and later `Hour`, which is then an edit."""
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await adopt_without_field(system, "ElasticIP", "billingPeriod")

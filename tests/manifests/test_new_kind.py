@@ -43,7 +43,7 @@ def test_the_new_file_can_be_imported_and_generates_manifests(root, monkeypatch,
     assert (root / "crds" / "loadbalancers.yaml").exists()
 
 
-def test_the_test_data_fits_the_new_kind_and_overwrites_none(root, monkeypatch):
+def test_the_generated_test_data_fits_the_new_kind_and_overwrites_no_existing_file(root, monkeypatch):
     folder = root / "tests" / "kinds" / "data"
     folder.mkdir(parents=True)
     (folder / "bus.py").write_text("mine")
@@ -79,7 +79,7 @@ def test_default_names_are_like_those_of_kubernetes(name, plural_and_short_names
     assert new_kind.derive_names(name)[1:] == plural_and_short_names
 
 
-def test_names_can_be_given():
+def test_the_plural_and_the_short_name_can_be_given():
     assert new_kind.derive_names("KaaS", "kaas", "kc") == ("KaaS", "kaas", "kc", "arukc")
 
 

@@ -29,7 +29,7 @@ def runbook_urls(chart: str, docs_url: str) -> dict[str, str]:
 
 
 @BOTH_CHARTS
-def test_each_alert_links_to_an_entry_that_lists_it(chart: str) -> None:
+def test_each_alert_links_to_a_troubleshooting_entry_that_lists_it(chart: str) -> None:
     text = (REPO_ROOT / TROUBLESHOOTING).read_text()
     for alert, url in runbook_urls(chart, "").items():
         page, anchor = url.split("#")
@@ -60,6 +60,6 @@ def test_both_charts_accept_the_values_of_a_guide(chart: str, page: str) -> None
         assert rendered(chart, values) != rendered(chart, {})
 
 
-def test_the_address_of_the_notifications_guide_reaches_the_operator() -> None:
+def test_the_address_that_the_notifications_guide_sets_is_in_the_operators_deployment() -> None:
     path, address = steps("docs/operate/notifications.md")[0].text.split()[-1].split("=")
     assert address in str(only("Deployment", rendered("component-operator", nested(path, address))))

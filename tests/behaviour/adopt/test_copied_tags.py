@@ -53,9 +53,9 @@ async def test_a_copy_outlives_the_object_of_the_original(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-@pytest.mark.not_for_restore_kinds
+@pytest.mark.not_for_restore_kinds  # a kind that restores data needs a new consent to create twice
 @pytest.mark.not_for_kinds_named_by_cloud
-async def test_a_copy_with_another_name_replaces_nothing(kind: str) -> None:
+async def test_a_copy_with_another_name_does_not_replace_a_deleted_original(kind: str) -> None:
     """The original is deleted in the console. The object does not take the copy, and does not delete it."""
     async with running_system() as system:
         original = await kinds.create_subject(system, kind)
@@ -100,8 +100,8 @@ async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
-    """Somebody made it before the object could create its own. The operator neither uses nor deletes it."""
+async def test_a_foreign_resource_with_the_objects_owner_tag_is_not_adopted(kind: str) -> None:
+    """Somebody computed the tag before the object created its resource. The foreign resource is not deleted either."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await system.apply(with_annotations(item, suspend="true"))
@@ -118,10 +118,10 @@ async def test_a_resource_with_a_computed_tag_is_not_taken(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.needs_tags_or_region
-async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
+async def test_a_spec_tag_that_looks_like_an_owner_tag_is_refused(kind: str) -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
-        await system.apply(kinds.subject(kind, tags=["k8s-abcdefghijklmnop"]))  # the form of an owner tag
+        await system.apply(kinds.subject(kind, tags=["k8s-abcdefghijklmnop"]))
         await until_subject_has_reason(system, kind, "IntentionValidationFailed", within=20)
         assert "reserved for the operator" in await subject_message(system, kind)
         assert await kinds.create_requests(system, kind) == []
@@ -129,8 +129,8 @@ async def test_tags_of_the_operators_form_are_refused(kind: str) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
-async def test_a_resource_whose_tag_was_replaced_just_before_the_deletion_is_kept(kind: str) -> None:
-    """The last lookup is minutes old. The resource belongs to another object now and stays."""
+async def test_a_resource_whose_owner_tag_was_replaced_just_before_the_deletion_is_kept(kind: str) -> None:
+    """The operator last read the resource before the change. It now belongs to another object."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, kind)
         await asyncio.sleep(90)  # longer than the setting propagation-window (60 s)
@@ -176,7 +176,7 @@ async def test_copied_annotations_give_another_object_no_control_over_the_resour
         await system.apply(other)
         uid = (await system.get(kind, "other") or {})["metadata"]["uid"]
         since = await last_call_number(system)
-        # The operator's records end with the object's UID.
+        # The annotations that the operator writes end with the object's UID.
         records = annotations_patch(suspend=None, created_id=f"{resource} {uid}", owner_tag=f"{tag} {uid}")
         await system.patch(kind, "other", records)
         await asyncio.sleep(30)

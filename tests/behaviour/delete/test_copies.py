@@ -62,7 +62,7 @@ async def test_copies_show_their_volume_and_are_not_listed_as_its_users() -> Non
 
 
 @pytest.mark.quick
-async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup_only_with_consent() -> None:
+async def test_a_volume_deletion_waits_for_copies_and_needs_consent_if_an_orphaned_backup_remains() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.delete(*VOLUME)
@@ -83,7 +83,7 @@ async def test_a_volume_waits_for_its_copies_and_leaves_an_orphaned_backup_only_
         assert {row["kind"] for row in await system.resources()} == {"Project", "Backup"}
 
 
-async def test_a_project_deletes_copies_first_and_nothing_while_one_is_protected() -> None:
+async def test_a_project_deletion_deletes_copies_first_and_nothing_while_a_copy_is_protected() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.delete(*PROJECT)
@@ -243,7 +243,7 @@ async def test_copies_are_kept_while_a_server_cannot_be_deleted() -> None:
         await system.until(system.all_gone, within=600)
 
 
-async def test_a_project_with_a_kept_backup_advises_the_policy_orphan() -> None:
+async def test_a_project_deletion_that_an_orphaned_backup_blocks_advises_the_delete_policy_orphan() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.annotate(*BACKUP, delete_policy="orphan")
@@ -256,7 +256,7 @@ async def test_a_project_with_a_kept_backup_advises_the_policy_orphan() -> None:
         assert await kinds.deleted_paths(system) == []
 
 
-async def test_a_backup_of_a_volume_in_deletion_says_that_none_is_made() -> None:
+async def test_a_backup_of_a_volume_that_is_being_deleted_reports_that_no_copy_is_created() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.delete(*VOLUME)

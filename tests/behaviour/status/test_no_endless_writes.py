@@ -31,14 +31,14 @@ LATENCY = 0.004
 
 
 def record_webhook_calls(system: System) -> list[RecordedRequest]:
-    """Returns the growing list of calls. Calls after the first 300 fail, so that an endless loop ends."""
+    """Returns the growing list of webhook calls. Calls after the first 300 fail, so that an endless loop ends."""
     calls = record_requests(system.net, HOOKS)
     inject(system.net, HOOKS, drop_connection, lambda _scope: len(calls) > 300)
     return calls
 
 
 @pytest.mark.quick
-async def test_a_throttled_create_causes_few_calls() -> None:
+async def test_a_throttled_create_causes_few_webhook_calls() -> None:
     """The first POST gets a 429 while an event of the operator's own PATCH is on its way."""
     async with running_system() as system:
         calls = record_webhook_calls(system)
@@ -48,7 +48,7 @@ async def test_a_throttled_create_causes_few_calls() -> None:
         assert len(calls) < 40  # an endless loop would reach 300
 
 
-async def test_a_parent_that_waits_for_its_children_causes_few_calls() -> None:
+async def test_a_parent_that_waits_for_its_children_causes_few_webhook_calls() -> None:
     """The server needs about twenty seconds to be deleted. Nothing changes in this time, so nothing is written."""
     async with running_system(timings=REALISTIC) as system:
         system.net.latency = LATENCY
@@ -60,7 +60,7 @@ async def test_a_parent_that_waits_for_its_children_causes_few_calls() -> None:
         assert len(calls) < 100
 
 
-async def test_a_create_on_a_slow_network_causes_few_calls() -> None:
+async def test_a_create_on_a_slow_network_causes_few_webhook_calls() -> None:
     async with running_system() as system:
         system.net.latency = LATENCY
         calls = record_webhook_calls(system)
@@ -71,7 +71,7 @@ async def test_a_create_on_a_slow_network_causes_few_calls() -> None:
 
 @pytest.mark.parametrize("kind", ["VPC", "CloudServer"])
 @pytest.mark.field_case(17)
-async def test_a_hundred_passes_change_nothing(kind: str) -> None:
+async def test_a_hundred_passes_of_an_active_object_change_nothing(kind: str) -> None:
     """The passes span several readings of the cloud. Only the time until the next pass may differ."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:  # settled: is Active
         await caller.write_status((await caller.sync()).status)
@@ -108,7 +108,7 @@ async def test_two_ready_statuses_do_not_replace_each_other_without_end() -> Non
 
 @pytest.mark.parametrize("finalizer", ["example.com/hold", "metacontroller.io/decoratorcontroller-backup"])
 @pytest.mark.field_case(17)
-async def test_two_statuses_of_a_released_object_do_not_replace_each_other_without_end(finalizer: str) -> None:
+async def test_two_statuses_of_a_finalized_object_do_not_replace_each_other_without_end(finalizer: str) -> None:
     """Another finalizer keeps the object, so Metacontroller still calls `finalize` and stores its status."""
     async with running_system() as system:
         item = project()

@@ -127,8 +127,8 @@ def test_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
 @pytest.mark.parametrize(("credentials", "key"), [(("one", ""), "client-secret"), (("", "s1"), "client-id")])
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(80)
-async def test_an_empty_key_in_vault_is_reported(kind: str, credentials: tuple[str, str], key: str) -> None:
-    """The object names the empty key. Not even a token is requested."""
+async def test_an_empty_credential_in_vault_is_reported(kind: str, credentials: tuple[str, str], key: str) -> None:
+    """The Project's message names the empty entry of the Vault secret. Not even a token is requested."""
     async with two_tenants() as system:
         system.vault.secrets[OWN_TENANT] = credentials
         await system.apply(*kinds.prerequisites(kind), kinds.subject(kind))
@@ -186,11 +186,11 @@ def test_serve_reports_all_wrong_settings_at_once(
         ({**VAULT_MODE, "ARUBA_VAULT_AUTH": "kubernetes"}, ["vault-role"]),
         ({**VAULT_MODE, "ARUBA_VAULT_AUTH": "token"}, ["vault-token-file"]),
         ({**VAULT_MODE, **DIRECT_MODE}, ["role-secret"]),
-        ({**DIRECT_MODE, "ARUBA_CREDENTIALS_AGE": "2h"}, ["credentials-kept"]),  # it may not be less than the age
+        ({**DIRECT_MODE, "ARUBA_CREDENTIALS_AGE": "2h"}, ["credentials-kept"]),  # its 1h is below credentials-age
     ],
 )
 @pytest.mark.field_case(103)
-def test_missing_settings_of_a_mode_are_named(environ: dict[str, str], keys: list[str]) -> None:
+def test_missing_settings_of_direct_mode_and_vault_mode_are_named(environ: dict[str, str], keys: list[str]) -> None:
     """Vault mode never falls back to the direct credentials, and no login method to another."""
     loaded = Settings.load({}, {}, environ)
     assert loaded.settings is None
@@ -214,7 +214,7 @@ def test_errors_do_not_show_secrets() -> None:
 )
 @pytest.mark.field_case(103)
 def test_the_settings_page_is_complete(page: str, settings: CommonSettings) -> None:
-    """It lists each setting of each operator with its key, variable and default."""
+    """The page lists each setting of its operator with its key, variable and default."""
     rows = [line.split("|")[1:4] for line in (REFERENCE_DOCS / page).read_text().splitlines() if line.startswith("| `")]
     documented = {key.strip(" `"): (variable.strip(" `"), default.strip(" `")) for key, variable, default in rows}
     assert list(documented) == [spec.name.replace("_", "-") for spec in settings.all_fields()]

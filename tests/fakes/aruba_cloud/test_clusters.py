@@ -1,4 +1,4 @@
-"""The simulated Kubernetes clusters, with their pools and kubeconfigs."""
+"""The simulated Kubernetes clusters, with their node pools and kubeconfigs."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ async def test_an_invalid_cluster_is_refused(changes: dict[str, Any]) -> None:
     assert "nodes" not in await resource_names(cloud)
 
 
-async def test_the_version_can_only_increase_and_is_shown_after_the_update() -> None:
+async def test_the_kubernetes_version_can_only_increase_and_is_shown_after_the_update() -> None:
     cloud, _, kaas = await project_with_cluster()
     first = await download_kubeconfig(cloud, kaas)
     assert await status_of_put(cloud, kaas, nodePools=None) == 500  # as the real cloud does without pools
@@ -83,7 +83,7 @@ async def test_the_version_can_only_increase_and_is_shown_after_the_update() -> 
 
 @pytest.mark.parametrize("keeps_pools", [False, True])
 async def test_a_put_overwrites_changes_of_the_autoscaler_and_pools_added_by_hand(keeps_pools: bool) -> None:
-    cloud, _, kaas = await project_with_cluster(putKeepsPools=keeps_pools)
+    cloud, _, kaas = await project_with_cluster(putKeepsPools=keeps_pools)  # whether pools that a PUT omits are kept
     pools = f"/resources/{id_of(kaas)}/pools"
     await cloud.admin("POST", pools, {"name": "main", "nodes": 5})
     assert [pool["nodes"] for pool in await cloud.admin("POST", pools, {"name": "extra"})] == [5, 1]

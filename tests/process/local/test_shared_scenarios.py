@@ -1,4 +1,4 @@
-"""Runs the scenarios that all backends share against `hooks local`, a separate process with real sockets."""
+"""Runs the scenarios of `shared_scenarios` against `hooks local`, a separate process with real sockets."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.real_time
 @pytest.mark.parametrize("name", SCENARIOS)
 @pytest.mark.sample(2)
 async def test_the_scenario_passes(name: str, local: LocalModeProcess) -> None:
-    """One process runs all scenarios, so each must leave it empty."""
+    """One process runs all scenarios, so each must leave no object and no resource behind."""
     async with local_system(local) as system:
         await run_and_check_scenario(system, name)  # runs it, and compares with results.json
         assert (await system.objects(), await system.resources()) == ([], [])

@@ -61,7 +61,7 @@ def in_inputs_folder(monkeypatch):
         ("render -f lost-separator.yaml", 0, r"name: database .* name: logs"),
     ],
 )
-def test_each_file_gives_its_result_or_the_cause(run, arguments, code, output):
+def test_each_file_gives_the_expected_output_or_an_error_with_its_cause(run, arguments, code, output):
     assert re.search(output, run(arguments, code))
 
 
@@ -75,7 +75,7 @@ def test_a_missing_yaml_document_separator_is_reported_as_a_repeated_key(run, tm
 
 
 @pytest.mark.usefixtures("in_inputs_folder")
-def test_a_refused_volume_fails_the_plan(run, local):
+def test_plan_notes_an_unknown_image_and_fails_once_the_applied_volume_is_stalled(run, local):
     local.kubectl("apply", "-f", "-", text=PROJECT_TEMPLATE.format("blog", "a"))
     local.kubectl("wait", "--for=condition=Ready", "project/blog", "--timeout=100s")
     assert "spec.image 'ubuntu-24.04' is not in the catalog" in run("plan -f plan-refused-image.yaml")
@@ -84,7 +84,7 @@ def test_a_refused_volume_fails_the_plan(run, local):
     assert "! BlockStorage default/boot would be Failed" in run("plan -f plan-refused-image.yaml", code=1)
 
 
-def test_an_impossible_value_gets_a_warning(local):
+def test_kubectl_gets_a_warning_for_a_volume_that_lacks_a_needed_image(local):
     volume = (INPUTS / "plan-refused-image.yaml").read_text().replace(", image: ubuntu-24.04", "")
     arguments = "create", "--dry-run=server", "--warnings-as-errors", "-f", "-"
     assert "spec.image is needed" in local.kubectl(*arguments, text=volume.replace("boot}", "other}"), fails=True)

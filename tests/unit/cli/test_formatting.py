@@ -47,7 +47,7 @@ def test_a_pipe_gets_one_line_without_control_characters():
     assert printed(f"\x1b[2J{CAUSE}\nRun: {COMMAND}", io.StringIO()) == [f"{CAUSE} Run: {COMMAND}"]
 
 
-def test_a_command_has_its_own_line():
+def test_each_advised_command_has_its_own_line():
     destructive = Advice("a", "To delete all data, run", ("rm",), destroys_data=True)  # "a" names its Remedy
     advice = (destructive, Advice("b", "Run", tuple(shlex.split(COMMAND))))
     lines = printed(Message("The rollout is stuck", advice), Terminal())

@@ -1,4 +1,4 @@
-"""The table of operators: what the commands need is there, and only the chosen operator is imported."""
+"""Each operator in `OPERATORS` has what the commands need, and only the chosen operator is imported."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def test_a_missing_package_is_named_in_one_line(command, monkeypatch, capsys):
     )
 
 
-def test_controllers_of_the_chosen_operator(capsys):
+def test_the_command_controllers_prints_the_metacontroller_manifests_of_the_chosen_operator(capsys):
     assert main(["controllers", "--operator", "component"]) == 0
     items = list(yaml.safe_load_all(capsys.readouterr().out))  # "wake" controllers watch related objects
     assert [item["metadata"]["name"] for item in items] == [
@@ -64,8 +64,8 @@ def test_controllers_of_the_chosen_operator(capsys):
     assert url == "http://component-operator-hooks.component-system.svc:8080/v2/components/sync"
 
 
-def test_no_command_compares_with_a_particular_operator():
-    """What differs between the operators belongs in their table, or in a module with the operator's name."""
+def test_no_command_branches_on_which_operator_is_chosen():
+    """What differs between the operators belongs in `OPERATORS`, or in a module with the operator's name."""
     comparison = re.compile(r'[=!]= "(aruba|component)"|"(aruba|component)" (not )?in |is (not )?(ARUBA|COMPONENT)\b')
     files = (PACKAGE / "cli").rglob("*.py")
     assert [f"{file.name}: {found[0]}" for file in files if (found := comparison.search(file.read_text()))] == []

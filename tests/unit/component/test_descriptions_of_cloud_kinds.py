@@ -11,7 +11,7 @@ from hooks.component.model.descriptions import Kinds
 from tests.support.pages import REPO_ROOT
 
 
-def test_only_the_permissions_of_the_component_operator_name_the_cloud_group():
+def test_only_the_rbac_module_of_the_component_operator_names_the_aruba_api_group():
     assert [
         path.name for path in (REPO_ROOT / "hooks/component").rglob("*.py") if "arubacloud" in path.read_text()
     ] == ["rbac.py"]

@@ -1,4 +1,4 @@
-"""The differences in a plan, and what they hide."""
+"""The diff that `plan` prints, and the secret values that it hides."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The API server reads the body of an apply as YAML."""
+"""The API server reads the body of a server-side apply as YAML, although the client sends JSON."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A clone is enough: tests find other people's files or say how to get them, and the CI runs with or without them."""
+"""In a fresh clone, tests find third-party files or say how to get them, and the CI runs with or without them."""
 
 from __future__ import annotations
 
@@ -79,7 +79,7 @@ def test_make_openapi_gets_the_pinned_revision_and_keeps_it_if_a_download_fails(
         assert (tmp_path / shared.DOWNLOADS.name / "openapi/project.json").read_text() == "pinned"
 
 
-def test_a_run_with_workers_ends_with_one_line_for_each_reason_to_skip(tmp_path, pytestconfig):
+def test_a_run_with_xdist_workers_ends_with_one_line_for_each_reason_to_skip(tmp_path, pytestconfig):
     assert pytestconfig.pluginmanager.has_plugin("tests.support.skips")
     write_files(tmp_path, {"test_skipping.py": SKIPPING_TESTS})
     environ = {"PYTHONPATH": str(REPO_ROOT), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}

@@ -22,7 +22,7 @@ def kustomization(name: str, *substitute_from: str, **spec) -> dict:
 
 @pytest.fixture
 def run(tmp_path, monkeypatch, capsys):
-    """Writes a checkout, and returns the specs of the Components by name, and the messages."""
+    """A function that writes a checkout, runs `import`, and returns the Component specs by name and stderr."""
 
     def run(files: dict, code: int = 0, path: str = "cluster") -> tuple[dict, str]:
         for name, content in (files | {".git/HEAD": ""}).items():
@@ -71,7 +71,7 @@ def test_a_folder_that_a_component_cannot_build_is_an_error_and_another_source_i
     assert "is a remote address" in messages
 
 
-def test_the_top_of_a_repository_is_refused_with_the_folders_of_its_clusters(run):
+def test_the_root_of_a_repository_is_refused_and_the_error_lists_its_cluster_folders(run):
     apps = flux_object("Kustomization", "apps", "flux-system")
     _, messages = run({"clusters/eu/apps.yaml": apps, "clusters/us/apps.yaml": apps}, code=2, path=".")
     assert "Pass the folder of one cluster, such as clusters/eu, clusters/us" in messages

@@ -86,7 +86,7 @@ def test_an_error_names_its_cause_but_no_value(obj, variables, message):
     assert "hunter2" not in str(raised.value)
 
 
-def test_a_value_without_its_line_breaks_is_still_secret():
+def test_a_multi_line_value_is_also_registered_as_a_secret_without_its_line_breaks():
     secrets = []
     substitute_as_flux([config_map()], {"A": "first\nsecond\n", "B": "single\n"}, secrets)
     assert secrets == ["firstsecond"]
@@ -98,7 +98,7 @@ def test_variables_in_patches_are_substituted(files):
     assert rendered_texts(files, patches=patches, substitute={"V": "x"}, **FLUX) == {"a": "x"}
 
 
-def test_patches_and_images_join_those_of_the_kustomization():
+def test_patches_and_images_of_post_build_are_merged_into_the_kustomization():
     containers = [{"name": name, "image": name} for name in "abc"]
     pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}, "spec": {"containers": containers}}
     images = "[{name: a, newName: own, digest: 'sha256:0'}, {name: b, newTag: 7}]"
@@ -145,8 +145,8 @@ def test_only_the_syntax_flux_changes_the_digest_of_the_inputs():
     def inputs(**post_build):
         return run_render_job(build_render_job({"a.yaml": manifest()}, postBuild=post_build)).inputs
 
-    before_the_field_existed = "e149b6c764bed72b2f2f3112fa09cb8be38e635fa00f2bf6fc6bdd434a5dc793"
-    assert inputs() == inputs(syntax="SAP") == before_the_field_existed != inputs(**FLUX)
+    digest_before_syntax_existed = "e149b6c764bed72b2f2f3112fa09cb8be38e635fa00f2bf6fc6bdd434a5dc793"
+    assert inputs() == inputs(syntax="SAP") == digest_before_syntax_existed != inputs(**FLUX)
 
 
 @pytest.mark.parametrize(

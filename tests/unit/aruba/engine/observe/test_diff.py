@@ -81,7 +81,7 @@ def test_a_digest_depends_on_the_values_but_not_on_their_order() -> None:
 def volume(
     size: int = 20, annotations: dict[str, str] | None = None, status: Any = None, others: Any = (), **spec: Any
 ) -> ObjectUnderTest:
-    """`others` replace the objects that are generated for the volume's references."""
+    """Returns a BlockStorage. `others` replace the objects that are generated for its references."""
     desired = {"sizeGB": size, **spec}
     return object_under_test(
         "BlockStorage", spec=desired, annotations=annotations or {}, status=status, others=list(others)
@@ -140,10 +140,10 @@ def test_a_change_of_immutable_fields_is_reported_and_the_rest_is_sent() -> None
     assert found.kind is DiffKind.BOTH  # a change to send, and an immutable field
 
 
-def test_without_a_resolved_reference_there_is_no_digest() -> None:
+def test_the_spec_has_no_digest_while_a_reference_is_unresolved() -> None:
     known = diff_of(object_under_test("VPC"), cloud_resource())
     assert diff_of(object_under_test("VPC", spec={"tags": ["shop"]}), cloud_resource()).digest != known.digest != ""
-    for other in (absent_object("Project", "shop-prod"), unready_object("Project", "shop-prod")):
+    for other in (absent_object("Project", "shop-prod"), unready_object("Project", "shop-prod")):  # no resource yet
         assert diff_of(object_under_test("VPC", others=[other]), cloud_resource()).digest == ""
 
 
@@ -151,7 +151,7 @@ def test_without_a_resolved_reference_there_is_no_digest() -> None:
 
 
 def server(status: dict[str, Any] | None = None, others: tuple[Any, ...] = (), **spec: Any) -> ObjectUnderTest:
-    """The default status has `thing-id`, the default ID of a `cloud_resource`."""
+    """Returns a CloudServer. Its default status has `thing-id`, the default ID of a `cloud_resource`."""
     return object_under_test("CloudServer", spec=spec, status=status or {"resourceID": "thing-id"}, others=list(others))
 
 
@@ -278,7 +278,7 @@ def test_parents_in_the_live_resource_are_compared(properties: Any, metadata: An
     assert [violation.rule for violation in found.wrong_parents] == rules
 
 
-def test_the_message_about_a_wrong_parent_names_both_and_the_field() -> None:
+def test_the_message_about_a_wrong_parent_names_both_parents_and_the_field() -> None:
     path = "/projects/prj-a-id/providers/Aruba.Network/vpcs"
     found = diff_of(object_under_test("VPC"), cloud_resource(project={"id": "prj-b"}), path)
     text = "the cloud shows it in Project prj-b, but spec.projectReference refers to prj-a-id"
@@ -290,20 +290,20 @@ def test_the_message_about_a_wrong_parent_names_both_and_the_field() -> None:
 
 
 def drifted_volume(policy: str | None, applied: str | None, **more: Any) -> Diff:
-    """Diffs a volume that was resized in the cloud. `applied` is `appliedSpec`; "present" means the spec's digest."""
+    """Diffs a volume that was resized in the cloud. `applied` is `appliedSpec`; "current" means the spec's digest."""
     item = volume(
         annotations={} if policy is None else {"drift_policy": policy}, status={"resourceID": "thing-id"}, **more
     )
     assert item.status is not None
-    item.status["appliedSpec"] = diff_of(item, cloud_volume(size=10)).digest if applied == "present" else applied
+    item.status["appliedSpec"] = diff_of(item, cloud_volume(size=10)).digest if applied == "current" else applied
     return diff_of(item, cloud_volume(size=10))
 
 
-@pytest.mark.parametrize("policy", ["correct", "report", "odd", None])  # an invalid value counts as "report"
-@pytest.mark.parametrize(("applied", "drift"), [("present", True), ("older", False), (None, False)])
+@pytest.mark.parametrize("policy", ["correct", "report", "invalid", None])  # an invalid value counts as "report"
+@pytest.mark.parametrize(("applied", "drift"), [("current", True), ("older", False), (None, False)])
 def test_a_difference_is_drift_if_the_spec_was_applied_before(policy: Any, applied: Any, drift: bool) -> None:
     found = drifted_volume(policy, applied)
-    reported = drift and policy in ("report", "odd")
+    reported = drift and policy in ("report", "invalid")
     assert found.drifted is drift  # `drifted`: the cloud has changed; `drift`: the changes that are only reported
     assert [change.fields for change in (found.drift if reported else found.changes)] == [("sizeGB",)]
     assert not (found.changes if reported else found.drift)
