@@ -21,7 +21,7 @@ from hooks.component.names import ACCOUNT, FLUX_API_VERSION, KEY_SECRET, NAMESPA
 from hooks.manifests import all_controllers, composite_controllers
 from tests.manifests.chart.rendering import of_kind
 from tests.manifests.component.test_chart import VALUES_WITH_ALL_FEATURES
-from tests.manifests.component.test_chart import installed as render_chart_objects
+from tests.manifests.component.test_chart import rendered as render_chart_objects
 from tests.support.time import LoopClock
 from tests.unit.cli import installed  # the API paths and objects of a simulated installation
 
