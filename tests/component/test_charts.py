@@ -60,7 +60,7 @@ async def test_the_release_object_in_templates_has_the_name_and_the_revision_of_
     await user.deploy_files(files)
     await asyncio.sleep(3600)
     await until_rendered_text(user, "app 1 true false 8")  # the virtual clock starts at 08:00
-    await user.deploy_files(files, name="shop")
+    await user.deploy_files(files, name="shop")  # sets spec.name; the Component is still `app`
     await until_rendered_text(user, "shop 2 false true 9")
 
 
@@ -183,7 +183,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
         "one render, and one with another seed that shows which fields are generated"
     )
     _is_ready, health = second.health.report(draining=False)
-    assert health["peers"]["render"]["workers"] == 1  # the size of the pool in `start_hooks`
+    assert health["peers"]["render"]["workers"] == 1  # the health report shows the render pool of `start_hooks`
 
     await user.install_files(files, as_revision=2, **spec)
     assert await verified_secret_data() == first

@@ -176,6 +176,7 @@ async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion(us
     await user.until_state("Ready", "app")
     await user.delete("Component", "app")
     await user.until_state("Deleting", "app", "has not finished")
+    # This finalizer keeps a Job until its result is stored.
     assert RESULT_FINALIZER in (await user.live("Job", "cleanup"))["metadata"]["finalizers"]
     assert "Job default/cleanup" in await Commands(user)("component undelete app")
     assert runs.killed == runs.take_started() == ["cleanup"]  # it was deleted while it ran
@@ -254,7 +255,7 @@ async def test_undelete_refuses_a_cloud_object_that_its_component_would_prune_ag
         assert (await system.get("VPC", "net-a"))["metadata"]["annotations"] == before["metadata"]["annotations"]
 
 
-async def test_a_deletion_that_protection_blocks_is_cancelled_without_a_write() -> None:
+async def test_undelete_of_a_component_that_a_protected_volume_blocks_changes_no_cloud_object() -> None:
     async with running_both_operators() as platform:
         await platform.deploy(PROJECT, disk("data", PROTECTED))
         before = [obj["metadata"] for obj in await platform.system.objects()]

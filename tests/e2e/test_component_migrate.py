@@ -100,7 +100,7 @@ async def _snapshot(user: AppUser) -> Object:
     """
     status = await user.status()
     records = {item["name"]: item | {"standsFor": None, "hook": None} for item in status["inventory"]}
-    version = status["revision"], status["processingDigest"]
+    version = status["revision"], status["processingDigest"]  # a digest of the spec, annotations and their references
     return {"version": version, "inventory": records} | await sap.dependents(user)
 
 

@@ -41,7 +41,7 @@ async def test_a_removed_api_version_blocks_nothing(cluster: ControlPlane, tmp_p
     scenarios = SCENARIOS | {
         "server-side": partial(take_over_release, "--server-side=true"),
         "client-side": partial(take_over_release, "--server-side=false"),
-        "corrected-chart": take_over_with_new_api_version,
+        "corrected-chart": take_over_with_new_api_version,  # the chart replaces a removed API version
     }
     async with real_components(cluster, tmp_path) as user:
         await run_concurrently(user, scenarios)

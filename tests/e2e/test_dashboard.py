@@ -12,7 +12,7 @@ from tests.e2e.browser import chromium
 from tests.process.local.conftest import checkout, new_reader, reader_type
 from tests.process.local.reader import STATE_FOLDER, GuideReader
 
-__all__ = ["checkout", "new_reader", "reader_type"]
+__all__ = ["checkout", "new_reader", "reader_type"]  # fixtures; `new_reader` needs the other two
 pytestmark = pytest.mark.real_time
 
 HTML_INJECTION = "<img src=x onerror=alert(1)><script>alert(2)</script>" + "W" * 120  # with one very wide word

@@ -163,6 +163,7 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(
 
 
 async def test_a_patch_based_on_a_forged_copy_of_the_object_fails(cluster: ControlPlane) -> None:
+    """A forged copy has other metadata, another spec or another status than the stored object."""
     async with cluster.client() as kube:
         await install(kube)
         await check_conditional_patch(kube, SystemClock())

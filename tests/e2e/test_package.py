@@ -48,7 +48,7 @@ def sh(script: str, folder: Path, environ: dict[str, str] | None = None) -> str:
     return result.stdout
 
 
-def test_from_a_git_url_three_commands_lead_to_a_ready_component(tmp_path: Path) -> None:
+def test_the_package_from_a_git_url_starts_local_mode_and_deploys_a_chart(tmp_path: Path) -> None:
     """The repository has only the files of the sdist, so that must be complete too."""
     sh(f"{sys.executable} -m hatchling build --target sdist --directory {tmp_path}", REPO_ROOT)
     commit = "git -c user.name=test -c user.email=test@example.com commit -qm all"

@@ -61,7 +61,7 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
         (env.folder / "helm").unlink()
         write_older_chart(env.folder / "helm" / "aruba-cloud-operator")
         await install_with_helm(env, skip=["aruba-hooks doctor"])  # doctor would report the old CRDs
-        await create_project_tree(env)  # applies PROJECT_TREE, whose kinds are TREE_KINDS
+        await create_project_tree(env)  # applies tree.yaml: a Project and objects in it, of the kinds TREE_KINDS
         env.write("invalid.yaml", f"apiVersion: arubacloud.com/v1alpha1\nkind: ElasticIP\n{INVALID_OBJECT}")
         await env.sh("kubectl apply -f invalid.yaml")
         before, calls = await read_uids(env), await env.cloud_writes()

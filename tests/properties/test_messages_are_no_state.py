@@ -21,10 +21,12 @@ def test_the_writes_do_not_depend_on_messages(variant, seed):
 
 def remember_from_message(status):
     """A planted fault, like the next function: decides from the message whether a copy waits for its source."""
+    # The facts that a pass reads from the conditions of the last status. `may_have_run` is not part of the fault.
     return Remembered(may_have_run=False, awaits_source="deleted" in str(status.get("message")))
 
 
 def keeps_failing_from_message(component, _now):
+    """Replaces `keeps_failing`, which says whether a Component has shown an error for long enough."""
     return any("Not finished" in condition.message for condition in component.status.conditions)
 
 

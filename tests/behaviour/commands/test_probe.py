@@ -38,77 +38,84 @@ ENVIRON = {
 }
 QUIRKS = [
     ("list-tags", {"listsOmitTags": True}),
+    # The content of `networkInterfaces` of a server, which by default has none.
     *(("interfaces", {"serverInterfaces": value}) for value in ("withSubnet", "empty", "noSubnet")),
+    # What `linkedResources` of a server lacks.
     *(("server-links", {"serverLinks": value}) for value in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
-    ("server-list", {"thinServerList": True}),
-    *(("back-links", {"backLinks": value}) for value in ("empty", "null")),
-    ("copy-links", {"volumeLinksCopies": True}),
-    *(("portless", {"portlessRules": value}) for value in ("null", "*")),
-    ("create-tags", {"rejectTags": True}),
-    *(("create-response", {"thinCreate": value}) for value in ("noBody", "204")),
-    ("list-lag", {"listLag": 20.0}),
-    ("read-lag", {"readLag": 20.0}),
-    ("empty-project", {"projectPreset": True}),
+    ("server-list", {"thinServerList": True}),  # a listed server shows no interfaces and no links
+    *(("back-links", {"backLinks": value}) for value in ("empty", "null")),  # attachments do not name their servers
+    ("copy-links", {"volumeLinksCopies": True}),  # a volume links to its snapshots and backups
+    *(("portless", {"portlessRules": value}) for value in ("null", "*")),  # the `port` of ANY and ICMP rules
+    ("create-tags", {"rejectTags": True}),  # a POST with tags returns 400
+    *(("create-response", {"thinCreate": value}) for value in ("noBody", "204")),  # a create returns no body
+    ("list-lag", {"listLag": 20.0}),  # seconds until a new resource is listed
+    ("read-lag", {"readLag": 20.0}),  # seconds in which a new resource returns 404
+    ("empty-project", {"projectPreset": True}),  # a new project has a VPC, a subnet and a security group
     ("default-vpc", {"firstVpcDefault": True}),
     ("default-subnet", {"firstSubnetDefault": True}),
     ("default-securitygroup", {"firstGroupDefault": True}),
-    ("basic-range", {"basicKeepsRange": True}),
+    ("basic-range", {"basicKeepsRange": True}),  # a Basic subnet gets the range of its request
     ("same-name", {"uniqueNames": False}),
-    ("same-port", {"oneRulePerPort": True}),
+    ("same-port", {"oneRulePerPort": True}),  # a second rule for a port is refused, whatever its target
     ("put-dhcp", {"putIgnoresDhcp": True}),
-    *(("deleted-read", {"deletedRead": code}) for code in (400, 403)),
+    *(("deleted-read", {"deletedRead": code}) for code in (400, 403)),  # a GET of a deleted resource, instead of 404
     ("deleted-list", {"deletedListed": True}),
-    ("late-active", {"earlyActive": True}),
-    ("user-data", {"plainUserData": True}),
-    ("second-associate", {"refuseSecondAssociate": True}),
-    ("incremental", {"incrementalNeedsFull": True}),
+    ("late-active", {"earlyActive": True}),  # a server shows Active once while it is still in creation
+    ("user-data", {"plainUserData": True}),  # user data in base64 does not run
+    ("second-associate", {"refuseSecondAssociate": True}),  # 400 for a subnet or group that the server has
+    ("incremental", {"incrementalNeedsFull": True}),  # an Incremental backup is refused without a Full one
 ]
 """A key of ASSUMPTIONS, and a quirk that contradicts it. hooks/fakes/aruba_cloud/quirks.py defines the quirks."""
 MANAGED_QUIRKS = [
-    ("dbaas-network", {"hiddenNetworking": True}),
+    ("dbaas-network", {"hiddenNetworking": True}),  # a DBaaS shows neither `networking` nor links
+    # The form of `creationDate` of databases, users and grants.
     *(("date-form", {"flatDates": value}) for value in ("seconds", "noZone", "null")),
-    ("users-lag", {"usersLag": 700.0}),
-    ("password-form", {"plainPasswords": True}),
-    *(("password-call", {"noPasswordCall": code}) for code in (404, 405)),
+    ("users-lag", {"usersLag": 700.0}),  # seconds in which a new DBaaS calls every password too weak
+    ("password-form", {"plainPasswords": True}),  # a password is not decoded from base64
+    *(("password-call", {"noPasswordCall": code}) for code in (404, 405)),  # every change of a password fails
     ("password-quoted", {"refusalQuotesPassword": True}),
+    # The response to the create of a database, user or grant that exists, instead of 400.
     *(("second-create", {"secondCreate": code}) for code in (201, 409)),
     ("hyphens", {"hyphensAllowed": True}),
     ("name-case", {"namesIgnoreCase": True}),
-    ("grants-hold", {"grantsGoAlong": True}),
-    ("put-size", {"sizeOptional": True}),
+    ("grants-hold", {"grantsGoAlong": True}),  # a database or user is deleted with its grants
+    ("put-size", {"sizeOptional": True}),  # a PUT of a DBaaS without `storage` keeps the size
     ("put-omits", {"putResetsOmitted": True}),
+    # A PUT of a DBaaS with another flavor is accepted.
     *(("flavor-fixed", {"flavorChange": value}) for value in ("works", "ignored")),
-    ("cluster-details", {"thinCluster": True}),
-    ("cluster-pools", {"poolsMisnamed": True}),
-    ("put-pools", {"putKeepsPools": True}),
-    ("kubeconfig-form", {"kubeconfigForm": "plain"}),
-    ("kubeconfig-login", {"kubeconfigForm": "exec"}),
+    ("cluster-details", {"thinCluster": True}),  # a KaaS shows no management IP, pod range, or subnet and group names
+    ("cluster-pools", {"poolsMisnamed": True}),  # responses have `nodesPool` instead of `nodePools`
+    ("put-pools", {"putKeepsPools": True}),  # a node pool that a PUT omits is kept
+    ("kubeconfig-form", {"kubeconfigForm": "plain"}),  # not in base64
+    ("kubeconfig-login", {"kubeconfigForm": "exec"}),  # it names a program instead of a token
     ("cluster-leftovers", {"clusterLeavesVolume": True}),
     ("password-length", {"longestPassword": 32}),
-    ("upgrade-date", {"upgradeDateIgnored": True}),
+    ("upgrade-date", {"upgradeDateIgnored": True}),  # the cluster is upgraded at once
 ]
 """The same for the assumptions that `--managed` checks."""
 MANAGED_ASSUMPTIONS = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-stable", "kubeconfig-life", "pods-reach"}
 MANAGED_ASSUMPTIONS |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay", "cluster-access"}
 """The assumptions about databases and clusters."""
 TRIAL_QUIRKS = [
-    ("peering", "mirror-tags", {"mirrorsHaveTags": True}),
+    ("peering", "mirror-tags", {"mirrorsHaveTags": True}),  # the cloud copies a peering's tags to its mirror
+    # A deleted job stays listed in this state.
     *(("job", "job-goes", {"deletedJob": value}) for value in ("Deleted", "Deleting")),
-    ("keys", "kmip-delete", {"kmipDeleteErrs": True}),
+    ("keys", "kmip-delete", {"kmipDeleteErrs": True}),  # the DELETE works, but returns 500
     ("kms-month", "kms-month", {"kmsHourlyOnly": True}),
     ("registry", "registry-create", {"registryNeedsPassword": True}),
-    ("database-backup", "database-lag", {"databaseLag": 3000.0}),
+    ("database-backup", "database-lag", {"databaseLag": 3000.0}),  # seconds until a new database can be backed up
     ("database-backup", "database-backup-tags", {"databaseBackupDropsTags": True}),
     ("database-backup", "database-download", {"backupLinkNeedsToken": True}),
     ("database-backup", "database-download-size", {"databaseBackupFile": "gzip"}),
     ("database-backup", "database-download-format", {"databaseBackupFile": "binary"}),
-    ("database-restore", "database-restore-state", {"silentDatabaseRestore": True}),
-    ("database-restore", "database-restore-date", {"restoreRecreatesDatabase": True}),
+    ("database-restore", "database-restore-state", {"silentDatabaseRestore": True}),  # the DBaaS stays Active
+    ("database-restore", "database-restore-date", {"restoreRecreatesDatabase": True}),  # a new creation date
 ]
 """The name for `--trial`, the assumption, and the quirk that contradicts it."""
 DATA_QUIRKS = [
+    # In these names, "takes" means that deleting the first resource also deletes the second.
     *(("--billable", "volumes-stay", {"serverTakesVolumes": value}) for value in ("boot", "all")),
-    ("--billable", "boot-reuse", {"bootVolumeOnce": True}),
+    ("--billable", "boot-reuse", {"bootVolumeOnce": True}),  # no second server may boot from a volume
     ("--billable", "backup-stays", {"volumeTakesBackups": True}),
     ("--billable", "volume-grows", {"volumeGrowth": "ignored"}),
     ("--trial=restore", "volume-grows", {"volumeGrowth": "refused"}),
@@ -116,11 +123,12 @@ DATA_QUIRKS = [
     ("--trial=restore", "incremental-stays", {"incrementalRestoreNeedsFull": True}),
     ("--trial=database-backup", "database-backup-stays", {"databaseTakesBackups": True}),
     ("--trial=database-backup", "database-backup-stays", {"dbaasTakesBackups": True}),
-    ("--trial=database-backup", "database-download-stays", {"backupLinkNeedsDbaas": True}),
+    ("--trial=database-backup", "database-download-stays", {"backupLinkNeedsDbaas": True}),  # 404 without the DBaaS
+    # A restore deletes the databases that are newer than the backup.
     ("--trial=database-restore", "database-restore-scope", {"restoreOverwritesAll": True}),
     ("--trial=registry", "registry-volume-stays", {"registryTakesVolume": True}),
-    ("--managed", "put-harmless", {"putResetsDatabases": True}),
-    ("--managed", "cluster-volumes-stay", {"clusterVolume": "deleted"}),
+    ("--managed", "put-harmless", {"putResetsDatabases": True}),  # a PUT deletes the databases and users
+    ("--managed", "cluster-volumes-stay", {"clusterVolume": "deleted"}),  # a KaaS is deleted with the volume of a PVC
 ]
 """The option of `probe`, the assumption, and a quirk that destroys data or keeps a volume from growing."""
 TRIAL_ASSUMPTIONS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("mirror") :])

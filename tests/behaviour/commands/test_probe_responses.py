@@ -24,7 +24,9 @@ LEFT_IF_NO_ID = {
     ("KMSKey", "keyId"): {"Project", "KMS", "KMSKey"},
     ("KMIP", "id"): {"Project", "KMS", "KMIP"},
 }
-"""The kinds that `probe` leaves behind if no response has this ID. Others have a URI, or are deleted with an owner."""
+"""The kinds that `probe` leaves behind if no response has this ID.
+
+For other kinds, it takes the ID from `metadata.uri`, or the resource is deleted with its owner."""
 
 
 async def omit(cloud: ProbedCloud, *members: tuple[str, str], **options: list[str]) -> None:

@@ -103,9 +103,13 @@ async def test_a_volume_whose_creation_takes_half_an_hour_does_not_time_out() ->
 @pytest.mark.parametrize(
     ("subject_kind", "quirks", "spec", "reason", "text"),
     [
+        # The new resource ends in the state Failed.
         ("ElasticIP", {"createFails": "ElasticIP"}, {}, "CloudFailed", "The cloud reports Failed"),
+        # The create returns 400 for a field of the billing service.
         ("BlockStorage", {"orderRefused": "BlockStorage"}, {}, "AccountOrBilling", "Check the account"),
+        # An Advanced subnet without DHCP returns 400.
         ("Subnet", {"advancedNeedsDhcp": True}, {"dhcp": {"enabled": False}}, "ValidationFailed", "Dhcp.Enabled"),
+        # The cloud accepts `mysql`, and shows it as `mysql-8.0`.
         ("DBaaS", {"engineAliases": True}, {"engine": "mysql"}, "ChangeRefused", "the cloud has mysql-8.0"),
         (
             "Subnet",

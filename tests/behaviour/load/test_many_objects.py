@@ -23,7 +23,7 @@ from tests.support.stubbed_cloud import ObjectPerResponse
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-pytestmark = pytest.mark.every_kind
+pytestmark = pytest.mark.every_kind  # a test with the parameter `kind` runs for only a few kinds
 
 SPECS: dict[str, Object] = {
     "VPC": {},
@@ -168,7 +168,10 @@ REFUSALS = {"with field errors": ("invalid", 4), "without field errors": ("not r
 @pytest.mark.parametrize("refusal", sorted(REFUSALS))
 @pytest.mark.field_case(92)
 async def test_the_pauses_grow_while_the_cloud_rejects_every_create_for_an_hour(refusal: str) -> None:
-    """With field errors, the pauses between attempts double after five minutes. Without, they grow to five minutes."""
+    """A 400 that names fields means an invalid request: the pauses between attempts double after five minutes.
+
+    A 400 that names none means "not ready": the pauses grow to five minutes.
+    """
     response, number = REFUSALS[refusal]
     async with running_system(kinds=["KeyPair"]) as system:
         await system.apply_until_active(project())

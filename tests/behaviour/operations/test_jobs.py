@@ -210,7 +210,7 @@ async def test_the_api_server_refuses_a_bad_schedule() -> None:
 
 
 async def test_an_edit_replaces_the_job_also_if_the_cloud_requires_unique_names() -> None:
-    """The old job gets another name first, and that request needs all its properties."""
+    """The operator renames the old job to free its name. The cloud refuses that PUT without the type and the step."""
     async with running_system() as system:
         await system.set_quirks(uniqueNames=True)
         old = await kinds.create_subject(system, JOB)

@@ -8,8 +8,6 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.annotations import ATTACHMENTS
-from hooks.fakes.aruba_cloud.quirks import Quirks
-from tests.behaviour.commands.test_probe import DATA_QUIRKS, MANAGED_QUIRKS
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, condition, is_active_and_ready
 from tests.support.console import last_call_number
@@ -26,46 +24,35 @@ HIDDEN_LINKS = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": 
 """Quirks with which neither a server nor its attachments show each other."""
 SERVER_QUIRKS: list[Object] = [
     {},
+    # The content of `networkInterfaces`, which by default has none.
     *({"serverInterfaces": shape} for shape in ("withSubnet", "empty", "noSubnet", "null")),
+    # What `linkedResources` lacks.
     *({"serverLinks": shape} for shape in ("noGroups", "noVolumes", "noAddress", "empty", "null")),
-    {"thinServerList": True, "serverInterfaces": "withSubnet"},
+    {"thinServerList": True, "serverInterfaces": "withSubnet"},  # only a GET shows interfaces and links
     {"listsOmitTags": True},
 ]
 """Quirks that change what the cloud shows of a server. hooks/fakes/aruba_cloud/quirks.py explains all quirks."""
 OTHER_QUIRKS: list[Object] = [
-    {"backLinks": "empty"},
+    {"backLinks": "empty"},  # attachments do not name their servers
+    # Associating a subnet or group that the server has returns 400.
     {"thinServerList": True, "serverInterfaces": "withSubnet", "backLinks": "empty", "refuseSecondAssociate": True},
+    # A server shows Active too early, user data in base64 does not run, and ANY and ICMP rules have a null port.
     {"earlyActive": True, "plainUserData": True, "uniqueNames": True, "strictNames": True, "portlessRules": "null"},
+    # A deleted resource returns 400 to a GET and 204 to a DELETE. A Basic subnet gets the requested range.
     {"deletedRead": 400, "secondDelete": 204, "basicKeepsRange": True, "putIgnoresDhcp": True, "portlessRules": "*"},
+    # A volume links to its copies, an Incremental backup needs a Full one, and retention is at most 7 days.
     {"deletedRead": 403, "volumeLinksCopies": True, "incrementalNeedsFull": True, "retentionLimit": 7},
+    # Deleted resources stay visible as Deleted, and a volume's backups are deleted with it.
     {"deletedRead": "Deleted", "deletedListed": True, "deletedRuleLag": 3.0, "volumeTakesBackups": True},
+    # The first VPC, subnet and group become defaults. The default VPC can be deleted if it is the last one.
     {"firstVpcDefault": True, "lastDefaultVpcGoes": True, "firstSubnetDefault": True, "firstGroupDefault": True},
+    # A server is deleted with its volumes, only CSO1A2 is allowed, and a volume boots only one server.
     {"serverTakesVolumes": "all", "trialAccount": True, "bootVolumeOnce": True},
+    # Lists lag and apply `filter`, a create returns no body, and URIs and errors have other formats.
     {"listLag": 5.0, "networkFilter": True, "thinCreate": "noBody", "uriCasing": True, "errorShape": 3},
     {"emptyListIs404": True, "pageLimit": 2},
 ]
 """Combinations of further quirks. The test expects the same result whatever they mean."""
-TESTED_ELSEWHERE = {"never_settle", "reject_tags", "project_preset", "skip_on_paging", "read_lag", "unsafe_defaults"}
-TESTED_ELSEWHERE |= {"parts_linger", "parts_without_uri", "mirror_stays"}
-TESTED_ELSEWHERE |= {
-    "omitted",
-    "drops_tags",
-    "rule_busies_group",
-    "target_kind_as_sent",
-    "advanced_needs_dhcp",
-    "release_lag",
-}
-TESTED_ELSEWHERE |= {"create_fails", "order_refused", "restore_locks_backup", "peer_reserved", "address_in_engine"}
-TESTED_ELSEWHERE |= {"engine_aliases", "default_stays"}
-"""Quirks that are always on, or that cause refusals. They have tests of their own."""
-QUIRKS_OF_OTHER_KINDS = {
-    *("mirrors_have_tags", "cloud_subnet", "refusal_quotes_key", "database_lag", "database_backup_drops_tags"),
-    *("silent_database_restore", "restore_recreates_database", "copy_fails"),
-    *("deleted_job", "kms_order_fails", "kms_ignores_deletes", "kmip_delete_errs", "registry_fails"),
-    *("same_size_refused", "kms_hourly_only", "one_rule_per_port", "registry_needs_password"),
-    *("rule_put_needs_properties", "backup_link_needs_token", "database_backup_file"),
-}
-"""Quirks that do not affect a server. The tests of their kinds cover them."""
 REPLACE_ALL = {
     "subnetReferences": [ref("next")],
     "securityGroupReferences": [ref("next")],
@@ -116,12 +103,6 @@ async def edit(system: System, **spec: Any) -> None:
 
 async def writes_since(system: System, since: int = 0) -> list[str]:
     return [f"{call['method']} {call['path'].rpartition('/')[2]}" for call in await system.writes(since)]
-
-
-def test_every_quirk_of_the_simulator_has_a_test() -> None:
-    tested = (*SERVER_QUIRKS, *OTHER_QUIRKS, *(case[-1] for case in (*MANAGED_QUIRKS, *DATA_QUIRKS)))
-    used = {name for quirks in tested for name in Quirks.model_validate(quirks).model_fields_set}
-    assert used | TESTED_ELSEWHERE | QUIRKS_OF_OTHER_KINDS == set(Quirks.model_fields)
 
 
 @pytest.mark.parametrize(

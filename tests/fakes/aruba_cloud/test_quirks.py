@@ -5,11 +5,13 @@ hooks/fakes/aruba_cloud/quirks.py defines each, in snake case. The defaults foll
 
 from __future__ import annotations
 
+import re
 from base64 import b64encode
 from typing import Any
 
 import pytest
 
+from hooks.fakes.aruba_cloud.quirks import Quirks
 from tests.fakes.aruba_cloud.harness import (
     LOCATION,
     CloudClient,
@@ -17,6 +19,7 @@ from tests.fakes.aruba_cloud.harness import (
     project_with_prerequisites,
     project_with_server,
 )
+from tests.support.pages import REPO_ROOT
 
 ALL_EGRESS = {"direction": "Egress", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}
 
@@ -145,3 +148,9 @@ async def test_the_first_subnet_and_group_may_be_defaults_and_a_boot_volume_dele
         await cloud.finish_transitions()
         response = await cloud.call("GET", project["boot"])
     assert response.status_code == 404
+
+
+def test_the_name_of_every_quirk_occurs_in_the_tests() -> None:
+    files = (REPO_ROOT / "tests").rglob("*.py")
+    words = {word for file in files for word in re.findall(r"\w+", file.read_text(encoding="utf-8"))}
+    assert [name for name, field in Quirks.model_fields.items() if not {name, field.alias} & words] == []

@@ -1,4 +1,4 @@
-"""Runs the scenarios of `shared_scenarios` against `hooks local`, a separate process with real sockets."""
+"""Runs tests/support/shared_scenarios.py against `hooks local`, a separate process with real sockets."""
 
 from __future__ import annotations
 

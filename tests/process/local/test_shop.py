@@ -52,6 +52,7 @@ def test_copying_the_example_refuses_a_non_empty_folder(tmp_path: Path, capsys: 
 
 
 def test_the_served_repository_omits_gitignored_files_and_the_state_folder(tmp_path: Path) -> None:
+    """Local mode serves a folder in place of a Git repository, with the files that a commit would have."""
     for name in (".git/HEAD", ".venv/pyvenv.cfg", "state/log", "states/a.yaml", ".gitignore"):
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(".venv/")

@@ -75,6 +75,7 @@ async def test_the_advice_ignores_the_helm_release_of_a_workload_that_any_user_c
 async def test_crds_without_an_operator_are_one_finding(owner, flags):
     installation = installed.InstalledCluster()
     installation.paths |= {installed.COMPOSITE_CONTROLLERS: {"items": []}, installed.DEPLOYMENTS: {"items": []}}
+    # `main_kind` is the name of a CRD that every installation has.
     installation.paths[installed.CRDS] = {"items": [{"metadata": {"name": ARUBA.main_kind, **owner}}]}
     (found,) = await installation.run_doctor()
     assert found.level is Level.FAIL
@@ -89,8 +90,8 @@ async def test_doctor_reports_missing_crds_and_unready_pods_once_each():
         del installation.paths[f"{installed.CRDS}/{name}.arubacloud.com"]
     installation.paths[installed.DEPLOYMENTS]["items"][0]["status"] = {}
     installation.paths |= {installed.ENDPOINT_SLICES: {"items": []}, installed.READYZ: installed.api_error(503)}
-    waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
-    installation.paths[f"{installed.ARUBA_API}/projects"] = {"items": [{"metadata": waiting}]}
+    without_status = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
+    installation.paths[f"{installed.ARUBA_API}/projects"] = {"items": [{"metadata": without_status}]}
     crds, pods = problems(await installation.run_doctor())
     assert crds.what.endswith("subnets.arubacloud.com is missing. The same fix applies to 1 more: vpcs.arubacloud.com")
     assert "Pods are not ready" in pods.what
@@ -98,8 +99,8 @@ async def test_doctor_reports_missing_crds_and_unready_pods_once_each():
 
 async def test_the_advised_commands_name_the_namespaces_of_the_webhooks_and_of_metacontroller():
     installation = installed.InstalledCluster()
-    waiting = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
-    installation.paths[f"{installed.ARUBA_API}/projects"] = {"items": [{"metadata": waiting}]}
+    without_status = {"name": "a", "namespace": "b", "generation": 1, "creationTimestamp": "2000-01-01T00:00:00Z"}
+    installation.paths[f"{installed.ARUBA_API}/projects"] = {"items": [{"metadata": without_status}]}
     assert [advice.command_line for advice in (await only_problem(installation)).fix.advice] == [
         "kubectl logs deployment/aruba-cloud-operator-hooks -n aruba-system --tail=50",
         "kubectl logs statefulset/metacontroller -n metacontroller --tail=50",

@@ -12,7 +12,7 @@ from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.component.controllers.blueprint import BlueprintController
 from hooks.component.controllers.search import ComponentSearch
-from hooks.component.controllers.wake_labels import LabelWriter
+from hooks.component.controllers.wake_labels import LabelWriter  # wakes a Component by changing a label
 from hooks.component.model.names import API_VERSION, GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.settings import Settings

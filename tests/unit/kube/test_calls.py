@@ -131,7 +131,7 @@ REFUSALS = [  # `permanent` means that the server will refuse the same call agai
 
 
 @pytest.mark.parametrize(("make_response", "expected"), REFUSALS)
-async def test_an_error_response_that_means_no_stale_or_missing_object_is_a_failure(harness, make_response, expected):
+async def test_an_error_is_a_failure_unless_the_object_is_stale_or_missing(harness, make_response, expected):
     calls = (
         lambda: annotate(harness, {"a": "1"}),
         lambda: harness.kube.get_object("vpcs", "team-blue", "net-a", harness.deadline()),

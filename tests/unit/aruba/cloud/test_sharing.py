@@ -73,6 +73,7 @@ async def test_failing_objects_of_many_namespaces_stay_within_one_share():
 
 @pytest.mark.field_case(91)
 async def test_objects_at_rest_read_at_an_even_pace():
+    """An object is at rest if its last pass left it Ready and its resource is to be kept."""
     harness = CloudHarness(lambda request: EMPTY_LIST, rate=10.0)
     for number in range(22):
         harness.cloud.begin_pass(Requester(namespace="a", path=post_call(number).path, activity=Activity.AT_REST))
