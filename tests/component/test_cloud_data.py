@@ -33,7 +33,7 @@ from tests.support.component.cloud_objects import (
     server,
     user_with_secrets,  # a DBaaSUser, its Secret, and the Secret `app` with the same password
 )
-from tests.support.component.runs import hook_job
+from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import chart
 
@@ -536,6 +536,25 @@ async def test_a_rollback_keeps_the_current_database_password_also_in_the_secret
         data = {key: b64decode(text) for key, text in (await platform.user.live("Secret", "app"))["data"].items()}
         assert data == {"url": b"mysql://shop:New-example-34!@db", "note": b"Old"}  # `note` has no password
         assert await platform.system.writes(since) == []
+
+
+async def test_a_rollback_warns_if_it_restores_a_secret_with_another_name_and_an_earlier_password() -> None:
+    async with running_both_operators() as platform:
+        for name, value in {"login-a": "Old-example-12!", "login-b": "New-example-34!"}.items():
+            manifests = (text.replace("name: login", f"name: {name}") for text in user_with_secrets(value))
+            await platform.deploy(*NETWORK, dbaas(), *manifests, **HISTORY)
+        assert "the earlier password in Secret default/login-a is not valid" in await platform.roll_back()
+
+
+async def test_a_helm_hook_that_other_cloud_objects_use_is_not_deleted_before_an_upgrade() -> None:
+    group = with_helm_annotations(NETWORK[3], hook="pre-install,pre-upgrade")
+    async with running_both_operators() as platform:
+        await platform.deploy(*NETWORK[:3], name="base")
+        for revision in (1, 2):
+            files = chart(hook=group, rule=security_rule(port=22), text=config_map("a", text=str(revision)))
+            await platform.user.deploy_files(files)
+            await platform.user.until_ready(revision=revision, within=600)
+        assert await platform.system.calls(method="DELETE") == []
 
 
 @pytest.mark.parametrize("where", ["manifest", "BlockStorage", "Namespace"])

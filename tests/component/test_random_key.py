@@ -178,8 +178,12 @@ ENCODED_PASSWORD = "  word: {{ randAlpha 9 | b64enc }}"
             secret_with("stringData:", f'  word: {{{{ tpl "log={level}\\nword={{{{ randAlpha 9 }}}}" . | quote }}}}')
             for level in ("info", "debug")
         ),
+        tuple(
+            secret_with("stringData:", *(f"  {key}: a{{{{ randAlpha 20 | sha256sum }}}}" for key in keys))
+            for keys in (["word"], ["analytics", "word"])
+        ),
     ],
-    ids=["new entry", "removed entry", "new call of randAlpha", "inside a changed text of tpl"],
+    ids=["new entry", "removed entry", "new call of randAlpha", "inside a changed text of tpl", "hashed value"],
 )
 async def test_an_upgrade_that_would_change_a_generated_password_needs_a_confirmation(user, old, new) -> None:
     await user.install(old)
@@ -198,6 +202,15 @@ async def test_a_config_map_needs_a_confirmation_to_change_a_generated_value_but
     await user.until_ready(revision=2)
     await user.deploy(config_map("a", text="log=debug id={{ randAlpha 10 }}"))
     await user.until_status("Error", "would generate another value for text in ConfigMap default/a")
+
+
+async def test_a_hash_or_certificate_follows_its_arguments_without_a_confirmation(user) -> None:
+    for revision, name in enumerate(("old", "new"), start=1):
+        certificate = f'(genSelfSignedCert "db" nil (list "{name}") 9).Cert'
+        values = {"word": "randAlpha 9", "hash": f'htpasswd "admin" "{name}"', "pem": certificate}
+        lines = (f"  {key}: {{{{ {value} | quote }}}}" for key, value in values.items())
+        await user.deploy(secret_with("stringData:", *lines))
+        await user.until_ready(revision=revision)
 
 
 async def test_a_further_generated_password_needs_no_confirmation(user) -> None:

@@ -113,6 +113,18 @@ async def test_passwords_are_kept_also_if_helm_has_managed_the_objects_in_betwee
     assert (await user.live("Secret", "db"))["data"] == before["data"]
 
 
+async def test_a_generated_checksum_of_pods_is_not_taken_for_a_password(user) -> None:
+    def workload(checksum: str) -> dict:
+        item = yaml.safe_load(deployment("web", ready_after="0s"))
+        item["spec"]["template"]["metadata"]["annotations"] = {"checksum/secret": checksum}
+        return item
+
+    files = HELM_CHART | chart(web=yaml.safe_dump(workload("a{{ randAlpha 9 | sha256sum }}")))
+    await apply_as_helm(user, workload("old"), INSTALLED_CONFIG_MAP, release_secret(1, "deployed", files))
+    await user.deploy_files(files, values={"n": 1})
+    await user.until_status("Error/TakeoverBlocked", "checksum/secret")
+
+
 async def test_a_generated_value_that_cannot_be_kept_stops_the_takeover(user) -> None:
     """The Secret has the password only as a part of a URL."""
     files = HELM_CHART | chart(db=PASSWORD_TEMPLATE.replace("password: {{ $password }}, ", ""))

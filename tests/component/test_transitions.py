@@ -146,6 +146,14 @@ async def test_an_upgrade_does_not_prune_a_claim_that_the_chart_requires(user) -
     assert await live_uid(user, PVC, "data")
 
 
+async def test_a_claim_that_a_new_chart_turns_into_an_install_hook_is_kept(user) -> None:
+    await user.install_files(chart(a=config_map("a"), b=claim("data")))
+    before, hook = await live_uid(user, PVC, "data"), with_helm_annotations(claim("data"), hook="pre-install")
+    await user.install_files(chart(a=config_map("a"), b=hook), as_revision=2)
+    await asyncio.sleep(120)
+    assert await live_uid(user, PVC, "data") == before
+
+
 async def test_data_that_leaves_the_manifests_without_an_edit_waits_for_consent(user) -> None:
     files = chart(
         a=unless_exists("Secret", "off", claim("data")), b=unless_exists("Secret", "off", config_map("extra"))

@@ -5,11 +5,20 @@ known before it exists. So the new object starts suspended, and gets the records
 repeated.
 """
 
+from collections.abc import Callable
+
 from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.release.metadata import read_metadata
-from hooks.cli.shared.object_client import FIELD_MANAGER, MAX_ATTEMPTS, CommandError, ObjectClient, require
+from hooks.cli.shared.object_client import (
+    FIELD_MANAGER,
+    MAX_ATTEMPTS,
+    CommandError,
+    ObjectClient,
+    is_reconciled,
+    require,
+)
 from hooks.cli.shared.views import ObjectView, parse_cloud_object
 from hooks.cli.undelete.pause_deletion import HOLD_ANNOTATIONS, annotations_before_hold
 from hooks.common.kube_types.object_meta import ObjectMeta
@@ -35,29 +44,45 @@ async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
     new = await _create(objects, old) or await objects.get(old.key)
     if new is None or new.uid == old.uid:
         raise CommandError(f"{old.key} changed while it was being replaced")
-    if old.resource_id and names.UNDELETE in new.annotations and not new.deleting:
-        await _copy_status(objects, old, new)
+    needs_status = bool(old.resource_id) and names.UNDELETE in new.annotations and not new.deleting
+    has_status = needs_status and await _copy_status(objects, old, new, lambda obj: obj.suspended)
     await objects.patch_metadata(new, lambda live: _inherited_metadata(old, live))
+    if has_status:  # passes do not overlap, so after one that has seen the end of the suspension, no late reply remains
+        await _copy_status(objects, old, new, _is_resumed)
 
 
-async def _copy_status(objects: ObjectClient, old: ObjectView, new: ObjectView) -> None:
-    """Copies what only the status knows, if the user may. Without it, the operator acts as after a lost status."""
+async def _copy_status(
+    objects: ObjectClient, old: ObjectView, new: ObjectView, is_settled: Callable[[ObjectView], bool]
+) -> bool:
+    """Copies what only the status knows, and returns False if the user may not. The status is then as if it were lost.
+
+    The reply of a pass that is still running can replace the status, so it is checked again when `is_settled` is true.
+    """
     copied = [
         name for name in old.raw["status"] if name in COPIED_STATUS_FIELDS or name.endswith(COPIED_STATUS_SUFFIXES)
     ]
     status = {name: old.raw["status"][name] for name in copied}
     for _ in range(MAX_ATTEMPTS):
-        live = await objects.wait_until(new.key, lambda obj: obj.suspended)
+        live = await objects.wait_until(new.key, is_settled)
         if live is None or live.uid != new.uid or live.resource_id:
-            return
+            return True
         precondition = {"resourceVersion": live.raw["metadata"]["resourceVersion"]}
         response = await objects.cluster.patch(
             f"{objects.path(new.key)}/status", {"metadata": precondition, "status": status}, FIELD_MANAGER
         )
         if isinstance(response, KubeFailure) and response.permanent:
-            return
-        await objects.cluster.clock.sleep(1)  # the reply of a pass that is still running can replace the status
+            return False
+        if live.suspended:  # such a pass confirms no request
+            await objects.cluster.clock.sleep(1)
+        else:
+            await objects.annotate(new, objects.reconcile_annotation(new.key))
+            is_settled = is_reconciled
     raise CommandError(f"cannot write the status of {new.key}")
+
+
+def _is_resumed(obj: ObjectView) -> bool:
+    """Whether a pass has seen the end of the suspension, unless the user had suspended the old object too."""
+    return not obj.suspended or obj.annotations.get(names.SUSPEND, "false") != "false"
 
 
 def _without_finalizers(live: ObjectView) -> Raw:

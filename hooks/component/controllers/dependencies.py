@@ -119,7 +119,9 @@ class DependencyChecker:
         if not blockers:
             return None
         text = f"Deletion blocked by Components that depend on this one: {list_first(list(map(str, blockers)))}"
-        text += ". Delete them, or remove this Component from their spec.dependencies"
+        text += (
+            ". Delete them, or remove this Component from their spec.dependencies, also if their deletion waits for it"
+        )
         if cycle := find_cycle(name, graph.dependencies):
             text += f". {_describe_cycle(cycle)}: delete all Components in the cycle to remove them"
         message = Message(text, objects=tuple(blocker.object_name for blocker in blockers[:MAX_LISTED]))

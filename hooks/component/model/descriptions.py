@@ -66,6 +66,12 @@ class Kinds:
         return frozenset((NAMESPACE, CRD, *parents))
 
     @cached_property
+    def referenced(self) -> frozenset[GroupKind]:
+        """The custom kinds whose objects can contain others, or be used by them."""
+        references = ((kind, reference) for kind in self for reference in (*self[kind].partOf, *self[kind].uses))
+        return frozenset(target for pair in references if "." in (target := target_kind(*pair))[0])
+
+    @cached_property
     def related(self) -> frozenset[GroupKind]:
         """The custom kinds whose deletion depends on other objects, or on a setting that their operator reads."""
         found: set[GroupKind] = set()

@@ -16,7 +16,9 @@ from tests.support import kinds
 from tests.support.adoption import with_annotations
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.cloud_commands import run_command
+from tests.support.databases import create_dbaas, database
 from tests.support.manifests import project, vpc
+from tests.support.second_cluster import restore_status
 from tests.support.system import System, running_system
 
 
@@ -69,6 +71,21 @@ async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
         for kind, name in used:
             await system.delete(kind, name)
         assert await run_command(system, "undelete cs/shop") == 0  # cs is short for CloudServer
+        await assert_undeleted(system, writes)
+
+
+async def test_the_status_is_copied_again_if_a_late_reply_has_replaced_it():
+    async with running_system(kinds=["DBaaSDatabase"]) as system:
+        await create_dbaas(system, database())
+        writes = await system.writes()
+        await start_blocked_deletion(system, "DBaaS", "shop")
+
+        async def lose_status(_method, request):
+            if "managedFields" in str(request):  # the last write, which ends the suspension
+                live = await system.get("DBaaS", "shop")
+                await restore_status(live | {"status": {"resourceID": None, "origin": None}}, system)
+
+        assert await run_command(system, "undelete dbaas/shop", lose_status) == 0
         await assert_undeleted(system, writes)
 
 

@@ -40,6 +40,23 @@ async def create_foreign_backup(system: System, database_name: str) -> None:
     )
 
 
+async def test_reverting_the_rename_of_a_backup_does_not_delete_it() -> None:
+    async with running_system() as system:
+        await create_dbaas(system, database())
+        await system.apply_until_active(backup("first"))
+        [original] = await system.resources(BACKUP)
+        await system.apply_until_active(cloud_object(BACKUP, "shop", backup()["spec"], moved_from="first"))
+        await system.delete(BACKUP, "first")
+        await system.until_gone(BACKUP, "first")
+        await system.apply(backup("first"))
+        await system.delete(BACKUP, "shop")
+        await asyncio.sleep(300)
+        assert "exists again, but does not get its data" in await until_reason_message(
+            system, BACKUP, "DeletionBlocked"
+        )
+        assert original["id"] in [row["id"] for row in await system.resources(BACKUP)]
+
+
 async def test_a_backup_waits_without_failing_until_the_cloud_can_back_up_its_new_database() -> None:
     async with running_system() as system:
         await system.set_quirks(databaseLag=1500.0)  # seconds in which a new database gets no backup

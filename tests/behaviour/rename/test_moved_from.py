@@ -231,6 +231,19 @@ async def test_a_reverted_rename_keeps_the_data():
         assert await system.writes(since) == []
 
 
+async def test_a_reverted_rename_also_keeps_a_resource_without_data():
+    async with running_system(kinds=["VPC"]) as system:
+        project, vpc, *_ = network()
+        await apply_and_wait(system, project, vpc)
+        await system.apply(renamed(vpc, "front", moved_from="shop"))
+        await system.delete("VPC", "shop")
+        await until_all_ready(system)
+        await system.apply(vpc)
+        await system.delete("VPC", "front")
+        assert "moved-from=front" in await until_reason_message(system, "VPC", "DeletionBlocked", name="front")
+        assert await system.calls(method="DELETE") == []
+
+
 @pytest.mark.parametrize("annotations", [ORPHAN, PROTECTED], ids=["orphan", "protected"])
 async def test_deleting_an_orphaning_or_protected_object_before_its_rename_keeps_its_children(annotations):
     async with running_system() as system:

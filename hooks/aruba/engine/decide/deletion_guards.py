@@ -179,11 +179,13 @@ def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
 def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Blocks the deletion of data that another object claims, because that object would get an empty resource.
 
+    Any other resource is kept only if its rename is reverted, because a user may replace it on purpose.
+
     The block outlasts the claim. Otherwise a correction of the other object would delete data of which it says nothing.
     """
     if not _would_destroy(ctx, facts) or ctx.as_object.allows_deletion:
         return
-    claims = [claim for claim in facts.claims if claim.target.kind.may_contain_data]
+    claims = [claim for claim in facts.claims if claim.target.kind.may_contain_data or claim.reverts_rename]
     owners = {owner.object.uid for owner in ctx.ancestors}
     for claim in claims:
         if claim.basis is not ClaimBasis.MOVE and not claim.target.allows_deletion:
@@ -199,6 +201,9 @@ def _explain_claim(claim: ResourceClaim) -> tuple[str, Advice]:
     target, other = claim.target, claim.claimant
     if claim.basis is ClaimBasis.PREDECESSOR:
         cause = f"{other}, from which {target} took the resource, still exists and can take it back"
+        return cause, remedies.KEEP_RESOURCE.advise(target.subject)
+    if claim.basis is ClaimBasis.REVERTED_MOVE:
+        cause = f"{other}, from which {target} was renamed, exists again, but does not get its data"
         return cause, remedies.KEEP_RESOURCE.advise(target.subject)
     if claim.basis is ClaimBasis.LATE_MOVE:
         cause = f"{other} names {target} in {MOVED_FROM}, but had already created its own resource"

@@ -45,6 +45,8 @@ class ClaimBasis(Enum):
     """Its annotation moved-from names no existing object, so it may be a misspelling of the target's name."""
     PREDECESSOR = auto()
     """It has handed the resource over and still exists, as when the commit with the rename is reverted."""
+    REVERTED_MOVE = auto()
+    """It is a new object with the target's former name. If the cloud chooses the names, no other basis shows that."""
     ID = auto()
     NAME = auto()
 
@@ -55,6 +57,10 @@ class ResourceClaim(NamedTuple):
     target: OtherObject
     claimant: OtherObject
     basis: ClaimBasis
+
+    @property
+    def reverts_rename(self) -> bool:
+        return self.target.moved_from == self.claimant.key
 
 
 class ClaimCandidates(NamedTuple):
@@ -69,7 +75,12 @@ class ClaimCandidates(NamedTuple):
     @classmethod
     def from_objects(cls, objects: Sequence[OtherObject], listed_at: datetime) -> ClaimCandidates:
         active = (other for other in objects if not other.deleting)
-        claimants = tuple(other for other in active if not other.id or other.moved_from or other.handed_over)
+        former_names = {other.moved_from for other in objects if other.deleting}
+        claimants = tuple(
+            other
+            for other in active
+            if not other.id or other.moved_from or other.handed_over or other.key in former_names
+        )
         return cls(listed_at, claimants, frozenset(other.key for other in objects))
 
 
@@ -119,8 +130,16 @@ def _claim_basis(target: OtherObject, other: OtherObject, names: set[str], old_e
     if other.moved_from == target.key and target.id:
         # An object that is older than the target names an earlier object of the same name.
         return ClaimBasis.LATE_MOVE if _creation_time(target) <= _creation_time(other) else None
-    if other.id or not target.id:  # only a rename takes over a resource that is being replaced
-        return None
+    has_former_name = target.moved_from == other.key and _creation_time(target) <= _creation_time(other)
+    if has_former_name and target.deleting and target.id and target.kind.collection.cloud_names:
+        return ClaimBasis.REVERTED_MOVE
+    # Only a rename takes over a resource that is being replaced.
+    return None if other.id or not target.id else _basis_without_move(target, other, names, old_exists)
+
+
+def _basis_without_move(
+    target: OtherObject, other: OtherObject, names: set[str], old_exists: bool
+) -> ClaimBasis | None:
     named_ids = {other.annotation(RESOURCE_ID).strip().lower()}
     if target.kind.collection.cloud_names:
         named_ids.add(other.annotation(CREATED_ID).partition(" ")[0].lower())

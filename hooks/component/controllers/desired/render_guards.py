@@ -6,8 +6,9 @@ live objects.
 
 from __future__ import annotations
 
+import re
 from base64 import b64decode, b64encode
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Container, Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -35,6 +36,9 @@ MIN_PASSWORD_LENGTH = 4
 """A shorter random value, such as a small number, may equal a fixed one by chance."""
 LABEL_LENGTH = 16
 """How many characters before a generated value identify its place in a text."""
+_WORD = re.compile(rb"[A-Za-z0-9]{%d,}" % MIN_PASSWORD_LENGTH)
+_FOLLOWS_ARGUMENTS = re.compile(rb"(?s)-----BEGIN.*?-----END|LS0tLS1CRUdJTi[\w+/]*|\$2[aby]\$\d\d\$[\w./]{53}")
+"""A key or certificate, also in base64, or a bcrypt hash. They use the seed, but must follow their arguments."""
 PASSWORD_HOLDERS = {(resource.group, resource.kind): resource for resource in (SECRET, CONFIG_MAP)}
 
 
@@ -101,8 +105,8 @@ async def check_overwrites(
         return resources
     at_risk: dict[Key, Raw] = {}
     for dependent in dependents:
-        key, body = dependent.key, _with_string_data_encoded(dependent.body)
-        other_body = _with_string_data_encoded(variant.body) if (variant := reseeded.get(key)) else None
+        key, body = dependent.key, _lasting_fields(dependent.body)
+        other_body = _lasting_fields(variant.body) if (variant := reseeded.get(key)) else None
         if body != other_body and (resource := resources.find_any_version(key.group, key.kind, dependent.version)):
             live = await client.get(resource, key.namespace, key.name, deadline)
             if isinstance(live, KubeFailure):
@@ -126,6 +130,7 @@ async def check_passwords_unchanged(
     component: Component,
     desired: Mapping[Key, Dependent],
     random_values: Iterable[str],
+    render_reseeded: Callable[[], Awaitable[Mapping[Key, Dependent] | KubeFailure]],
     client: ClusterClient,
     deadline: Deadline,
 ) -> Fault | KubeFailure | None:
@@ -133,19 +138,25 @@ async def check_passwords_unchanged(
 
     A value follows from the position of its call. So a new key, or another entry in a loop, shifts the later values.
     """
-    generated = [text.encode() for text in random_values if len(text) >= MIN_PASSWORD_LENGTH]
-    generated += map(b64encode, tuple(generated))
+    results = [text.encode() for text in random_values if len(text) >= MIN_PASSWORD_LENGTH]
+    results += map(b64encode, tuple(results))
     changes: dict[str, str] = {}
+    reseeded: Mapping[Key, Dependent] | KubeFailure | None = None
     for item in component.status.inventory:
         holder, resource = desired.get(item.key), PASSWORD_HOLDERS.get(item.key[:2])
-        if not (generated and holder and resource) or holder.digest == item.digest or holder.create_only:
+        if not (results and holder and resource) or holder.digest == item.digest or holder.create_only:
             continue
         live = await client.get(resource, item.key.namespace, item.key.name, deadline)
         if isinstance(live, KubeFailure):
             return live
         wanted = _contents(with_live_values(holder, live).body) if live else {}
         for name, old in _contents(live or {}).items():
-            if any(_replaces_value(old, wanted.get(name, b""), value) for value in generated):
+            if (new := wanted.get(name, old)) == old:
+                continue
+            if isinstance(reseeded := await render_reseeded() if reseeded is None else reseeded, KubeFailure):
+                return reseeded
+            other = _contents(reseeded[item.key].body).get(name, new) if item.key in reseeded else new
+            if any(_replaces_value(old, new, value) for value in (*results, *_derived_words(new, other))):
                 changes[f"{name} in {item.key}"] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
     confirmation = Confirmation("new-passwords", sorted(changes.items()))
     if not changes or confirmation.is_given(component):
@@ -156,6 +167,11 @@ async def check_passwords_unchanged(
     )
     keep = component.advisor.for_component(remedies.PASS_VALUES)
     return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
+
+
+def _derived_words(text: bytes, reseeded: bytes) -> set[bytes]:
+    """Returns the words that change with the seed, such as a random value in lower case or its hash."""
+    return set(_WORD.findall(_FOLLOWS_ARGUMENTS.sub(b"", text))) - set(_WORD.findall(reseeded))
 
 
 def _replaces_value(old: bytes, new: bytes, generated: bytes) -> bool:
@@ -179,6 +195,13 @@ def _with_string_data_encoded(body: Raw) -> Raw:
     if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
         return body
     return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}
+
+
+def _lasting_fields(body: Raw) -> Raw:
+    """Leaves out the metadata of a Pod template. A random value there, such as a checksum, only restarts the Pods."""
+    if template := dict_at(body, "spec", "template"):
+        return body | {"spec": body["spec"] | {"template": template | {"metadata": None}}}
+    return _with_string_data_encoded(body)
 
 
 def _would_overwrite(wanted: Any, reseeded: Any, live: Any) -> bool:

@@ -36,6 +36,8 @@ from hooks.component.model.status import Key, Operation, OperationType
 from hooks.component.render.files import files_below, resolve_path
 from hooks.component.render.process import RenderResult
 
+Render = Callable[[Operation | None, ReadSeed], Awaitable[Desired | Fault | KubeFailure]]
+
 
 async def render_desired(
     component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline
@@ -72,8 +74,8 @@ async def render_desired(
     if lacks_fingerprint and find_unknown_seed_objects(component, _password_holders(desired)):
         desired = await _preserve_passwords(component, desired, render, seed, target, deadline)
     elif seed.fingerprint == seed.expected_fingerprint:
-        random_values = desired.rendered.random_values
-        refusal = await check_passwords_unchanged(component, desired.objects, random_values, target.client, deadline)
+        values, reseed = desired.rendered.random_values, partial(_render_reseeded, render, desired.operation)
+        refusal = await check_passwords_unchanged(component, desired.objects, values, reseed, target.client, deadline)
         desired = refusal or desired
     return desired._replace(seed_fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
 
@@ -119,17 +121,16 @@ async def _render_first_operation(
 async def _preserve_passwords(
     component: Component,
     desired: Desired,
-    render: Callable[[Operation | None, ReadSeed], Awaitable[Desired | Fault | KubeFailure]],
+    render: Render,
     seed: RandomSeed,
     target: TargetCluster,
     deadline: Deadline,
 ) -> Desired | Fault | KubeFailure:
     """Keeps the passwords that Helm has generated, and refuses to replace any other generated value."""
     operation = desired.operation
-    probe = await render(operation, probe_seed)  # the fields that differ with another seed are the generated ones
-    if isinstance(probe, KubeFailure):
-        return probe
-    reseeded = _password_holders(probe) if isinstance(probe, Desired) else {}
+    reseeded = await _render_reseeded(render, operation)
+    if isinstance(reseeded, KubeFailure):
+        return reseeded
     if operation.takeover and not operation.takeover.values:
         seed_bytes = await seed.read()
         if isinstance(seed_bytes, KubeFailure):
@@ -145,6 +146,12 @@ async def _preserve_passwords(
         desired = rerendered
     at_risk = find_unknown_seed_objects(component, _password_holders(desired))
     return await check_overwrites(component, at_risk, reseeded, target.client, deadline) or desired
+
+
+async def _render_reseeded(render: Render, operation: Operation) -> dict[Key, Dependent] | KubeFailure:
+    """Renders with another seed. The fields that differ are the generated ones."""
+    probe = await render(operation, probe_seed)
+    return _password_holders(probe) if isinstance(probe, Desired) else {} if isinstance(probe, Fault) else probe
 
 
 def _password_holders(desired: Desired) -> dict[Key, Dependent]:

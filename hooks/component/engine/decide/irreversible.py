@@ -88,7 +88,7 @@ def adapt_to_rollback(snapshot: Snapshot, inventory: Collection[Item], others: M
         kept = [f"its name instead of {former[key].name}"] if key in former else []
         kept += _describe_differences(dependent, adapted[key], found)
         if kept:
-            left[key] = f"keeps {list_first(kept)}"
+            left[key] = f"keeps {list_first(kept)}{_warn_of_other_secret(dependent, adapted[key], found, kinds)}"
     return RollbackManifests(adapted, left, renamed)
 
 
@@ -172,6 +172,18 @@ def _keep_passwords(secret: Dependent, live: Raw, passwords: Collection[bytes]) 
     data = ((name, b64decode(text or "")) for name, text in (live.get("data") or {}).items())
     names = (name for name, value in data if any(password in value for password in passwords))
     return secret._replace(ignored=(*secret.ignored, *(("data", name) for name in names)))
+
+
+def _warn_of_other_secret(stored: Dependent, adapted: Dependent, live: Raw, kinds: Kinds) -> str:
+    """Warns if the password came from a Secret with another name, whose readers now return to an invalid password."""
+    for reference in (reference for reference in kinds[stored.key[:2]].uses if reference.follows):
+        earlier, present = (
+            [referenced_key(stored.key, reference, value) for value in field_values(obj, reference.field)]
+            for obj in (stored.body, live)
+        )
+        if earlier and earlier != present and tuple(reference.field.split(".")) in adapted.ignored:
+            return f", so the earlier password in {earlier[0]} is not valid: undo the change in the source instead"
+    return ""
 
 
 def _describe_differences(stored: Dependent, adapted: Dependent, live: Raw) -> Iterator[str]:

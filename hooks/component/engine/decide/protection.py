@@ -191,7 +191,8 @@ def may_delete_hook(
 ) -> bool:
     """Decides whether a Helm hook's object may be deleted after it has `finished`, or before its next run.
 
-    A Job or Pod always may, because it cannot run again otherwise. An object with data is updated, unlike with Helm.
+    A Job or Pod always may, because it cannot run again otherwise. Unlike with Helm, an object is updated if it
+    has data, or if others may need it.
     """
     kind = item.key[:2]
     if kind in RUN_KINDS:
@@ -202,7 +203,7 @@ def may_delete_hook(
         return False
     if finished:
         return kind not in policies.kinds.containers
-    return kind != STATEFUL_SET and not loses_data(live, policies.kinds, pvcs)
+    return kind != STATEFUL_SET and kind not in policies.kinds.referenced and not loses_data(live, policies.kinds, pvcs)
 
 
 def _is_hook_object(item: Item, live: Raw) -> bool:

@@ -12,6 +12,7 @@ from hooks.common.times import parse_time
 from hooks.component.engine.read.digest import ONCE_DIGEST, component_digest
 from hooks.component.engine.read.sap_digest import sap_digest
 from hooks.component.model.policies import ReconcilePolicy
+from hooks.component.model.resources import PVCS
 from hooks.component.model.status import (
     HookResult,
     HookRun,
@@ -97,7 +98,9 @@ def convert_hook_records(
     found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
     migrated = not last.digest  # then a patch can have given a hook any policy
     needed = (item for item in found if item.is_needed)
-    return [_convert_hook_record(item, last) for item in needed if migrated or item.reconcilePolicy in _HOOK_POLICIES]
+    # An object with data that a new chart has turned into a hook would otherwise be pruned.
+    kept = (item for item in needed if migrated or item.reconcilePolicy in _HOOK_POLICIES or item.kind == PVCS.kind)
+    return [_convert_hook_record(item, last) for item in kept]
 
 
 def _convert_hook_record(item: Item, last: Operation) -> Item:
