@@ -52,7 +52,8 @@ async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
             )
             no_login += [name] if dig(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
     problems = [*check_progress(by_name, cluster.now()), *_summarize(stalled, no_login)]
-    findings = [*merge_by_fix(unread), *(problems or [ok(f"objects: {len(by_name)}, none stalled")])]
+    healthy = [ok(f"objects: {len(by_name)}, none stalled")] if counts else []
+    findings = [*merge_by_fix(unread), *(problems or healthy)]
     return ObjectReport(findings, with_go_finalizer, counts)
 
 

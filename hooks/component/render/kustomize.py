@@ -112,6 +112,19 @@ def apply_post_build(objects: list[dict[str, Any]], changes: dict[str, Any], tra
     if not changes or not objects:
         return objects
     _write_trace(trace)
+    # Kustomize refuses two objects of one name, such as a Helm hook and an ordinary object. Each takes a turn instead.
+    by_name: dict[tuple[str, ...], list[dict[str, Any]]] = {}
+    for obj in objects:
+        api_version, kind, namespace, name = _identity(obj)
+        by_name.setdefault((api_version, kind, namespace or "default", name), []).append(obj)
+    result: list[dict[str, Any]] = []
+    for turn in range(max(map(len, by_name.values()))):
+        patched = _patch_all([same[turn if turn < len(same) else 0] for same in by_name.values()], changes)
+        result += [obj for obj in patched if obj not in result]
+    return result
+
+
+def _patch_all(objects: list[dict[str, Any]], changes: dict[str, Any]) -> list[dict[str, Any]]:
     result = _patch_in_batches(objects, changes) if len(objects) > 2 * BATCH_SIZE else None
     return _patch_objects(objects, changes) if result is None else result
 

@@ -195,6 +195,35 @@ async def test_a_reference_from_another_namespace_always_needs_allow_references_
         assert (await cloud_names(system), await cloud_names(system, "DBaaSUser")) == (["shop"], [])
 
 
+async def test_a_forged_created_id_takes_no_database_in_the_server_of_another_namespace() -> None:
+    async with running_system() as system:
+        await create_dbaas(system)
+        await system.annotate("Namespace", "default", allow_references_from="team", allow_adoption_in=None)
+        await create_in_console(system, "DBaaSDatabase")
+        await asyncio.sleep(600)
+        await system.apply(database(namespace="team"))
+        await asyncio.sleep(30)
+        uid = (await system.get("DBaaSDatabase", "shop", namespace="team"))["metadata"]["uid"]
+        forged = {"created_id": f"shop {uid}", "create_pending": f"{format_time(system.clock.now())} {uid}"}
+        await system.annotate("DBaaSDatabase", "shop", namespace="team", **forged)
+        await asyncio.sleep(30)
+        await system.delete("DBaaSDatabase", "shop", namespace="team")
+        await asyncio.sleep(600)
+        assert await cloud_names(system) == ["shop"]
+
+
+async def test_an_object_that_may_no_longer_refer_to_the_server_reserves_no_name() -> None:
+    async with running_system() as system:
+        await create_dbaas(system)
+        await system.annotate("Namespace", "default", allow_references_from="team")
+        await system.apply(dbaas_user(namespace="team"))  # its Secret is missing, so nothing is sent
+        await asyncio.sleep(30)
+        await system.annotate("Namespace", "default", allow_references_from=None)
+        await until_reason_message(system, "DBaaSUser", "ReferenceNotPermitted", namespace="team")
+        await system.apply(dbaas_user())
+        await until_reason_message(system, "DBaaSUser", "Available")
+
+
 @pytest.mark.quick
 @pytest.mark.parametrize(("namespace", "is_object_first"), [("default", False), ("team", True)])
 async def test_forged_create_pending_adopts_no_existing_database(namespace: str, is_object_first: bool) -> None:

@@ -58,6 +58,25 @@ async def run_restore(system):
     await until_object_has_reason(system, "Available")
 
 
+async def test_the_server_of_another_namespace_must_consent_for_its_databases_without_an_object():
+    async with running_system() as system:
+        await system.apply_until_active(*kinds.prerequisites(DATABASE))
+        await system.annotate("Namespace", "default", allow_references_from="team")
+        await create_in_console(system, DATABASE, "ledger")
+        own = {"dbaasReference": {"name": "shop", "namespace": "default"}, "name": "shop"}
+        target = {"databaseReference": {"name": "shop"}}
+        await system.apply(
+            cloud_object(DATABASE, "shop", own, "team", allow_restore="undo"),
+            cloud_object(BACKUP, "shop", target, "team"),
+            cloud_object(KIND, "undo", target | {"backupReference": {"name": "shop"}}, "team"),
+        )
+        waiting = await system.until_reason(KIND, "undo", "ConsentMissing", namespace="team", within=400)
+        assert "DBaaS default/shop is in another Namespace" in waiting["status"]["message"]
+        assert await restore_requests(system) == []
+        await system.annotate("DBaaS", "shop", allow_restore=waiting["metadata"]["uid"])
+        await system.until_reason(KIND, "undo", "Available", namespace="team", within=400)
+
+
 @pytest.mark.quick
 async def test_a_restore_waits_for_the_consent_and_blocks_the_deletion_of_its_backup():
     async with running_system() as system:

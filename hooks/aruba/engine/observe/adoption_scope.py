@@ -31,6 +31,7 @@ from hooks.aruba.model.annotations import (
     is_owner_tag,
     owner_tag,
 )
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.phases import Phase
 from hooks.common.advice import Advice, Message
@@ -82,6 +83,9 @@ def _is_below_own_parent(ctx: Context, found: Observation, live: Live) -> bool:
     """Whether an untagged resource is in a parent that the object may refer to. Only then is that ID recorded."""
     if ctx.kind.collection.by_name is None and not _may_be_own_untagged(ctx, live):
         return False
+    has_recorded_name = strip_id_suffix(ctx.previous.text_of("resourceID")) == live.name
+    if _is_in_foreign_server(ctx) and not has_recorded_name and _is_newer_than_intent(ctx, live) is False:
+        return False  # only the annotations say that the object has created it
     adopts = found.state is ResourceState.ADOPTABLE
     adopts = adopts and not (_may_claim_lost_request(ctx, live) or is_recreated_by_restore(ctx, live))
     refused = any(violation.reason == NOT_PERMITTED for violation in ctx.violations)
@@ -94,9 +98,14 @@ def _may_claim_lost_request(ctx: Context, live: Live) -> bool:
     It cannot claim what is older than the creation in the status. Nor can it claim a database or user in the server of
     another Namespace, because the author could have prepared the object before that team created one with this name.
     """
+    is_new = _is_newer_than_intent(ctx, live) is not False
+    return is_from_lost_request(ctx, live) and is_new and not _is_in_foreign_server(ctx)
+
+
+def _is_in_foreign_server(ctx: Context) -> bool:
+    """Whether the object is a database, user or grant whose server belongs to another Namespace."""
     owners = ctx.references.for_field(ctx.kind.owner.name) if ctx.kind.collection.by_name and ctx.kind.owner else ()
-    in_own_namespace = all(owner.namespace == ctx.parent.metadata.namespace for owner in owners)
-    return is_from_lost_request(ctx, live) and in_own_namespace and _is_newer_than_intent(ctx, live) is not False
+    return any(owner.namespace != ctx.parent.metadata.namespace for owner in owners)
 
 
 def _is_newer_than_intent(ctx: Context, live: Live) -> bool | None:

@@ -94,23 +94,28 @@ async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, 
     refusal = found.violation if found.violation and found.violation.reason == NO_CONSENT else None
     if target is None or ctx.previous.resource_id or not (refusal or found.state is ResourceState.GONE):
         return found
-    refusal = refusal or await _check_siblings(ctx, target, ports.kube, deadline)
-    if refusal is None:
-        return found
     path, since = reference_uri(target).rpartition("/")[0], ctx.now - MaxAge.OF_NAMED_RESOURCE
     listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=False)
+    in_cloud = (
+        None if isinstance(listing, Failure) else {row.name for row in listing.rows} - {strip_id_suffix(target.id)}
+    )
+    refusal = refusal or await _check_siblings(ctx, target, in_cloud, ports.kube, deadline)
+    if refusal is None:
+        return found
     collection = target.kind.collection.name
-    if isinstance(listing, Failure):
+    if in_cloud is None:
         note = f"Nothing confirms that a restore leaves the other {collection} of the server untouched. "
     else:
-        names = list_first(sorted(repr(row.name) for row in listing.rows if row.name != strip_id_suffix(target.id)))
+        names = list_first(sorted(map(repr, in_cloud)))
         note = names and f"Nothing confirms that a restore leaves the server's other {collection} untouched: {names}. "
     return Observation(ResourceState.NOT_OURS, violation=refusal._replace(text=f"{note}{refusal.text}"))
 
 
-async def _check_siblings(ctx: Context, target: OtherObject, kube: KubePort, deadline: Deadline) -> Violation | None:
+async def _check_siblings(
+    ctx: Context, target: OtherObject, in_cloud: set[str] | None, kube: KubePort, deadline: Deadline
+) -> Violation | None:
     """Returns a violation if a sibling has not consented although it must, or if that is unknown."""
-    guarded = await _list_guarded_siblings(ctx, target, kube, deadline)
+    guarded = await _list_guarded_siblings(ctx, target, in_cloud, kube, deadline)
     if isinstance(guarded, KubeFailure):
         text = f"The operator cannot check whether another {target.kind} is protected, and tries again: {guarded.text}"
         return Violation(NO_CONSENT, text, NO_CONSENT)
@@ -123,9 +128,13 @@ async def _check_siblings(ctx: Context, target: OtherObject, kube: KubePort, dea
 
 
 async def _list_guarded_siblings(
-    ctx: Context, target: OtherObject, kube: KubePort, deadline: Deadline
+    ctx: Context, target: OtherObject, in_cloud: set[str] | None, kube: KubePort, deadline: Deadline
 ) -> list[tuple[OtherObject, str]] | KubeFailure:
-    """Lists the siblings that must consent too, each with the cause as a clause."""
+    """Lists the objects that must consent too, each with the cause as a clause.
+
+    `in_cloud` has the siblings' names, if they are known. The server of another Namespace consents for those that no
+    object has.
+    """
     kind, owner = target.kind, target.kind.owner
     assert owner is not None, "a project cannot be overwritten"
     listed = await kube.list_objects(kind.names.plural, "", deadline)
@@ -136,7 +145,7 @@ async def _list_guarded_siblings(
     namespaces = await read_namespace_annotations(siblings, kube, deadline)
     if isinstance(namespaces, KubeFailure):
         return namespaces
-    owners = await read_ancestors(kind, ctx.catalog, as_parent(target), None, kube, deadline) if siblings else ()
+    owners = await read_ancestors(kind, ctx.catalog, as_parent(target), None, kube, deadline)
     if isinstance(owners, KubeFailure):
         return owners
     keeper = next((item.object for item in owners if item.keeps_resource and item.object.kind.holds_data), None)
@@ -151,7 +160,12 @@ async def _list_guarded_siblings(
             return "is in another Namespace"
         return f"must be kept with {keeper}" if keeper else ""
 
-    return [(other, cause) for other in siblings if not other.handed_over and (cause := cause_of(other))]
+    guarded = [(other, cause) for other in siblings if not other.handed_over and (cause := cause_of(other))]
+    has_unmanaged = in_cloud is None or bool(in_cloud - {strip_id_suffix(other.id) for other in siblings})
+    servers = (item.object for item in owners if item.object.kind.holds_data and item.object.raw)
+    foreign = [server for server in servers if has_unmanaged and server.namespace != target.namespace]
+    cause = f"is in another Namespace, may have {kind.collection.name} that no object manages"
+    return guarded + [(server, cause) for server in foreign]
 
 
 def _reason_to_require_uid(ctx: Context, target: OtherObject) -> str:

@@ -221,6 +221,15 @@ def test_patching_in_batches_gives_the_same_objects_as_patching_at_once(monkeypa
     assert seen == sizes  # the objects in each call of kustomize
 
 
+def test_a_patch_changes_both_an_object_and_a_helm_hook_with_the_same_name():
+    hook = json.loads(config_map(text="hook"))
+    hook["metadata"]["annotations"] = {"helm.sh/hook": "pre-install"}
+    files = chart(a=config_map(), hook=json.dumps(hook), b=config_map("b"))
+    patches = [{"patch": config_map(name, text="patched")} for name in "ab"]
+    rendered = render_objects(files, postBuild={"patches": patches})
+    assert sorted((obj["metadata"]["name"], obj["data"]["text"]) for obj in rendered) == [(n, "patched") for n in "aab"]
+
+
 async def test_a_timeout_in_kustomize_says_how_many_objects_kustomize_can_handle(monkeypatch, tmp_path):
     class TimingOutWorker:
         running = True
