@@ -37,7 +37,24 @@ async def move(harness: DataHarness) -> None:
 async def move_and_back(harness: DataHarness) -> None:
     names = {entry: entry.name for entry in _choose_entries(harness)}
     await _move(harness, {entry: unused_name(harness, entry) for entry in names})
-    await _move(harness, names)
+    [entry, *others] = names
+    if not others and entry.kind not in (*DATA_KINDS, "Project") and entry in _deleted_with_object(harness):
+        await _revert_rename(harness, entry, names[entry])  # `forget_annotation` does this for the other kinds
+    else:
+        await _move(harness, names)
+
+
+async def _revert_rename(harness: DataHarness, entry: Entry, name: str) -> None:
+    """Restores the old name without `moved-from`, as `git revert` does, and then adds the annotation as advised."""
+    await prune_old_objects(harness)
+    before, since, renamed = harness.git.manifests(), harness.observer.call_count(), entry.name
+    entry.name, entry.former_name = name, None
+    del entry.annotations["moved-from"]
+    _pin_cloud_name(entry)
+    await _commit(harness, harness.git.changes_since(before))
+    await harness.wait_and_check()
+    await harness.annotate(entry, entry.annotations | {"moved-from": renamed})
+    await _finish_hand_over(harness, since)
 
 
 async def move_namespace(harness: DataHarness, namespace_deletion_share: float = 0.4) -> None:
