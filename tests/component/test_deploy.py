@@ -16,6 +16,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
+from tests.support.component.commands import Commands
 from tests.support.component.faults import refuse
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.user import blueprint, component, config_map
@@ -123,6 +124,16 @@ async def test_deploy_succeeds_again_after_the_component_was_deleted(user):
         await deploy(user, config_map("a"))
     await user.until_gone("Component", "app")
     assert (await deploy(user, config_map("a")))[0] == 0
+
+
+async def test_deploy_replaces_a_blueprint_that_was_deleted_by_mistake(user):
+    await deploy(user, config_map("a"))
+    await user.delete("Blueprint", "app")
+    await user.until_live("Blueprint", "app", lambda live: "message" in live["status"])
+    assert "deploy its files again" in await Commands(user)("component why app")
+    assert (await deploy(user, config_map("a", text="new")))[0] == 0
+    assert await config_map_text(user) == "new"
+    assert "deletionTimestamp" not in (await user.live("Blueprint", "app"))["metadata"]
 
 
 async def test_templates_become_plain_text_only_on_request(user):

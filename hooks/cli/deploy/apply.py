@@ -10,6 +10,7 @@ from hooks.cli.deploy.ownership import check_ownership
 from hooks.cli.deploy.writes import (
     DeployError,
     WriteRequest,
+    build_release,
     build_write,
     collection_path,
     get_named,
@@ -17,7 +18,7 @@ from hooks.cli.deploy.writes import (
     send_write,
 )
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.deployed import GIT_REPOSITORY, note_appliers
+from hooks.cli.shared.deployed import GIT_REPOSITORY, note_appliers, waits_for_users
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
@@ -142,6 +143,9 @@ async def _write_with_blueprint(
         await send_write(cluster, write, dryRun="All")
     secret_writer = _FilesSecretWriter(bundle, namespace, cluster)
     await secret_writer.dry_run()
+    if blueprint and waits_for_users(blueprint):  # Kubernetes cannot cancel a deletion, so a new one takes its place
+        await send_write(cluster, build_release(files_write, blueprint))
+        files_write = build_write(collection_path(BLUEPRINT, namespace), desired, None, ())
     if component is None:
         await secret_writer.update(await send_write(cluster, files_write), blueprint, notify)
         return await send_write(cluster, component_write)

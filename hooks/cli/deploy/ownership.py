@@ -3,7 +3,7 @@
 from hooks.cli.deploy.bundle import Bundle
 from hooks.cli.deploy.writes import DeployError, get_named
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.deployed import is_deployed, source_kind
+from hooks.cli.shared.deployed import is_deployed, source_kind, waits_for_users
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.resources import BLUEPRINT
 
@@ -13,12 +13,12 @@ async def check_ownership(
 ) -> None:
     """Raises `DeployError`. A Component may change between a Blueprint and a GitRepository of this command."""
     name, kind = bundle.name, bundle.source_kind
-    for live in (component, source):
+    used = source_kind(component, namespace, name) if component else None
+    for live in (component, None if used == kind and waits_for_users(source) else source):
         if live and dig(live, "metadata", "deletionTimestamp"):
             raise DeployError(
                 f"{live['kind']} {namespace}/{name} is being deleted: wait until it is gone, or choose another name"
             )
-    used = source_kind(component, namespace, name) if component else None
     if component and used != kind and not (used and is_deployed(await get_named(cluster, used, namespace, name))):
         raise DeployError(
             f"Component {namespace}/{name} uses a source other than the {kind.kind} {name}: choose another name. "

@@ -69,6 +69,14 @@ def build_write(collection: str, desired: Raw, live: Raw | None, fields: tuple[s
     return WriteRequest(desired["kind"], path, [*preconditions, {"op": "add", "path": "/spec", "value": spec}])
 
 
+def build_release(update: WriteRequest, live: Raw) -> WriteRequest:
+    """Builds the patch that removes the finalizers of the object that `update` would change."""
+    unchanged = (
+        {"op": "test", "path": f"/metadata/{name}", "value": live["metadata"][name]} for name in ("uid", "finalizers")
+    )
+    return update._replace(content=[*unchanged, {"op": "remove", "path": "/metadata/finalizers"}])
+
+
 async def get_object(cluster: ApiClient, path: str) -> Raw | None:
     response = await cluster.request("GET", path)
     if isinstance(response, KubeFailure):

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from hooks.common.advice import Subject, Tool
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.model.names import PREFIX
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.sources import flux
@@ -35,3 +36,10 @@ def note_appliers(effect: str, *objects: Raw | None) -> Iterator[str]:
         subject = Subject.of("", live["kind"], live["metadata"])
         if subject.applier.tool is not Tool.HAND and not subject.deleting:
             yield f"note: {subject.key} comes from {subject.applier.manifests}, and the next apply from there {effect}"
+
+
+def waits_for_users(source: Raw | None) -> bool:
+    """Whether this is a deleted Blueprint that only the operator's finalizer keeps, as long as a Component uses it."""
+    meta = dig(source, "metadata") or {}
+    own = [finalizer_name(BLUEPRINT.plural, BLUEPRINT.group)]
+    return bool(meta.get("deletionTimestamp")) and meta.get("finalizers") == own

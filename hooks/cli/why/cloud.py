@@ -69,6 +69,14 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     if advise_cancellation(deleter) in steps.advice and await is_namespace_deleting(context.reader, obj):
         remark = "Its Namespace is being deleted, so the object cannot be kept. Its resource can be imported elsewhere."
         steps = Message(remark, (KEEP_RESOURCE.advise(obj.subject),))
+    elif not (obj.deleting or obj.key.is_schedule) and await is_namespace_deleting(context.reader, obj):
+        remark = (
+            "Its Namespace is being deleted, and waits for it. Without its protection, its resource is deleted too."
+        )
+        causes, steps = (
+            [],
+            Message(f"{remark} A kept resource can be imported elsewhere.", (KEEP_RESOURCE.advise(obj.subject),)),
+        )
     diagnosis = diagnosis_of(obj, steps, causes)
     is_fine = obj.is_healthy or (obj.reason in IN_PROGRESS_REASONS and not obj.failing)
     if causes or steps or not is_fine:

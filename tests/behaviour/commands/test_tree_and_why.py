@@ -5,14 +5,16 @@ from __future__ import annotations
 import asyncio
 
 import pytest
+from starlette.responses import JSONResponse
 
 from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import run_in_background
 from hooks.cli.shared.object_client import CommandError
 from tests.support import kinds, schedules
 from tests.support.cloud_commands import run_command
+from tests.support.faults import inject, matching, respond_with
 from tests.support.manifests import project, ref, vpc
-from tests.support.system import HOOKS, running_system
+from tests.support.system import HOOKS, KUBE, running_system
 
 
 @pytest.fixture
@@ -115,3 +117,14 @@ async def test_reconcile_fails_at_once_if_the_api_key_is_refused(output_of):
         with pytest.raises(CommandError, match=r"cannot read Project default/prj-a: .*401"):
             await run_command(system, "reconcile prj-a")
         assert system.clock.monotonic() - started < 10  # seconds: it does not wait for its timeout
+
+
+async def test_why_says_that_the_namespace_of_a_protected_object_is_being_deleted(output_of):
+    # An admission policy refuses to delete a protected object, so only its Namespace shows the deletion.
+    namespace = JSONResponse({"metadata": {"name": "default", "deletionTimestamp": "2026-07-01T08:00:00Z"}})
+    async with running_system() as system:
+        await system.apply_until_active(project())
+        with inject(system.net, KUBE, respond_with(namespace), matching("GET", "/namespaces/default$")):
+            text = await output_of(system, "why prj-a")
+        assert "Its Namespace is being deleted" in text
+        assert "delete-policy=orphan" in text
