@@ -99,6 +99,7 @@ async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> Objec
     data = old.raw["metadata"]
     metadata = {name: data[name] for name in ("name", "namespace", "labels", "finalizers") if name in data}
     metadata["annotations"] = {**old.annotations, names.SUSPEND: "true"}
+    metadata["annotations"].pop(names.ALLOW_DELETE, None)  # the consent was for the deletion that is cancelled
     content = {"apiVersion": API_VERSION, "kind": old.key.kind, "metadata": metadata, "spec": old.raw.get("spec")}
     path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
     response = await objects.cluster.send("POST", path, query=query, content=content, media=JSON)

@@ -74,6 +74,14 @@ async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
         await assert_undeleted(system, writes)
 
 
+async def test_undelete_withdraws_the_consent_to_the_deletion():
+    async with running_with_vpc() as system:
+        await system.annotate("VPC", "net-a", allow_delete="net-a")
+        await start_blocked_deletion(system)
+        assert await run_command(system, "undelete net-a") == 0
+        assert "arubacloud.com/allow-delete" not in (await system.get("VPC", "net-a"))["metadata"]["annotations"]
+
+
 async def test_the_status_is_copied_again_if_a_late_reply_has_replaced_it():
     async with running_system(kinds=["DBaaSDatabase"]) as system:
         await create_dbaas(system, database())

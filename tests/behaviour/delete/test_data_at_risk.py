@@ -97,6 +97,17 @@ async def test_a_schedule_keeps_the_backup_that_an_incremental_backup_builds_on(
         assert await system.all_active()
 
 
+@pytest.mark.kinds(REGISTRY[0], "Snapshot")
+async def test_the_deletion_of_a_registry_waits_while_its_volume_has_a_protected_snapshot() -> None:
+    async with running_system() as system:
+        await kinds.create_subject(system, REGISTRY[0])
+        spec = {"volumeReference": ref("registry")}
+        await system.apply_until_active(cloud_object("Snapshot", "shop", spec, deletion_protection="true"))
+        await system.delete(*REGISTRY)
+        message = await until_reason_message(system, REGISTRY[0], "DeletionBlocked")
+        assert "Snapshot default/shop is protected" in message
+
+
 @pytest.mark.kinds(REGISTRY[0])
 @pytest.mark.parametrize("policy", [{"deletion_protection": "true"}, {"delete_policy": "orphan"}], ids=str)
 async def test_the_deletion_of_a_registry_waits_while_its_volume_is_to_be_kept(policy: dict[str, str]) -> None:

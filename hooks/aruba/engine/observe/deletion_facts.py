@@ -71,7 +71,7 @@ class DeletionFacts(NamedTuple):
     copies: tuple[Descendant, ...] = ()
     """The objects of the copies of this resource."""
     endangered: tuple[Descendant, ...] = ()
-    """The objects of the references `may_delete`, also those that do not exist."""
+    """The objects of the references `may_delete`, also those that do not exist, and their protected copies."""
     leftovers: Leftovers = Leftovers()
     awaited_source: AwaitedSource | None = None
     scheduled: ScheduledCopyFacts | None = None

@@ -91,7 +91,7 @@ async def read_tree(
     claims = await _find_tree_claims(ctx, observation, facts, subtree, lister)
     if isinstance(claims, KubeFailure):
         return claims
-    endangered = await _read_endangered(ctx, kube, deadline) if facts.deletes_resource and facts.may_exist else ()
+    endangered = await _read_endangered(ctx, lister) if facts.deletes_resource and facts.may_exist else ()
     if isinstance(endangered, KubeFailure):
         return endangered
     with_sources = await _add_sources(ctx, facts, lister)
@@ -165,9 +165,9 @@ async def _list_tree_users(ctx: Context, lister: ObjectLister, root: OtherObject
     return described if isinstance(described, KubeFailure) else [u for item in described for u in item.outside_users]
 
 
-async def _read_endangered(ctx: Context, kube: KubePort, deadline: Deadline) -> tuple[Descendant, ...] | KubeFailure:
-    """Reads the objects whose resources the cloud may delete together with this resource."""
-    found, own = [], ctx.as_object
+async def _read_endangered(ctx: Context, lister: ObjectLister) -> tuple[Descendant, ...] | KubeFailure:
+    """Reads the objects whose resources the cloud may delete with this resource, and their protected copies."""
+    found, own, kube, deadline = [], ctx.as_object, lister.kube, lister.deadline
     for field, ref in named_references(ctx.kind, own.spec, own.namespace):
         if field.name not in ctx.kind.may_delete or field.to is None:
             continue
@@ -181,10 +181,15 @@ async def _read_endangered(ctx: Context, kube: KubePort, deadline: Deadline) -> 
         if other.raw is None or (ids and other.id.lower() not in ids):
             found.append(Descendant(OtherObject(kind, *ref, None), Policies(), True, True, managed_elsewhere=False))
             continue
-        namespaces = await read_namespace_annotations([other], kube, deadline)
+        copy_kinds = [user for user in ctx.catalog.users(kind) if user.source and user.source.to == field.to]
+        if failure := await lister.load(copy_kinds):
+            return failure
+        copies = [copy for copy_kind in copy_kinds for copy in lister[copy_kind] if copy.is_copy_of(other)]
+        namespaces = await read_namespace_annotations([other, *copies], kube, deadline)
         if isinstance(namespaces, KubeFailure):
             return namespaces
-        found.append(_build_descendant(ctx, other, namespaces, ()))
+        used, *of_copies = (_build_descendant(ctx, item, namespaces, ()) for item in (other, *copies))
+        found += [used, *(copy for copy in of_copies if copy.policies.protected)]
     return tuple(found)
 
 
