@@ -213,6 +213,13 @@ async def test_a_hash_or_certificate_follows_its_arguments_without_a_confirmatio
         await user.until_ready(revision=revision)
 
 
+async def test_a_checksum_of_a_stable_password_and_a_setting_changes_without_a_confirmation(user) -> None:
+    for revision, host in enumerate(("old", "new"), start=1):
+        lines = "  word: {{ $word := randAlpha 9 }}{{ $word }}", f'  sum: a{{{{ cat $word "{host}" | sha256sum }}}}'
+        await user.deploy(secret_with("stringData:", *lines))
+        await user.until_ready(revision=revision)
+
+
 async def test_a_further_generated_password_needs_no_confirmation(user) -> None:
     await user.install(passwords_template("word"))
     before = await password(user)

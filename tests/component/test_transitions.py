@@ -146,6 +146,14 @@ async def test_an_upgrade_does_not_prune_a_claim_that_the_chart_requires(user) -
     assert await live_uid(user, PVC, "data")
 
 
+async def test_a_chart_may_require_either_an_object_or_its_renamed_successor(user) -> None:
+    await user.install_files(chart(a=config_map("old")))
+    either = 'or (lookup "v1" "ConfigMap" "default" "new") (lookup "v1" "ConfigMap" "default" "old")'
+    check = f'{{{{ if not ({either}) }}}}{{{{ fail "no" }}}}{{{{ end }}}}'
+    await user.install_files(chart(check=check, a=config_map("new")), as_revision=2)
+    await user.until_gone("ConfigMap", "old")
+
+
 async def test_a_claim_that_a_new_chart_turns_into_an_install_hook_is_kept(user) -> None:
     await user.install_files(chart(a=config_map("a"), b=claim("data")))
     before, hook = await live_uid(user, PVC, "data"), with_helm_annotations(claim("data"), hook="pre-install")

@@ -143,15 +143,15 @@ async def _write_with_blueprint(
         await send_write(cluster, write, dryRun="All")
     secret_writer = _FilesSecretWriter(bundle, namespace, cluster)
     await secret_writer.dry_run()
-    if blueprint and waits_for_users(blueprint):  # Kubernetes cannot cancel a deletion, so a new one takes its place
-        await send_write(cluster, build_release(files_write, blueprint))
-        files_write = build_write(collection_path(BLUEPRINT, namespace), desired, None, ())
     if component is None:
         await secret_writer.update(await send_write(cluster, files_write), blueprint, notify)
         return await send_write(cluster, component_write)
     # With its new digest, the Component waits for the new files. It may have had no digest, so it is written first.
     stored = await send_write(cluster, component_write)
     try:
+        if blueprint and waits_for_users(blueprint):  # Kubernetes cannot cancel a deletion, so a new one replaces it
+            await send_write(cluster, build_release(files_write, blueprint))
+            files_write = build_write(collection_path(BLUEPRINT, namespace), desired, None, ())
         owner = await send_write(cluster, files_write)
     except DeployError as error:
         undo = build_write(collection_path(COMPONENT, namespace), component, stored, tuple(stored["spec"]))

@@ -29,6 +29,8 @@ from hooks.kube.transport import JSON
 
 COPIED_STATUS_FIELDS = frozenset({"origin", "account", "installation", "appliedSpec", "defaultedFields"})
 COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
+RESUME_TIMEOUT = 10.0
+"""Seconds to wait for the end of the suspension. It lasts if the user has suspended the object or its Namespace."""
 
 
 async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
@@ -48,7 +50,9 @@ async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
     has_status = needs_status and await _copy_status(objects, old, new, lambda obj: obj.suspended)
     await objects.patch_metadata(new, lambda live: _inherited_metadata(old, live))
     if has_status:  # passes do not overlap, so after one that has seen the end of the suspension, no late reply remains
-        await _copy_status(objects, old, new, _is_resumed)
+        clock = objects.cluster.clock
+        give_up_at = clock.monotonic() + RESUME_TIMEOUT
+        await _copy_status(objects, old, new, lambda obj: not obj.suspended or clock.monotonic() >= give_up_at)
 
 
 async def _copy_status(
@@ -78,11 +82,6 @@ async def _copy_status(
             await objects.annotate(new, objects.reconcile_annotation(new.key))
             is_settled = is_reconciled
     raise CommandError(f"cannot write the status of {new.key}")
-
-
-def _is_resumed(obj: ObjectView) -> bool:
-    """Whether a pass has seen the end of the suspension, unless the user had suspended the old object too."""
-    return not obj.suspended or obj.annotations.get(names.SUSPEND, "false") != "false"
 
 
 def _without_finalizers(live: ObjectView) -> Raw:

@@ -3,7 +3,7 @@
 import json
 
 from hooks.cli.shared.cluster import meta
-from hooks.cli.shared.deployed import waits_for_users
+from hooks.cli.shared.deployed import is_deployed, waits_for_users
 from hooks.cli.shared.views import ObjectKey
 from hooks.cli.why import pod, remedies
 from hooks.cli.why.diagnosis import Candidate, Diagnosis, SearchContext
@@ -23,7 +23,8 @@ async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
     message = f"It is waiting for its finalizers: {list_first(finalizers)}" if finalizers else ""
     diagnosis = Diagnosis(obj.key, "Terminating", message=Message(message))
     if waits_for_users(obj.raw) and (cause := dig(obj.raw, "status", "message")):
-        return diagnosis._replace(message=Message(str(cause)), steps=Message("To keep it, deploy its files again."))
+        step = "To keep it, deploy its files again." if is_deployed(obj.raw) else ""
+        return diagnosis._replace(message=Message(str(cause)), steps=Message(step))
     if PVC_PROTECTION in finalizers:
         pods = await context.reader.list_collection(ObjectKey("Pod", obj.key.namespace, "", ""))
         if isinstance(pods, KubeFailure):

@@ -77,7 +77,7 @@ class BlueprintSource(Source):
         if live is None:
             return missing(f"{self} does not exist: create it, or change spec.sourceRef")
         if live["metadata"].get("deletionTimestamp"):
-            return missing(f"{self} is being deleted: change spec.sourceRef to another source, or deploy again")
+            return missing(f"{self} is being deleted: change spec.sourceRef to another source")
         content = BlueprintSpec.model_validate(live.get("spec") or {})
         files = await self._read_files(request, content)
         if not isinstance(files, BlueprintFiles):

@@ -54,6 +54,8 @@ async def test_reverting_the_rename_of_a_backup_does_not_delete_it() -> None:
         assert "exists again, but does not get its data" in await until_reason_message(
             system, BACKUP, "DeletionBlocked"
         )
+        await system.delete(BACKUP, "first")
+        await asyncio.sleep(300)
         assert original["id"] in [row["id"] for row in await system.resources(BACKUP)]
 
 

@@ -32,7 +32,7 @@ from hooks.common.advice import Advice
 from hooks.common.text import MAX_LISTED, list_first
 
 DELAYED = "DeletionDelayed"
-_LASTING_CLAIMS = (ClaimBasis.UNRESOLVED_MOVE, ClaimBasis.ID, ClaimBasis.NAME)
+_LASTING_CLAIMS = (ClaimBasis.UNRESOLVED_MOVE, ClaimBasis.REVERTED_MOVE, ClaimBasis.ID, ClaimBasis.NAME)
 
 
 def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:

@@ -4,7 +4,7 @@ Helm renders once, before its first write. The operator renders in every pass, s
 has done so far. A second render, in which lookups miss some objects, shows what depends on that.
 """
 
-from collections.abc import Awaitable, Callable, Iterator, Sequence
+from collections.abc import Awaitable, Callable, Container, Iterator, Sequence
 from functools import partial
 
 from hooks.common.kube_types.objects import Raw
@@ -85,16 +85,26 @@ async def _with_created_once(
     if isinstance(fresh, KubeFailure):
         return fresh
     if fresh.fault:
-        items = (item for item in component.status.inventory if item.key in missing)
-        pruned = [str(item.key) for item in items if not item.deletePolicy.keeps(deleting=False)]
-        problem = f"the templates omit {list_first(pruned)}, but would fail after the pruning"
-        return rendered._replace(fault=f"{problem}: render each object also when it exists") if pruned else rendered
+        return _refuse_pruning(component, rendered, missing)
     added = [
         manifest | {"metadata": manifest["metadata"] | {"annotations": annotations_of(manifest) | CREATE_ONLY}}
         for manifest in _without_hooks(fresh)
         if missing.intersection(_possible_keys(manifest, component))
     ]
     return rendered._replace(objects=[*rendered.objects, *added]) if added else rendered
+
+
+def _refuse_pruning(component: Component, rendered: RenderResult, required: Container[Key]) -> RenderResult:
+    """Stops a render that omits objects without which it fails, unless it looks up their future successor."""
+    inventory, lookups = component.status.inventory, _lookups(rendered)
+    applied = {item.key for item in inventory if item.lastAppliedAt}
+    keys = (set(_possible_keys(manifest, component)) for manifest in _without_hooks(rendered))
+    new = (key for possible in keys if applied.isdisjoint(possible) for key in possible)
+    pruned = [str(item.key) for item in inventory if item.key in required and not item.deletePolicy.keeps(False)]
+    if not pruned or any(_can_find(lookup, key) for key in new for lookup in lookups):
+        return rendered
+    problem = f"the templates omit {list_first(pruned)}, but would fail after the pruning"
+    return rendered._replace(fault=f"{problem}: render each object also when it exists")
 
 
 async def mark_irreplaceable(

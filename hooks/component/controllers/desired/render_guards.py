@@ -139,9 +139,10 @@ async def check_passwords_unchanged(
     A value follows from the position of its call. So a new key, or another entry in a loop, shifts the later values.
     """
     results = [text.encode() for text in random_values if len(text) >= MIN_PASSWORD_LENGTH]
+    # If the manifests show every result, all else that depends on the seed, such as a checksum, only follows them.
+    reseeded: Mapping[Key, Dependent] | KubeFailure | None = {} if _are_all_shown(results, desired) else None
     results += map(b64encode, tuple(results))
     changes: dict[str, str] = {}
-    reseeded: Mapping[Key, Dependent] | KubeFailure | None = None
     for item in component.status.inventory:
         holder, resource = desired.get(item.key), PASSWORD_HOLDERS.get(item.key[:2])
         if not (results and holder and resource) or holder.digest == item.digest or holder.create_only:
@@ -167,6 +168,12 @@ async def check_passwords_unchanged(
     )
     keep = component.advisor.for_component(remedies.PASS_VALUES)
     return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
+
+
+def _are_all_shown(values: Iterable[bytes], desired: Mapping[Key, Dependent]) -> bool:
+    holders = (holder.body for key, holder in desired.items() if key[:2] in PASSWORD_HOLDERS)
+    texts = [text for body in holders for text in _contents(body).values()]
+    return all(any(value in text for text in texts) for value in values)
 
 
 def _derived_words(text: bytes, reseeded: bytes) -> set[bytes]:
