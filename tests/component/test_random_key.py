@@ -13,6 +13,7 @@ from tests.support.component.cluster import KUBE
 from tests.support.component.faults import refuse
 from tests.support.component.plans import plan
 from tests.support.component.user import blueprint, component, config_map
+from tests.support.rendering import chart
 
 PASSWORD_TEMPLATE = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  word: a{{ randAlphaNum 20 }}\n"
 OTHER_KEY = b64encode(b"k" * 32).decode()
@@ -218,6 +219,36 @@ async def test_a_checksum_of_a_stable_password_and_a_setting_changes_without_a_c
         lines = "  word: {{ $word := randAlpha 9 }}{{ $word }}", f'  sum: a{{{{ cat $word "{host}" | sha256sum }}}}'
         await user.deploy(secret_with("stringData:", *lines))
         await user.until_ready(revision=revision)
+
+
+def looked_up_passwords(*names: str) -> str:
+    """Each user keeps the password that a lookup finds, so only a new user calls the random function."""
+    found = '{{ $data := (lookup "v1" "Secret" "default" "db").data | default dict }}'
+    entry = "  {{ . }}: {{ if hasKey $data . }}{{ get $data . }}{{ else }}{{ randAlpha 9 | b64enc }}{{ end }}"
+    users = " ".join(f'"{name}"' for name in names)
+    return secret_with(found, "data:", f"{{{{- range list {users} }}}}", entry, "{{- end }}")
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (looked_up_passwords("word"), looked_up_passwords("word", "guest")),
+        (passwords_template("word"), passwords_template("guest")),
+    ],
+    ids=["beside the old user", "in place of the old user"],
+)
+async def test_an_upgrade_does_not_give_a_new_user_the_password_of_another(user, old, new) -> None:
+    await user.install_files(chart(db=old))
+    await user.deploy_files(chart(db=new))
+    await user.until_status("Error", "use a generated value again, for guest in Secret default/db (as in word")
+    assert list((await user.live("Secret", "db"))["data"]) == ["word"]
+
+
+async def test_an_upgrade_may_repeat_a_password_in_a_url_and_rename_its_secret(user) -> None:
+    first = secret_with("stringData:", "  word: {{ $word := randAlpha 9 }}{{ $word }}")
+    second = first + "  url: db://{{ $word }}\n"
+    for revision, text in enumerate((first, second, second.replace("name: db", "name: login")), start=1):
+        await user.install_files(chart(db=text), as_revision=revision)
 
 
 async def test_a_further_generated_password_needs_no_confirmation(user) -> None:

@@ -6,18 +6,15 @@ live objects.
 
 from __future__ import annotations
 
-import re
-from base64 import b64decode, b64encode
-from collections.abc import Awaitable, Callable, Container, Iterable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.controllers.desired.passwords import with_string_data_encoded
 from hooks.component.controllers.desired.random_seed import NEW_KEY
-from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
@@ -29,17 +26,7 @@ from hooks.component.model.names import DIGEST
 from hooks.component.model.status import Item, Key
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.process import RenderResult
-from hooks.component.sources.secrets import CONFIG_MAP, SECRET
 from hooks.kube.dynamic import ClusterClient
-
-MIN_PASSWORD_LENGTH = 4
-"""A shorter random value, such as a small number, may equal a fixed one by chance."""
-LABEL_LENGTH = 16
-"""How many characters before a generated value identify its place in a text."""
-_WORD = re.compile(rb"[A-Za-z0-9]{%d,}" % MIN_PASSWORD_LENGTH)
-_FOLLOWS_ARGUMENTS = re.compile(rb"(?s)-----BEGIN.*?-----END|LS0tLS1CRUdJTi[\w+/]*|\$2[aby]\$\d\d\$[\w./]{53}")
-"""A key or certificate, also in base64, or a bcrypt hash. They use the seed, but must follow their arguments."""
-PASSWORD_HOLDERS = {(resource.group, resource.kind): resource for resource in (SECRET, CONFIG_MAP)}
 
 
 def check_complete(
@@ -126,89 +113,11 @@ async def check_overwrites(
     return refused(message)
 
 
-async def check_passwords_unchanged(
-    component: Component,
-    desired: Mapping[Key, Dependent],
-    random_values: Iterable[str],
-    render_reseeded: Callable[[], Awaitable[Mapping[Key, Dependent] | KubeFailure]],
-    client: ClusterClient,
-    deadline: Deadline,
-) -> Fault | KubeFailure | None:
-    """Refuses an upgrade that replaces a value in a Secret or ConfigMap by a generated one, with the same seed.
-
-    A value follows from the position of its call. So a new key, or another entry in a loop, shifts the later values.
-    """
-    results = [text.encode() for text in random_values if len(text) >= MIN_PASSWORD_LENGTH]
-    # If the manifests show every result, all else that depends on the seed, such as a checksum, only follows them.
-    reseeded: Mapping[Key, Dependent] | KubeFailure | None = {} if _are_all_shown(results, desired) else None
-    results += map(b64encode, tuple(results))
-    changes: dict[str, str] = {}
-    for item in component.status.inventory:
-        holder, resource = desired.get(item.key), PASSWORD_HOLDERS.get(item.key[:2])
-        if not (results and holder and resource) or holder.digest == item.digest or holder.create_only:
-            continue
-        live = await client.get(resource, item.key.namespace, item.key.name, deadline)
-        if isinstance(live, KubeFailure):
-            return live
-        wanted = _contents(with_live_values(holder, live).body) if live else {}
-        for name, old in _contents(live or {}).items():
-            if (new := wanted.get(name, old)) == old:
-                continue
-            if isinstance(reseeded := await render_reseeded() if reseeded is None else reseeded, KubeFailure):
-                return reseeded
-            other = _contents(reseeded[item.key].body).get(name, new) if item.key in reseeded else new
-            if any(_replaces_value(old, new, value) for value in (*results, *_derived_words(new, other))):
-                changes[f"{name} in {item.key}"] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
-    confirmation = Confirmation("new-passwords", sorted(changes.items()))
-    if not changes or confirmation.is_given(component):
-        return None
-    cause = (
-        f"the upgrade would generate another value for {list_first(list(changes))}, because a call of a random "
-        "function is new, has moved, or is in a changed text of tpl"
-    )
-    keep = component.advisor.for_component(remedies.PASS_VALUES)
-    return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
-
-
-def _are_all_shown(values: Iterable[bytes], desired: Mapping[Key, Dependent]) -> bool:
-    holders = (holder.body for key, holder in desired.items() if key[:2] in PASSWORD_HOLDERS)
-    texts = [text for body in holders for text in _contents(body).values()]
-    return all(any(value in text for text in texts) for value in values)
-
-
-def _derived_words(text: bytes, reseeded: bytes) -> set[bytes]:
-    """Returns the words that change with the seed, such as a random value in lower case or its hash."""
-    return set(_WORD.findall(_FOLLOWS_ARGUMENTS.sub(b"", text))) - set(_WORD.findall(reseeded))
-
-
-def _replaces_value(old: bytes, new: bytes, generated: bytes) -> bool:
-    """Whether the generated value follows a label in `new`, such as `password=`, that has another value in `old`."""
-    before, found, _ = new.partition(generated)
-    label = before.rpartition(b"\n")[2][-LABEL_LENGTH:]
-    return bool(found and old) and label in old and label + generated not in old
-
-
-def _contents(obj: Raw) -> dict[str, bytes]:
-    """Returns the decoded data of a Secret or ConfigMap. Invalid base64 is left out: the API server refuses it."""
-    is_secret, contents = obj.get("kind") == "Secret", {}
-    for name, value in dict_at(_with_string_data_encoded(obj) if is_secret else obj, "data").items():
-        with suppress(ValueError):
-            contents[name] = b64decode(str(value or "")) if is_secret else str(value or "").encode()
-    return contents
-
-
-def _with_string_data_encoded(body: Raw) -> Raw:
-    texts, data = body.get("stringData"), body.get("data") or {}
-    if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
-        return body
-    return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}
-
-
 def _lasting_fields(body: Raw) -> Raw:
     """Leaves out the metadata of a Pod template. A random value there, such as a checksum, only restarts the Pods."""
     if template := dict_at(body, "spec", "template"):
         return body | {"spec": body["spec"] | {"template": template | {"metadata": None}}}
-    return _with_string_data_encoded(body)
+    return with_string_data_encoded(body)
 
 
 def _would_overwrite(wanted: Any, reseeded: Any, live: Any) -> bool:

@@ -10,11 +10,11 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import ReadSeed
+from hooks.component.controllers.desired.passwords import check_passwords_unchanged
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.render_guards import (
     check_complete,
     check_overwrites,
-    check_passwords_unchanged,
     find_unknown_seed_objects,
 )
 from hooks.component.controllers.desired.rendering import Desired, probe_seed, render_and_validate

@@ -1,0 +1,182 @@
+"""Stops an upgrade that would change a generated password, or give it to another account, with the same seed.
+
+A random value follows from the position of its call. So a new key, another entry in a loop, or a call that a `lookup`
+makes unnecessary shifts the later values.
+"""
+
+from __future__ import annotations
+
+import re
+from base64 import b64decode, b64encode
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw, dict_at, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.engine.decide.ignored_fields import with_live_values
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import Confirmation
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model import remedies
+from hooks.component.model.faults import Fault, refused
+from hooks.component.model.messages import explain
+from hooks.component.model.status import Key
+from hooks.component.sources.secrets import CONFIG_MAP, SECRET
+from hooks.kube.dynamic import ClusterClient
+
+MIN_PASSWORD_LENGTH = 4
+"""A shorter random value, such as a small number, may equal a fixed one by chance."""
+LABEL_LENGTH = 16
+"""How many characters before a generated value identify its place in a text."""
+_WORD = re.compile(rb"[A-Za-z0-9]{%d,}" % MIN_PASSWORD_LENGTH)
+_FOLLOWS_ARGUMENTS = re.compile(rb"(?s)-----BEGIN.*?-----END|LS0tLS1CRUdJTi[\w+/]*|\$2[aby]\$\d\d\$[\w./]{53}")
+"""A key or certificate, also in base64, or a bcrypt hash. They use the seed, but must follow their arguments."""
+PASSWORD_HOLDERS = {(resource.group, resource.kind): resource for resource in (SECRET, CONFIG_MAP)}
+MIN_UNIQUE_LENGTH = 8
+"""A random value of this length does not stand in a second place by chance."""
+RenderReseeded = Callable[[], Awaitable[Mapping[Key, Dependent] | KubeFailure]]
+Place = tuple[Key, str]
+"""An object, and a key of its data."""
+
+
+async def check_passwords_unchanged(
+    component: Component,
+    desired: Mapping[Key, Dependent],
+    random_values: Iterable[str],
+    render_reseeded: RenderReseeded,
+    client: ClusterClient,
+    deadline: Deadline,
+) -> Fault | KubeFailure | None:
+    """Refuses both kinds of change until one confirmation allows them. `render_reseeded` renders with another seed."""
+    results = [text.encode() for text in random_values if len(text) >= MIN_PASSWORD_LENGTH]
+    changes = await _find_replaced(component, desired, results, render_reseeded, client, deadline)
+    if isinstance(changes, KubeFailure):
+        return changes
+    cause = f"the upgrade would generate another value for {list_first(list(changes))}" if changes else ""
+    if not changes:
+        changes = await _find_reused(component, desired, results, render_reseeded, client, deadline)
+        if isinstance(changes, KubeFailure):
+            return changes
+        cause = f"the upgrade would use a generated value again, for {list_first(list(changes))}" if changes else ""
+    confirmation = Confirmation("new-passwords", sorted(changes.items()))
+    if not changes or confirmation.is_given(component):
+        return None
+    cause += ", because a call of a random function is new, has moved, or is in a changed text of tpl"
+    keep = component.advisor.for_component(remedies.PASS_VALUES)
+    return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
+
+
+async def _find_replaced(
+    component: Component,
+    desired: Mapping[Key, Dependent],
+    results: Sequence[bytes],
+    render_reseeded: RenderReseeded,
+    client: ClusterClient,
+    deadline: Deadline,
+) -> dict[str, str] | KubeFailure:
+    """Describes the keys of Secrets and ConfigMaps that would get another generated value, each with its version."""
+    # If the manifests show every result, all else that depends on the seed, such as a checksum, only follows them.
+    reseeded: Mapping[Key, Dependent] | KubeFailure | None = {} if _are_all_shown(results, desired) else None
+    results = [*results, *map(b64encode, results)]
+    changes: dict[str, str] = {}
+    for item in component.status.inventory:
+        holder, resource = desired.get(item.key), PASSWORD_HOLDERS.get(item.key[:2])
+        if not (results and holder and resource) or holder.digest == item.digest or holder.create_only:
+            continue
+        live = await client.get(resource, item.key.namespace, item.key.name, deadline)
+        if isinstance(live, KubeFailure):
+            return live
+        wanted = _contents(with_live_values(holder, live).body) if live else {}
+        for name, old in _contents(live or {}).items():
+            if (new := wanted.get(name, old)) == old:
+                continue
+            if isinstance(reseeded := await render_reseeded() if reseeded is None else reseeded, KubeFailure):
+                return reseeded
+            other = _contents(reseeded[item.key].body).get(name, new) if item.key in reseeded else new
+            if any(_replaces_value(old, new, value) for value in (*results, *_derived_words(new, other))):
+                changes[f"{name} in {item.key}"] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
+    return changes
+
+
+async def _find_reused(
+    component: Component,
+    desired: Mapping[Key, Dependent],
+    results: Sequence[bytes],
+    render_reseeded: RenderReseeded,
+    client: ClusterClient,
+    deadline: Deadline,
+) -> dict[str, str] | KubeFailure:
+    """Describes the keys of Secrets that would get the generated value of another key, each with its version.
+
+    A chart may put one value in several places. Then all of them change with the seed. A renamed Secret keeps its keys.
+    """
+    digests = {item.key: item.digest for item in component.status.inventory if _is_secret(item.key)}
+    wanted = _secret_texts({key: holder.body for key, holder in desired.items()})
+    edited = {place: text for place, text in wanted.items() if desired[place[0]].digest != digests.get(place[0])}
+    unique = [value for value in results if len(value) >= MIN_UNIQUE_LENGTH]
+    written = [(place, value) for place, text in edited.items() for value in unique if value in text]
+    found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in digests if written)
+    if isinstance(found, KubeFailure):
+        return found
+    live, changes = _secret_texts({Key.of(obj): obj for obj in found if obj}), {}
+    for place, value in written:
+        sources = [source for source, text in live.items() if value in text]
+        if not sources or place in sources:
+            continue
+        if remaining := [source for source in sources if value in wanted.get(source, b"")]:
+            if isinstance(probe := await render_reseeded(), KubeFailure):
+                return probe
+            reseeded = _secret_texts({key: holder.body for key, holder in probe.items()})
+            is_looked_up = all(value in reseeded.get(source, b"") for source in remaining)
+            is_reused = is_looked_up and value not in reseeded.get(place, b"")
+        else:
+            is_reused = all(name != place[1] for _, name in sources)
+        if is_reused:
+            changes[f"{place[1]} in {place[0]} (as in {sources[0][1]} of {sources[0][0]})"] = desired[place[0]].digest
+    return changes
+
+
+def _is_secret(key: Key) -> bool:
+    return key[:2] == (SECRET.group, SECRET.kind)
+
+
+def _secret_texts(objects: Mapping[Key, Raw]) -> dict[Place, bytes]:
+    secrets = ((key, obj) for key, obj in objects.items() if _is_secret(key))
+    return {(key, name): text for key, obj in secrets for name, text in _contents(obj).items()}
+
+
+def _are_all_shown(values: Iterable[bytes], desired: Mapping[Key, Dependent]) -> bool:
+    holders = (holder.body for key, holder in desired.items() if key[:2] in PASSWORD_HOLDERS)
+    texts = [text for body in holders for text in _contents(body).values()]
+    return all(any(value in text for text in texts) for value in values)
+
+
+def _derived_words(text: bytes, reseeded: bytes) -> set[bytes]:
+    """Returns the words that change with the seed, such as a random value in lower case or its hash."""
+    return set(_WORD.findall(_FOLLOWS_ARGUMENTS.sub(b"", text))) - set(_WORD.findall(reseeded))
+
+
+def _replaces_value(old: bytes, new: bytes, generated: bytes) -> bool:
+    """Whether the generated value follows a label in `new`, such as `password=`, that has another value in `old`."""
+    before, found, _ = new.partition(generated)
+    label = before.rpartition(b"\n")[2][-LABEL_LENGTH:]
+    return bool(found and old) and label in old and label + generated not in old
+
+
+def _contents(obj: Raw) -> dict[str, bytes]:
+    """Returns the decoded data of a Secret or ConfigMap. Invalid base64 is left out: the API server refuses it."""
+    is_secret, contents = obj.get("kind") == "Secret", {}
+    for name, value in dict_at(with_string_data_encoded(obj) if is_secret else obj, "data").items():
+        with suppress(ValueError):
+            contents[name] = b64decode(str(value or "")) if is_secret else str(value or "").encode()
+    return contents
+
+
+def with_string_data_encoded(body: Raw) -> Raw:
+    texts, data = body.get("stringData"), body.get("data") or {}
+    if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
+        return body
+    return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}
