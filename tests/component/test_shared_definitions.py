@@ -46,7 +46,7 @@ async def test_the_remaining_component_takes_ownership_of_the_crd_and_updates_it
     await user.apply(blueprint("app") | {"spec": {"files": CHART_WITH_CRD | {"crds/widgets.yaml": new_crd}}})
     await user.until_live(*CRD, lambda live: live["spec"]["names"]["singular"] == "thing")
     annotations = (await user.live(*CRD))["metadata"]["annotations"]
-    assert annotations[OWNER_ID].endswith("/b")  # the Component `b`
+    assert annotations[OWNER_ID].endswith("/b")  # the owner is now the Component `b`
     assert not [name for name in annotations if name.startswith(SHARED_WITH_PREFIX)]  # no other Component shares it
 
 

@@ -1,6 +1,6 @@
 """Data is deleted only because the user has asked for it, also in re-creations, rollbacks and after lookups.
 
-Each Component owns a Lease. If that loses its owner reference, the operator knows of a `--cascade=orphan`.
+Each Component owns a Lease. If the Lease loses its owner reference, the deletion had `--cascade=orphan`.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from tests.support.component.scenarios_transitions import (
     create_owned_claim,  # creates a PVC with an owner reference to the given object
     delete_component,
     lose_lease,  # deletes the Lease of a Component
-    reapply,
+    reapply,  # asks the operator to apply the same manifests again, and waits until the Component is Ready
     stateful_set,  # `whenScaled` and `whenDeleted` are its retention policy for PVCs
     with_metadata,
 )
@@ -62,7 +62,7 @@ async def test_prune_confirm_data_also_applies_to_recreating_a_pvc_and_to_prunin
     message = await change_manifests(user, "app", with_metadata(first, "labels", tier="gold"))
     assert "ConfigMap default/owner owns PersistentVolumeClaim default/owned" in message
     assert await live_uid(user, PVC, "data") == before
-    await confirm_as_advised(user, message)
+    await confirm_as_advised(user, message)  # sets the annotation that the message advises
     await user.until_gone(PVC, "owned")
 
 
@@ -92,7 +92,7 @@ async def test_an_object_that_is_created_once_is_kept_until_its_template_is_remo
     await user.until_ready()
     await user.patch("ConfigMap", "once", {"data": {"text": "rotated"}})
     await user.install_files(files, as_revision=2, values={"n": 2}, **WITH_QUICK_ROLLBACK)
-    assert "need your confirmation" not in await roll_back(user)
+    assert "need your confirmation" not in await roll_back(user)  # the message after a rollback to revision 1
     assert await live_uid(user, PVC, "data") == before
     assert (await user.live("ConfigMap", "once"))["data"] == {"text": "rotated"}
 
@@ -264,7 +264,7 @@ async def test_no_hook_runs_for_an_operation_that_an_older_operator_has_left_beh
     user, runs, operation, suspended
 ) -> None:
     """After a downgrade, the older operator leaves the field `operation` of the newer one unchanged."""
-    objects = recorded_objects("upgraded")  # as an older release has left them
+    objects = recorded_objects("upgraded")  # a recording of what an older version of the operator has left
     app = next(item for _, item in objects if (item["kind"], item["metadata"]["name"]) == ("Component", "app"))
     app["status"]["operation"] = operation | {
         "revision": 1,

@@ -35,8 +35,8 @@ LOOSE_SCHEMA: Object = {"type": "object", "properties": {"spec": ANY_OBJECT, "st
 INVALID_SPEC = {"tenant": "../t-200"}
 """A spec that every strict schema rejects and every loose one accepts."""
 UNKNOWN_FIELDS = {"colour": "blue", "placement": {"rack": 7}}
-INVALID = "IntentionValidationFailed"
-UNREADABLE = f"{INVALID}: [SpecUnreadable] spec."
+INVALID = "IntentionValidationFailed"  # the reason of Ready if the operator's own check refuses a spec
+UNREADABLE = f"{INVALID}: [SpecUnreadable] spec."  # a message names the failed check in brackets
 OMITTED = object()  # as a value for `_broken`, it removes the field
 
 
@@ -170,7 +170,6 @@ async def test_objects_with_unreadable_specs_keep_their_resources(cluster: Contr
 
 
 async def install_loose_crds(kube: AsyncClient) -> None:
-    """Installs the CRDs without any checks."""
     definitions = deepcopy(crds(discover()))
     for item in definitions:
         item["spec"]["versions"][0]["schema"]["openAPIV3Schema"] = LOOSE_SCHEMA
@@ -178,7 +177,6 @@ async def install_loose_crds(kube: AsyncClient) -> None:
 
 
 async def install_strict_crds(kube: AsyncClient) -> None:
-    """Installs the real CRDs over the existing ones."""
     await _install(kube, crds(discover()), probe_status=422)
 
 
@@ -222,7 +220,7 @@ async def _have_expected_statuses(system: RealSystem) -> bool:
 
 
 def _reports(item: Object, expected: str) -> bool:
-    """Says whether the status shows `expected`, which has the form `Reason: part of the message`."""
+    """Says whether the status of the current generation shows `expected`, given as `Reason: part of the message`."""
     ready, message = condition(item, "Ready"), item.get("status", {}).get("message", "")
     reason, _, text = expected.partition(": ")
     stalled = "False" if reason == "WaitingForReferences" else "True"

@@ -24,7 +24,7 @@ from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 pytestmark = pytest.mark.kinds("VPNRoute")
 TUNNEL = "VPNTunnel"
-VERBOSE = {**ALL_EVENTS, "ARUBA_LOG_LEVEL": "debug"}
+VERBOSE = {**ALL_EVENTS, "ARUBA_LOG_LEVEL": "debug"}  # ALL_EVENTS: also write the Events of routine steps
 
 
 def key_in_cloud(system: System, tunnel: str) -> str:
@@ -55,14 +55,14 @@ async def test_the_key_is_in_every_request_follows_its_secret_and_is_never_shown
         await set_password(system, valid_password(2))
         await asyncio.sleep(60)
         assert "Put another key into the Secret password" in (await system.status(TUNNEL, "shop"))["message"]
-        assert "Canary" not in await all_reports(system)  # objects, Events and log; each key has this word
+        assert "Canary" not in await all_reports(system)  # in objects, Events or log; each key has this word
 
 
 @pytest.mark.parametrize(
     ("text", "secret_options", "message"),
     [
         (f"{valid_password()}\n", {}, "ends with a line break"),
-        (valid_password(), {"kind": USER_DATA}, "no such Secret has the type"),  # a Secret of the wrong type
+        (valid_password(), {"kind": USER_DATA}, "no such Secret has the type"),  # the type for user data
     ],
 )
 async def test_an_unusable_key_is_not_sent(text: str, secret_options: Object, message: str) -> None:
@@ -92,6 +92,7 @@ async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> Non
 
 @pytest.mark.parametrize("origin", ["created", "adopted"])
 async def test_the_key_is_sent_again_only_if_the_secret_of_an_adopted_tunnel_is_marked_confirmed(origin: str) -> None:
+    """With a new value of the annotation `confirmed`, the user lets an adopted tunnel take the Secret's key."""
     async with running_system() as system:
         await (adopt_subject if origin == "adopted" else kinds.create_subject)(system, TUNNEL)
         since = await last_call_number(system)
@@ -148,7 +149,7 @@ async def test_vpc_and_address_are_deleted_after_the_tunnel_and_its_subnet() -> 
         await system.delete(TUNNEL, "shop")
         await asyncio.sleep(30)
         assert [row["kind"] for row in await system.resources()] == ["Project"]
-        await assert_no_rejected_writes(system)  # the cloud has rejected none
+        await assert_no_rejected_writes(system)
 
 
 @pytest.mark.parametrize("shape", ["text", "resource", "flat"])

@@ -164,7 +164,7 @@ async def test_a_403_to_a_password_change_is_reported_as_possibly_unsupported_by
 @pytest.mark.kinds("VPC")
 async def test_a_vpc_whose_default_flag_cannot_be_cleared_shows_advice_when_it_is_deleted() -> None:
     async with running_system() as system:
-        await system.set_quirks(firstVpcDefault=True, defaultStays=True)  # a PUT cannot clear the flag
+        await system.set_quirks(firstVpcDefault=True, defaultStays=True)  # a PUT cannot clear `default`
         await kinds.create_subject(system, "VPC")
         await system.delete("Project", "shop")
         await asyncio.sleep(120)
@@ -173,6 +173,7 @@ async def test_a_vpc_whose_default_flag_cannot_be_cleared_shows_advice_when_it_i
 
 @pytest.mark.kinds("VPC")
 async def test_a_default_vpc_is_deleted_although_the_cloud_does_not_show_the_flag() -> None:
+    """With `firstVpcDefault`, the cloud makes the first VPC of a project its default VPC, whatever the POST says."""
     async with running_system() as system:
         await system.set_quirks(firstVpcDefault=True, omitted=[{"kind": "VPC", "member": "properties.default"}])
         await kinds.create_subject(system, "VPC")

@@ -1,6 +1,6 @@
 """Tests the scenarios of scenarios.md about edits and cascading deletion.
 
-W and a number names a fault of the Go operator on that page, which this operator does not copy.
+On that page, an ID such as W14 names a fault of Aruba's Go operator, which this operator does not copy.
 """
 
 from __future__ import annotations
@@ -118,7 +118,7 @@ async def test_a_project_with_children_in_two_namespaces_is_deleted() -> None:
         project = next(item for item in items if item["kind"] == "Project")
         async with recording(system) as history:
             await system.delete("Project", name_of(project), project["metadata"]["namespace"])
-            await until_all_deleted(system)  # also checks the cloud for leftovers and duplicates
+            await until_all_deleted(system)
     deletes = history.sent("DELETE")
     assert {call["status"] for call in deletes} <= {202, 204}
     assert len(deletes) == len(items)

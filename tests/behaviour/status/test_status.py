@@ -85,7 +85,7 @@ def status_at(status: Object, moment: str) -> Object:
 
 
 async def _start_fault(caller: HookCaller, target: str, then: Object) -> None:
-    """Starts the fault and a new replica without a cache, so that the fault takes effect."""
+    """Replaces the cloud's fault rules, and starts a new replica, whose empty cache cannot hide the fault."""
     await caller.system.admin("DELETE", "faults")
     await caller.system.inject_faults(*({"match": match, "then": then} for match in FAULT_TARGETS[target]))
     caller.system.start_hooks(MANUAL_HOOKS)
@@ -226,9 +226,9 @@ async def test_each_state_of_a_new_resource_gives_the_right_phase_and_conditions
 
 async def test_the_older_reading_does_not_end_the_phase_active(monkeypatch: pytest.MonkeyPatch) -> None:
     """Two replicas read the resource within the same second, before and after it became ready."""
-    monkeypatch.setattr("hooks.aruba.engine.reply_delay.MAX_POLL_WAIT", 0)  # no second lookup within a call
+    monkeypatch.setattr("hooks.aruba.engine.reply_delay.MAX_POLL_WAIT", 0)  # a call does not wait to poll again
     async with manual_calls("VPC") as caller:
-        caller.system.start_hooks("other.test")
+        caller.system.start_hooks("other.test")  # a second replica, at this host name
         await caller.sync_until_create_pending("none")  # "none": no POST was sent yet; the next call sends it
         await asyncio.sleep(1 - caller.system.clock.monotonic() % 1)  # until the next whole second
         await caller.write_status((await caller.sync()).status)

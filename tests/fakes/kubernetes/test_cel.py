@@ -1,4 +1,4 @@
-"""CEL rules: the values that they receive, and when they run."""
+"""Tests the CEL rules of CRDs in the fake Kubernetes API: the values that they receive, and when they run."""
 
 from __future__ import annotations
 
@@ -8,7 +8,6 @@ from hooks.fakes.kubernetes.schema.schema import Schema
 
 
 def schema_with_rule(rule, **field):
-    """Returns a schema with one field and one rule."""
     return Schema(
         {
             "type": "object",

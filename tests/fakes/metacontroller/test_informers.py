@@ -1,6 +1,7 @@
 """The fake Metacontroller's caches: lost watches, delayed events (metacontroller.md §3.1, §3.5), start and stop.
 
 `vpc()` is the object `one` in the Namespace `a`. The cache flush syncs every cached object once in 1800 s.
+A *parent* is an object for which Metacontroller calls the webhooks. `harness.calls` records those calls.
 """
 
 from __future__ import annotations
@@ -15,7 +16,6 @@ from tests.fakes.metacontroller.kubernetes import FakeKubernetes
 
 
 async def test_a_lost_watch_resumes_at_its_last_version():
-    """The cache misses no event and does not list again."""
     harness = await sync_only_harness(vpc())
     async with harness.running():
         await asyncio.sleep(1)
@@ -110,7 +110,7 @@ async def test_a_bookmark_advances_the_resource_version_and_causes_no_sync():
 
 
 async def test_the_delivery_can_delay_watch_events():
-    """metacontroller.md §3.5: `Delivery` can hold an event back; later events wait behind it."""
+    """metacontroller.md §3.5: an event reaches the cache when `deliver` returns, and later events wait for it."""
 
     class BlockedDelivery:
         def __init__(self):

@@ -17,8 +17,8 @@ from tools.charts import NAMESPACE
 
 PROTECTED, TENANTS = "deletion-protection.arubacloud.com", "tenants.arubacloud.com"
 IN_USE, CASCADE = "in-use.arubacloud.com", "cascade-orphan.arubacloud.com"
-NAMES = "names.arubacloud.com"  # this and the four above are the names of the policies
-WEB = "CloudServer shop-app/web1"  # a value of the annotation USED_BY
+NAMES = "names.arubacloud.com"  # these five constants are the names of the admission policies
+WEB = "CloudServer shop-app/web1"  # a value of USED_BY, which names the servers that use a volume or address
 
 
 class Policy:
@@ -96,7 +96,7 @@ def test_objects_in_deletion_are_not_rejected():
 
 @pytest.mark.parametrize(("uid", "rejected"), [("its-uid", False), ("copied-uid", True)])
 def test_the_old_object_of_a_rename_can_be_deleted_although_it_is_protected(uid, rejected):
-    """The annotation names the new object and the old object's UID, so a copy of the annotation has no effect."""
+    """The operator writes the new object's name and the old object's UID into `handed-over`, so a copy is ignored."""
     old = cloud_object({PROTECTION: "true", "arubacloud.com/handed-over": f"shop/new {uid}"}, uid="its-uid")
     assert bool(Policy(PROTECTED).rejection(old)) is rejected
 
@@ -139,7 +139,7 @@ def test_controllers_that_delete_whole_hierarchies_may_delete_objects_in_use(use
 @pytest.mark.parametrize("namespace_value", [None, "delete", "orphan", "wrong"])
 @pytest.mark.parametrize("origin", [CREATED, ADOPTED])
 def test_an_object_in_use_can_be_deleted_if_its_cloud_resource_is_kept(object_value, namespace_value, origin):
-    """The policy and the webhooks agree on whether the resource stays."""
+    """The admission policy and the webhooks agree on whether it is kept. An adopted resource is kept by default."""
     annotations = {USED_BY: WEB} if object_value is None else {USED_BY: WEB, DELETE_POLICY: object_value}
     inherited = {} if namespace_value is None else {DELETE_POLICY: namespace_value}
     meta = ObjectMeta.model_validate({"name": "net-a", "namespace": "team", "uid": "u", "annotations": annotations})

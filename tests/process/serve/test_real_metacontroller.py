@@ -13,7 +13,7 @@ import pytest
 import trustme
 
 from tests.process.local.real_metacontroller import NEEDS_METACONTROLLER, real_metacontroller
-from tests.process.local.test_local_command import PROJECT
+from tests.process.local.test_local_command import PROJECT  # the manifest of the Project `shop`
 from tests.process.serve.certificates import write_certificate
 
 TOKEN = "token-of-metacontroller-1"

@@ -1,4 +1,4 @@
-"""Finding the local cluster, the hint for a missing extra, and the files that the package carries."""
+"""Tests how commands find the cluster of local mode, the hint for a missing pip extra, and the packaged manifests."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def test_the_local_cluster_is_selected_only_while_it_runs(tmp_path):
     home = {"HOME": str(tmp_path)}
     with ThreadPoolExecutor() as pool, lock_state_dir(default_state_dir(home)) as announce:
         early = pool.submit(find_running, default_state_dir(home))
-        announce(LOCAL_ENVIRON)  # local mode publishes its environment variables
+        announce(LOCAL_ENVIRON)  # local mode publishes its variables, for which `find_running` waits
         assert early.result() == LOCAL_ENVIRON
         with pytest.raises(ValueError, match="already running"), lock_state_dir(default_state_dir(home)):
             pass

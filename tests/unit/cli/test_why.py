@@ -1,4 +1,4 @@
-"""What the commands read from the status of a Pod."""
+"""Tests how `why` explains the status of a Pod. `scheduled_pod` returns only the status, not the whole Pod."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ POD_SPEC = {"nodeName": "one", "initContainers": [{"name": "proxy", "restartPoli
         (
             scheduled_pod("Running", container(RUNNING, "first"), crashing(code=3)),
             "CrashLoopBackOff",
-            "exit code 3. Restarts: 4",  # the count of `crashing`
+            "exit code 3. Restarts: 4",  # `crashing` sets restartCount to 4
         ),
         (scheduled_pod("Running", crashing(137, "OOMKilled")), "CrashLoopBackOff", "exit code 137 (OOMKilled)"),
         (

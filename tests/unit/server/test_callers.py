@@ -36,7 +36,7 @@ async def test_requests_without_the_right_token_are_rejected(hook):
         assert response.headers["www-authenticate"] == "Bearer"
         assert FIRST_TOKEN[:8] not in response.text
         assert "wr" not in response.json()["error"]  # the start of "wróng"
-    assert harness.engine.calls == []
+    assert harness.engine.calls == []  # no request has reached the fake operator behind the server
     assert FIRST_TOKEN[:8] not in harness.log_stream.getvalue()  # the log
     assert (await harness.post(hook, headers={"authorization": f"Bearer {FIRST_TOKEN}"})).status_code == 200
     assert (await harness.post(hook, headers={"authorization": f"bearer {FIRST_TOKEN} "})).status_code == 200
@@ -56,8 +56,7 @@ async def test_without_a_configured_token_only_trusted_connections_are_accepted(
 
 @pytest.mark.field_case(19)
 async def test_every_token_is_compared_in_constant_time(monkeypatch):
-    """All tokens are compared with hmac, even after a match."""
-    seen = []
+    seen = []  # all tokens must be compared, even after a match
     monkeypatch.setattr(authentication, "compare_digest", lambda a, b: seen.append((a, b)) or hmac.compare_digest(a, b))
     await harness_with_tokens(FIRST_TOKEN, SECOND_TOKEN).post(
         "sync", headers={"authorization": f"Bearer {FIRST_TOKEN}"}

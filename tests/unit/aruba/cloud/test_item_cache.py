@@ -111,7 +111,7 @@ async def test_parallel_reads_with_proof_share_one_get():
 
 async def test_a_caller_does_not_join_a_get_that_started_too_early():
     harness = CloudHarness(lambda request: Reply(200, resource_json("v1"), delay=1.0))
-    await harness.fetch_token()
+    await harness.fetch_token()  # gets the access token in advance
     first = asyncio.create_task(harness.get("v1", since=harness.ago(seconds=0), proof=True))
     await asyncio.sleep(0.5)  # the first GET is still running
     since = harness.ago(seconds=0)

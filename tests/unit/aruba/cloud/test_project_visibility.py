@@ -1,6 +1,7 @@
 """After a 404, the client checks if it sees the project, only other projects, or nothing. "t" is the tenant.
 
 A read must have started at or after `since`. With `proof`, it must be able to show that a resource does not exist.
+PROJECT_EXISTS means that the 404 is trusted, also if it was for a project. NOTHING_VISIBLE means that it is not.
 """
 
 from __future__ import annotations
@@ -13,14 +14,14 @@ import pytest
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Call, ProjectVisibility
 from tests.unit.aruba.cloud.harness import (
-    CREATE,
+    CREATE,  # the POST that creates a VPC in the project p1
     EMPTY_LIST,
     HTML_HEADERS,
     NOT_FOUND_REPLY,
     PROJECT_PATH,
     VPCS,
     CloudHarness,
-    Reply,
+    Reply,  # a scripted response: status, body and headers
     resource_json,
 )
 
@@ -61,7 +62,7 @@ def requested_paths(harness: CloudHarness) -> list[str]:
 
 
 def comparable(response: Any) -> Any:
-    """The result as the tables below write it: a `ProjectVisibility`, or cause and text of a failure."""
+    """Returns a `ProjectVisibility` unchanged, and a failure as its cause and text, as the tables below write it."""
     return (response.cause, response.text) if isinstance(response, Failure) else response
 
 
@@ -75,7 +76,6 @@ class Case(NamedTuple):
 
 
 LISTED_BUT_404 = (Cause.TECHNICAL, "the Aruba API lists project p1 but returns 404 for it")
-"""This and the following constants are the cause and the text of an expected failure."""
 INCOMPLETE_LIST = (Cause.TECHNICAL, "project p1 was not found, and the list of projects is incomplete")
 NOT_A_LIST = (Cause.TECHNICAL, "the response to a list request (HTTP 200) is not a list")
 NO_PERMISSION = (Cause.FORBIDDEN, "Forbidden (HTTP 403)")
@@ -153,7 +153,7 @@ async def test_a_404_for_a_project_is_a_failure_if_the_project_list_does_not_con
 
 async def test_a_404_for_a_project_is_trusted_if_other_projects_are_listed() -> None:
     harness = harness_with(projects=list_reply("p2"))
-    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS  # others exist: the 404 counts
+    assert await visibility(harness, PROJECTS, "p1") is ProjectVisibility.PROJECT_EXISTS
     assert requested_paths(harness) == [PROJECTS]
 
 
@@ -200,7 +200,7 @@ SIGNS_OF_USE = {
 @pytest.mark.parametrize("case_name", SIGNS_OF_USE)
 @pytest.mark.field_case(14)
 async def test_a_project_that_was_not_empty_lately_cannot_be_gone(case_name: str, project_list: str) -> None:
-    """The API deletes only empty projects, so an empty list proves nothing for 15 minutes (SIGHTING_TTL)."""
+    """The API deletes only empty projects, so an empty list proves nothing for 15 minutes after a resource was seen."""
     make_request, responses = SIGNS_OF_USE[case_name]
     harness = harness_with(projects=EMPTY_LIST if project_list == "empty" else NOT_FOUND_REPLY, **responses)
     await make_request(harness)
@@ -320,7 +320,7 @@ async def test_a_404_is_believed_unless_the_projects_inventory_contradicts_it(vp
 )
 @pytest.mark.field_case(14)
 async def test_a_404_is_a_failure_if_the_resource_appears_again(name: str, replies: dict[str, Reply]) -> None:
-    """The project answers, but by then the API shows the resource too."""
+    """The check finds the project, and then the resource too. An empty `name` means a 404 for the collection."""
     response = await visibility(harness_with(PROJECT_FOUND, **replies), name=name)
     text = f"the Aruba API did not show {VPCS}/v1 at first, but shows it now"
     assert comparable(response) == (Cause.TECHNICAL, text)

@@ -10,7 +10,7 @@ from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_files
 from hooks.component.render import parser as worker_parser
 from hooks.component.render.fault import BadInput
-from hooks.component.render.pipeline import combine_values
+from hooks.component.render.pipeline import combine_values  # merges spec.valuesFiles, spec.valuesFrom and spec.values
 from tests.support.rendering import build_render_job
 from tests.support.yaml_forms import VALID_OBJECT
 
@@ -52,7 +52,7 @@ def read_errors(files, *args, **options):  # returns the messages of the error t
         (VALID_OBJECT.encode(), "line 10: the key apiVersion is repeated"),
     ],
 )
-def test_the_error_names_the_cause_of_invalid_yaml(body, message, parse):  # the body begins at line 10
+def test_the_error_names_the_cause_of_invalid_yaml(body, message, parse):  # line 10 follows two objects of four lines
     (fault,) = read_errors({"a.yaml": f"{VALID_OBJECT}---\n{VALID_OBJECT}".encode() + body}, parse=parse)
     assert fault.startswith("a.yaml, ")
     assert message in fault

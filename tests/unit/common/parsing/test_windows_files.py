@@ -20,7 +20,7 @@ from hooks.common.parsing.text import decode_text
 from hooks.common.settings import SettingsWatcher
 from hooks.fakes.aruba_cloud import load_timings
 from hooks.kube.connection import BearerToken
-from hooks.kube.kubeconfig import parse_untrusted, read_kubeconfig
+from hooks.kube.kubeconfig import parse_untrusted, read_kubeconfig  # an untrusted kubeconfig may not name files
 from tests.support.rendering import chart, config_map_template, render_objects
 from tests.support.time import EPOCH
 
@@ -78,6 +78,7 @@ def test_a_ca_file_and_the_simulators_timings_are_read(save, capsys):
 
 
 def test_the_journals_of_probe_and_undelete_are_read(save, tmp_path):
+    """A journal is the file from which such a command continues after a crash."""
     probe = ProbeJournal.begin("account", EPOCH)
     assert ProbeJournal.load(save("probe.json", probe.model_dump_json(indent=2))) == probe
     journal = UndeleteJournal("server", {"XDG_STATE_HOME": str(tmp_path)})

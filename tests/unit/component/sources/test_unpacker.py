@@ -1,4 +1,4 @@
-"""How the Namespaces red and blue share the work of unpacking. A turn has STEPS_PER_YIELD short steps."""
+"""The Namespaces red and blue take turns to unpack archives. After STEPS_PER_YIELD steps, other tasks may run."""
 
 import asyncio
 

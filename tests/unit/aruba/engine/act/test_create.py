@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.engine.act.create import create
-from hooks.aruba.engine.act.outcome import Done
+from hooks.aruba.engine.act.outcome import Done  # the outcome of a step that was carried out
 from hooks.aruba.model.annotations import CREATE_PENDING, owner_tag
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports
@@ -62,7 +62,7 @@ class CountingCloud(FakeCloud):
 
 @pytest.mark.parametrize(("clock_error", "creates"), [(-60, 0), (-3, 1), (0, 1), (3, 1), (60, 0)])  # error in seconds
 async def test_no_create_is_sent_if_the_annotation_got_a_wrong_time(clock_error: int, creates: int) -> None:
-    """The annotation would have the wrong age, so another replica could send a second request too early."""
+    """The annotation records the time of the POST. If that is wrong, another replica could repeat it too early."""
     # "none UID" means that the object intends a create, but has not sent it.
     subject = object_under_test("VPC", annotations={"create-pending": f"none {UID}"})
     kube, cloud = ClockCorrectingKube(subject, timedelta(seconds=clock_error)), CountingCloud()
