@@ -55,7 +55,7 @@ async def test_the_search_for_the_components_of_a_source_ignores_other_namespace
         )
 
 
-@pytest.mark.parametrize("policy", ["ssa-override", "replace"])
+@pytest.mark.parametrize("policy", ["ssa-override", "replace"])  # an update by server-side apply, or by PUT
 async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy: str, cluster: ControlPlane) -> None:
     metadata = {"name": policy, "namespace": "default", "annotations": {UPDATE_POLICY: policy}}
     (role,) = valid_dependents({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})  # becomes a Role below
@@ -67,7 +67,7 @@ async def test_an_update_that_arrives_after_the_deletion_creates_nothing(policy:
         served = await client.resources(deadline)
         owner, create_namespaces = owner_id("cluster", "default", "app"), False
         writer = DependentWriter(client, served, owner, create_namespaces, clock, deadline, Advisor(), default_kinds())
-        create = Step(WriteAction.CREATE, build_record(role), dependent=role)
+        create = Step(WriteAction.CREATE, build_record(role), dependent=role)  # the record is its inventory entry
         live, kind = (await writer.apply([create])).live[role.key], served.find(*role.key[:2])  # by group and kind
         assert not isinstance(await client.delete(kind, live, deadline), Stale)
         result = await writer.apply([create._replace(action=WriteAction.UPDATE, live=live)])

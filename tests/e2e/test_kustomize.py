@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.aruba.model.groups import GROUPS
+from hooks.aruba.model.groups import GROUPS  # the optional groups of kinds, such as `databases`
 from tests.e2e.helm_installation import (
     HELM_GUIDE,
     INSTALL_REFERENCE,
@@ -17,7 +17,7 @@ from tests.e2e.helm_installation import (
     edit_vpc_and_wait,
     is_token_refused,
     read_hook_token,
-    read_uids,
+    read_uids,  # the UIDs of all CRDs and of the objects in tree.yaml
 )
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page, skip_command
@@ -43,7 +43,7 @@ async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path:
         await create_project_tree(env)
         await _rotate_token(env)
         before, calls = await read_uids(env), await env.cloud_writes()
-        await follow_page(env, PAGE, ["Undo"], {"delete -k component": skip_command})
+        await follow_page(env, PAGE, ["Undo"], {"delete -k component": skip_command})  # replaces that command
         assert (await read_uids(env), await env.cloud_writes()) == (before, calls)
         await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
         await env.sh("kubectl delete project shop --wait=false && kubectl apply -k aruba")

@@ -59,8 +59,9 @@ def test_create_needs_a_wanted_object_ready_references_and_proven_absence(by_ste
         assert case.goal is Goal.KEEP
         assert case.claimed
         assert case.references is ReferenceState.READY
-        assert case.resource is ResourceState.GONE  # proven, unlike NOT_FOUND
-        assert case.mark in (CreateMark.INTENT, CreateMark.REFUSED, CreateMark.EXPIRED)  # no create in flight
+        assert case.resource is ResourceState.GONE  # its absence is proven, whereas NOT_FOUND is only a missed lookup
+        # No create is in flight: none was sent, the cloud refused it, or it is so old that a lookup shows its result.
+        assert case.mark in (CreateMark.INTENT, CreateMark.REFUSED, CreateMark.EXPIRED)
         assert case.history is History.INTENT_RECORDED
         assert case.retry_due
 
@@ -114,6 +115,7 @@ def test_a_resource_that_the_cloud_never_showed_is_awaited(by_step: SituationsBy
 
 
 def test_resources_of_other_owners_and_ambiguous_ones_are_not_changed(by_step: SituationsByStep) -> None:
+    """AMBIGUOUS: a resource may be the object's, but nothing proves it, or several resources qualify."""
     for step in (Step.CREATE, Step.UPDATE, Step.RECORD_INTENT, Step.ADOPT, Step.DELETE):
         assert not {case.resource for case in by_step[step]} & {ResourceState.NOT_OURS, ResourceState.AMBIGUOUS}
 

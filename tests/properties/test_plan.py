@@ -16,8 +16,8 @@ from typing import Any, NamedTuple
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests.samples import stack_samples
-from hooks.aruba.model.published import unpublished as fields_with_unpublished_values
+from hooks.aruba.manifests.samples import stack_samples  # a kind's objects in a consistent set of samples
+from hooks.aruba.model.published import unpublished as fields_with_unpublished_values  # not in Aruba's catalog
 from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simulate
 from hooks.aruba.planning.simulation import ShadowClock
@@ -125,7 +125,6 @@ async def create_initial_state(system: System, rng: Random, items: list[Object])
 
 
 def with_last_applied(item: Object) -> Object:
-    """Adds the annotation that `kubectl apply` writes."""
     applied = json.dumps({"metadata": {}, "spec": item["spec"]})
     item["metadata"].setdefault("annotations", {})[LAST_APPLIED] = applied
     return item

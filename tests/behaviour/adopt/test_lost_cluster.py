@@ -28,8 +28,7 @@ from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 PROJECT, (VOLUME, BACKUP) = network()[0], volume_and_backup()  # manifests, each with the name "shop"
-SOURCES = ("git", "saved", "status")
-"""Where the objects come from: the manifests in Git, saved objects, or saved objects with their status."""
+SOURCES = ("git", "saved", "status")  # the manifests in Git, saved objects, or saved objects with their status
 SECRETS = "/api/v1/namespaces/default/secrets"
 
 
@@ -51,6 +50,7 @@ async def restore(
     target: System, source: str, manifests: list[dict], saved: list[dict], policy: str = "restore"
 ) -> None:
     """Follows the guide: allows the adoption, applies the objects, waits, and withdraws the permission."""
+    # `allow-adoption-in` lists the IDs of the projects in which this Namespace may adopt.
     await target.annotate("Namespace", "default", adoption_policy=policy, allow_adoption_in="*")
     await (target.apply(*deepcopy(manifests)) if source == "git" else apply_saved_objects(saved, target))
     for item in saved if source == "status" else ():
@@ -102,7 +102,7 @@ async def test_the_application_can_log_in_and_its_access_can_be_revoked(source, 
         await apply_and_wait(first, *manifests)
         saved = await lose_cluster(first)
         async with second_cluster(first) as second:
-            await set_password(second, valid_password())
+            await set_password(second, valid_password())  # creates the Secret `password`
             await restore(second, source, manifests, saved, policy)
             assert await connection_secret_is_valid(second, first)
             await delete_objects(second, manifests[-2:])  # the user and the grant
@@ -174,6 +174,7 @@ async def test_each_message_first_names_the_advice_that_keeps_the_data(source):
 
 
 async def test_a_restore_creates_no_empty_volume_for_a_manifest_whose_name_differs_from_the_resource_name():
+    """`NotRestored`: no resource was found, and the policy `restore` prevents the creation of an empty one."""
     async with running_system() as first:
         await apply_and_wait(first, PROJECT, VOLUME)
         await lose_cluster(first)
@@ -204,7 +205,7 @@ async def test_objects_saved_in_the_middle_of_a_rename_are_restored_without_a_cl
             await apply_saved_objects([item for item in saved if item not in restored_last], second)
             await asyncio.sleep(10)
             await apply_saved_objects(restored_last, second)
-            await until_reason_message(second, "BlockStorage", "Moved")
+            await until_reason_message(second, "BlockStorage", "Moved")  # the old object has handed its resource over
             await second.delete("BlockStorage", "shop")
             await until_all_ready(second)
         assert await first.writes(since) == []

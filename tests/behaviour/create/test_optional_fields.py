@@ -25,7 +25,7 @@ DHCP = {
 
 
 def with_spec(item: Object, **spec: Any) -> Object:
-    """Returns the manifest with these values; None removes a field."""
+    """Returns the manifest with these spec fields. None removes a field."""
     return item | {"spec": {name: value for name, value in (item["spec"] | spec).items() if value is not None}}
 
 
@@ -143,7 +143,7 @@ async def test_a_flavor_that_the_account_may_not_use_stalls_the_server() -> None
 @pytest.mark.kinds("Backup")
 async def test_an_incremental_backup_waits_for_a_full_one() -> None:
     async with running_system() as system:
-        await system.set_quirks(incrementalNeedsFull=True)
+        await system.set_quirks(incrementalNeedsFull=True)  # without a Full backup, the cloud responds with 400
         backup = await kinds.create_prerequisites(system, "Backup")
         await system.apply(with_spec(backup, type="Incremental"))
         await until_message(system, "Backup", "needs a complete Full backup of this volume")

@@ -20,7 +20,6 @@ GROUP, SERVER = ("SecurityGroup", "shop"), ("CloudServer", "shop")
 
 
 async def delete(system: System, *keys: tuple[str, str], pause: float = 0.0) -> None:
-    """Deletes the objects, given as kind and name, in this order."""
     for key in keys:
         await system.delete(*key)
         await asyncio.sleep(pause)
@@ -32,8 +31,6 @@ async def assert_nothing_is_deleted(system: System) -> None:
 
 
 async def until_objects_are_gone(system: System, *keys: tuple[str, str], within: float = 60) -> None:
-    """Waits until none of the objects, given as kind and name, exists."""
-
     async def are_gone() -> bool:
         return not any([await system.get(*key) for key in keys])
 
@@ -195,7 +192,7 @@ async def test_a_child_with_two_candidate_resources_blocks_the_deletion_of_its_s
         tags = post["requestBody"]["metadata"]["tags"]
         duplicate = {"kind": "VPC", "projectId": project["id"], "name": "shop", "tags": tags}
         first, _ = [await system.admin("POST", "resources", duplicate) for _ in range(2)]
-        await until_reason_message(system, "VPC", "Ambiguous")
+        await until_reason_message(system, "VPC", "Ambiguous")  # both resources have the object's owner tag
         await delete(system, ("Project", "shop"), *([("VPC", "shop"), ("ElasticIP", "shop")] if together else []))
         assert "VPC default/shop cannot be deleted" in await until_reason_message(system, "Project", "DeletionBlocked")
         await assert_nothing_is_deleted(system)

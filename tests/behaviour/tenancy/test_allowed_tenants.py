@@ -45,10 +45,9 @@ from tests.support.vault import ENVIRON, FakeVault
 
 pytestmark = pytest.mark.every_kind("SecurityRule")
 
-INVALID_TENANTS = ["t-200/../t-300", "../sys/mounts", "t-100%2f..", "T-100 ", "x" * 300]
-"""Names that must never become part of a path in Vault."""
+INVALID_TENANTS = ["t-200/../t-300", "../sys/mounts", "t-100%2f..", "T-100 ", "x" * 300]  # unsafe in a path in Vault
 BY_NAMESPACE = {"ARUBA_TENANT_POLICY": "namespace"}  # a Namespace's annotation lists the tenants that it may use
-NOT_ALLOWED, MISMATCH = "TenantNotAllowed", "TenantMismatch"
+NOT_ALLOWED, MISMATCH = "TenantNotAllowed", "TenantMismatch"  # a mismatch: the tenant differs from the parent's
 
 
 async def client_ids(system: System, since: int = 0) -> set[str]:
@@ -124,7 +123,7 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         await asyncio.sleep(2)  # until volumes and addresses have read which server uses them
         since, reads = await last_call_or_login_number(system), len(system.vault.all_calls)
-        # The operator's records end with the object's UID.
+        # `resource-tenant` records the tenant that created the resource. Both annotations end with the object's UID.
         await annotate_subject(
             system, kind, resource_tenant=f"{OTHER_TENANT} {uid}", create_pending=f"2020-01-01T00:00:00Z {uid}"
         )

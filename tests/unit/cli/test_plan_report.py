@@ -11,9 +11,9 @@ import yaml
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects  # the in-memory objects on which a plan runs the engine
-from hooks.aruba.planning.values import created_values
+from hooks.aruba.planning.values import created_values  # the fields that a plan shows for a new resource
 from hooks.aruba.settings import Settings
-from hooks.cli.plan.admission import check_admission
+from hooks.cli.plan.admission import check_admission  # dry runs at the API server; returns notes and refusals
 from hooks.cli.plan.cloud import plan_aruba
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code
@@ -148,6 +148,7 @@ def volume(**spec):
 
 
 async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_changes():
+    """Here the catalog is the list of values that Aruba publishes, such as regions and the image LU24-001."""
     async with running_system() as system:
         owner, wrong = project(namespace="default"), volume(image="ubuntu-24.04", region="Bergamo")
         report = await plan_report(system, owner, wrong)

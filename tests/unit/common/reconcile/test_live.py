@@ -9,7 +9,7 @@ import pytest
 
 from hooks.common.kube_types.results import Stale
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
-from hooks.common.webhook_api.requests import Parent
+from hooks.common.webhook_api.requests import Parent  # Metacontroller's name for the object of a webhook call
 from tests.support.types import Object
 
 LIVE: Object = {

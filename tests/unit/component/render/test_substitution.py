@@ -11,7 +11,6 @@ from hooks.component.render.substitution import substitute
 
 
 def with_variable(obj, value):
-    """Returns the object after the variable V has been replaced with this value."""
     return substitute([obj], {"V": value})[0]
 
 

@@ -8,8 +8,8 @@ import pytest
 
 from tests.support.rendering import (
     build_render_job,
-    chart,
-    config_map_template,
+    chart,  # the files of a chart: `a="..."` becomes templates/a.yaml, and `meta` is added to Chart.yaml
+    config_map_template,  # line 5 of this template puts the result of a pipeline into `data.text`
     in_folder,
     render_error,
     render_objects,

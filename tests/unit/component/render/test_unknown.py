@@ -9,7 +9,7 @@ import pytest
 
 from hooks.component.controllers.desired.lookups import api_resources
 from hooks.component.render.templates import CONFIG_FILE  # .component-config.yaml
-from hooks.component.sources.secrets import SECRET
+from hooks.component.sources.secrets import SECRET  # the kind Secret, as API discovery describes it
 from tests.support.component.user import blueprint
 from tests.support.rendering import (
     build_render_job,
@@ -195,7 +195,7 @@ def test_objects_may_carry_encrypted_files(text: str) -> None:
 
 def render_during_outage(files: dict[str, str]):
     job = build_render_job(files)
-    job.answers["resources",] = (api_resources([SECRET], ["down.example"]), "")  # that group is down
+    job.answers["resources",] = (api_resources([SECRET], ["down.example"]), "")  # (value, error); the group is down
     return run_render_job(job)
 
 

@@ -21,6 +21,7 @@ EXISTING_STATES = {
     ResourceState.UNKNOWN,  # a state in the cloud that the operator does not know
     ResourceState.DELETING,
 }
+# Requests that are still to be sent. Each has the fields that differ, and a digest that identifies it.
 RESIZE, RETAG = PendingChange(UPDATE, ("sizeGB",), "digest-a"), PendingChange(UPDATE, ("tags",), "digest-b")
 WRONG_PARENT = Violation("ProjectMustMatchCloud", "text")  # the cloud shows the resource in another project
 
@@ -98,7 +99,7 @@ def test_a_field_is_not_validated_if_its_drift_is_only_reported() -> None:
     ("wrong_parents", "violations", "no_project", "expected"),
     [
         ((), (), False, ReferenceState.READY),
-        ((), (), True, ReferenceState.WAITING),
+        ((), (), True, ReferenceState.WAITING),  # a referenced object is not Active yet
         ((WRONG_PARENT,), (), False, ReferenceState.INVALID),
         ((), (WRONG_PARENT,), False, ReferenceState.INVALID),
         ((WRONG_PARENT,), (WRONG_PARENT,), True, ReferenceState.INVALID),
@@ -152,17 +153,17 @@ def test_a_new_generation_repeats_a_change_only_if_the_cloud_rejected_it(value: 
 
 IS_SENT_AGAIN = {
     "Updating": False,
-    "WaitingCondition": False,
+    "WaitingCondition": False,  # the resource exists, but something is missing, such as a data volume
     "Timeout": False,
     "ValidationFailed": False,
-    "DependencyInUse": False,
+    "DependencyInUse": False,  # another resource holds something that the request needs
     "AccountOrBilling": False,
     "ApiUnreachable": False,
     "Available": True,
-    "ChangeRefused": True,
+    "ChangeRefused": True,  # the spec differs in a field that the cloud cannot change
     "Drifted": True,
     "WaitingForReferences": True,
-    "TenantUnreadable": True,
+    "TenantUnreadable": True,  # the API does not show the project
     "IntentionValidationFailed": True,
 }
 """For each reason of the condition Ready: whether an accepted change is sent again during its backoff."""

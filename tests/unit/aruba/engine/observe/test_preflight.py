@@ -15,11 +15,11 @@ from tests.unit.aruba.engine.builders import (
     NOW,
     FakeCloud,
     ObjectUnderTest,
-    Read,
+    Read,  # one read of the cloud: `max_age` limits its age in seconds, and `proof` asks for a proof of absence
     cloud_resource,
     linked_resource,
     object_under_test,
-    ports,
+    ports,  # the I/O interfaces of a pass, with this cloud and a frozen clock
     ref,
     time_ago,
 )
@@ -43,7 +43,7 @@ async def in_use_failure(cloud: FakeCloud, *ids: str, item: ObjectUnderTest | No
     return await check_exclusive_use((item or server()).assessment(), ids, ports(cloud), DEADLINE)
 
 
-def in_use(text: str) -> Failure:  # `sent=False`: the write was not sent
+def in_use(text: str) -> Failure:  # another resource holds what the write needs, so the write was not sent
     return Failure(Cause.IN_USE, text, title="In use", detail=text, sent=False)
 
 
