@@ -64,7 +64,7 @@ async def test_the_samples_of_all_kinds_survive_a_restore(empty_cluster: Control
     save, *restore = (step.text for step in steps("docs/operate/restore-cloud.md"))  # the page's code blocks
 
     async def ids_and_secret_keys() -> tuple[dict, dict]:
-        objects = await shell.items("aruba")
+        objects = await shell.items("aruba")  # the category of the operator's kinds
         secrets = await shell.items("secrets")
         ids = {(item["kind"], item["metadata"]["name"]): item["status"]["resourceID"] for item in objects}
         return ids, {secret["metadata"]["name"]: sorted(secret["data"]) for secret in secrets}

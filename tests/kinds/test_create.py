@@ -70,7 +70,7 @@ async def test_an_object_waits_for_its_references(kind: str) -> None:
 async def test_a_failed_data_volume_is_not_the_reason_of_a_wait_for_a_subnet() -> None:
     async with running_system() as system:
         await kinds.create_prerequisites(system, "CloudServer")
-        # A tag that is too short.
+        # The volume fails because its tag is too short.
         await system.apply(cloud_object("BlockStorage", "data", kinds.subject("BlockStorage", tags=["abc"])["spec"]))
         await system.until_reason("BlockStorage", "data", "IntentionValidationFailed")
         spec = {"subnetReferences": [ref("missing")], "dataVolumeReferences": [ref("data")]}

@@ -1,4 +1,8 @@
-"""A new kind needs only one file in kinds/ and `make generate`."""
+"""A new kind needs only one file in kinds/ and `make generate`.
+
+In that file, `At` is a field's path in the cloud's properties, `Grows` forbids a decrease, `To` names the kind of a
+reference, and `Put` lists the fields that a PUT can change.
+"""
 
 from __future__ import annotations
 

@@ -169,7 +169,7 @@ async def test_validation_failed_means_the_api_refused_the_request() -> None:
         item = await until_phase(system, "VPC", "net-a", "Failed")
         failed = condition(item, "Failed")
         assert (failed["status"], failed["reason"]) == ("True", "ValidationFailed")
-        assert failed["message"].startswith("Failed ValidationFailed - ERROR [semantic]: ")
+        assert failed["message"].startswith("Failed ValidationFailed - ERROR [semantic]: ")  # the `Cause`
         assert "(status: 400, detail: " in failed["message"]
         assert re.search(r"Validation: .*Tag", failed["message"]), failed["message"]
         assert condition(item, "Stalled")["status"] == "True"

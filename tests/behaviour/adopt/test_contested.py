@@ -129,10 +129,7 @@ async def test_an_adopted_object_stays_adopted_without_its_metadata_or_its_statu
 @pytest.mark.field_case(20)
 @pytest.mark.sample(1)
 async def test_an_adopted_object_without_metadata_and_status_asks_for_the_id_again(kind: str) -> None:
-    """Nothing connects the object to its resource. The message names the annotation to set.
-
-    The operator creates nothing, and deleting the object does not touch the resource.
-    """
+    """Nothing connects the object to its resource, so the operator neither creates nor deletes a resource."""
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         since = await last_call_number(system)
@@ -226,7 +223,7 @@ async def test_a_resource_that_is_not_visible_yet_is_adopted_later(kind: str) ->
     async with running_system() as system:
         await kinds.create_prerequisites(system, kind)
         await asyncio.sleep(60)  # the lag below must not hide the prerequisites
-        await system.set_quirks(listLag=50.0, readLag=50.0)
+        await system.set_quirks(listLag=50.0, readLag=50.0)  # seconds until lists and GETs show a new resource
         resource = await create_foreign_resource(system, kind, kinds.subject(kind)["spec"].get("tags") or [])
         since = await last_call_number(system)
         await system.apply(with_resource_id(kinds.subject(kind), resource))
@@ -240,7 +237,6 @@ async def test_a_resource_that_is_not_visible_yet_is_adopted_later(kind: str) ->
 @pytest.mark.field_case(20)
 @pytest.mark.sample(1)
 async def test_an_id_that_belongs_to_another_parent_is_not_adopted(kind: str) -> None:
-    """The resource exists in another parent than the one in the spec. The operator does not adopt it."""
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, kind)
         resource = ids[kind, kinds.name(kind)]
@@ -358,7 +354,7 @@ async def test_an_active_object_without_metadata_and_status_asks_whether_the_res
         await asyncio.sleep(90)
         since = await last_call_number(system)
         await ERASE["both"](system, kind)
-        await until_subject_has_reason(system, kind, "Ambiguous", within=100)
+        await until_subject_has_reason(system, kind, "Ambiguous", within=100)  # a person must decide
         assert f"arubacloud.com/resource-id={resource}" in await subject_message(system, kind)
         await annotate_subject(system, kind, resource_id=resource)
         await system.until(system.all_active, within=100)
@@ -389,10 +385,7 @@ async def test_one_resource_is_created_if_metadata_or_status_is_lost_during_the_
 @pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.sample(3)
 async def test_an_id_to_adopt_that_is_set_during_a_create_is_reported_and_not_adopted(kind: str, seconds: int) -> None:
-    """The result of the POST is still unknown when the user sets the annotation.
-
-    The object keeps the resource that it created, adopts nothing, and the message names the other ID.
-    """
+    """The user sets the annotation while the result of the POST is unknown. The object keeps what it has created."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
         await inject_create_fault(system, kind, {"drop": "after"}, times=1)  # the response is lost
@@ -432,7 +425,7 @@ async def test_an_object_suspended_after_a_lost_create_response_finds_its_resour
 @pytest.mark.parametrize("kind", TYPICAL_KINDS)
 @pytest.mark.sample(3)
 async def test_objects_of_one_name_in_two_namespaces_never_adopt_each_others_resources(kind: str, policy: str) -> None:
-    """The setting adoption-policy lets every object adopt by name."""
+    """With both values of the setting adoption-policy, every object may adopt a resource by its name."""
     async with running_system(environ={"ARUBA_ADOPTION_POLICY": policy}) as system:
         item = await kinds.create_prerequisites(system, kind)
         await system.ensure_namespace("team-b")
@@ -479,7 +472,7 @@ async def test_a_copied_object_does_not_take_the_resource(kind: str, origin: str
 @pytest.mark.parametrize("kind", ["BlockStorage", "SecurityRule"])
 @pytest.mark.sample(1)
 async def test_a_resource_of_the_same_name_that_is_being_deleted_is_not_adopted(kind: str) -> None:
-    """Even with the policy `always` it is not adopted. The operator waits until it is gone and creates its own."""
+    """The object waits with the reason `NameTaken` until the resource is gone, and then creates its own."""
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, kind)
         await system.admin("POST", f"resources/{ids[kind, kinds.name(kind)]}", {"state": "Deleting"})
@@ -603,7 +596,7 @@ async def test_deleting_all_crds_at_once_removes_all_objects_and_no_resource(ori
     async with running_system() as system:
         items = stack_of("full")
         if origin == "adopted":
-            ids = await create_orphaned_resources(system)
+            ids = await create_orphaned_resources(system)  # by default for the stack "full"
             items = [with_resource_id(item, ids[kind_and_name(item)]) for item in items]
         await system.apply_until_active(*items)
         since = await last_call_number(system)

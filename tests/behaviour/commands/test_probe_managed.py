@@ -1,7 +1,8 @@
 """`probe --managed` checks databases and clusters. A simulated Kubernetes API stands in for the cloud's cluster.
 
 The probe's exit code is 0 if all is confirmed, and 1 after a contradiction. Assumptions about the cloud have keys
-such as `pods-reach`, which hooks/cli/probe/findings.py defines.
+such as `pods-reach` (a Pod reaches the database), which hooks/cli/probe/findings.py defines.
+`assumptions_with(verdict)` maps the keys with that verdict to what the probe has observed.
 """
 
 from __future__ import annotations
@@ -111,6 +112,7 @@ async def test_the_probe_reports_shifted_dates_a_short_lived_kubeconfig_and_an_u
     await cloud.set_kubeconfig(timedelta(hours=8))
     assert await cloud.probe("--managed") == 1
     observations = {"date-zone": "+2.0 hours", "kubeconfig-life": "8 hours", "pods-reach": "no connection"}
+    # `date-stable` fails too: only GETs are shifted, so the list and the response to the create show different dates.
     assert cloud.assumptions_with("contradicted") == observations | {"date-stable": "another one for a DBaaSDatabase"}
 
 
@@ -128,7 +130,7 @@ async def test_a_cleanup_leaves_nothing_after_a_kill_at_a_write_to_a_database_or
     paths = [write.url.path for write in first.writes]
     for kill_at in [number for number, path in enumerate(paths, 1) if re.search("/dbaas|/kaas", path)][start::16]:
         cloud = ProbedCloud(tmp_path, kill_at)
-        assert await cloud.probe("--managed") is None
+        assert await cloud.probe("--managed") is None  # None: the probe was killed
         assert await cloud.probe("--cleanup", str(cloud.journal)) == 0, kill_at
         assert (await cloud.resources(), cloud.journal.exists()) == ([], False), kill_at
 

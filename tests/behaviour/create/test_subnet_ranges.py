@@ -40,7 +40,7 @@ async def test_an_impossible_range_is_rejected_before_any_call() -> None:
         await asyncio.sleep(40)
         assert await calls_to_collection(system, "Subnet") == []
         for name, (cidr, text) in INVALID_RANGES.items():
-            message = await rejection_message(system, "Subnet", name)
+            message = await rejection_message(system, "Subnet", name)  # also checks that the object is Failed
             assert message.startswith(f"validation failed: [CidrMustBeValid] spec.cidr {cidr} ")
             assert text in message
         for number, name in enumerate(INVALID_RANGES):
@@ -51,10 +51,7 @@ async def test_an_impossible_range_is_rejected_before_any_call() -> None:
 
 @pytest.mark.parametrize("in_console", [False, True], ids=["other subnet has an object", "made in the console"])
 async def test_a_range_that_overlaps_another_subnet_is_not_sent(in_console: bool) -> None:
-    """Nothing is sent, since the cloud's message would not name the other subnet.
-
-    The operator's message names it. The subnet is created automatically when the other one is gone.
-    """
+    """Unlike the cloud's message, the operator's names the other subnet. The create is sent when that is gone."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "Subnet")
         if in_console:

@@ -20,20 +20,20 @@ from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number
 from tests.support.edits import (
     ACTION_BY_REFERENCE_FIELD,  # the fields of a server that change by an action: a POST of their own, not a PUT
-    as_cloud_value,
+    as_cloud_value,  # a value of the spec in the form that `cloud_value` returns
     cloud_value,
     create_for_edits,
     edit,
-    edit_values,
+    edit_values,  # the values that tests give to a mutable field, from tests/kinds/data
     initial_value,
     is_up_to_date,
-    nest_value,
-    objects_for_edits,
+    nest_value,  # turns a dotted field and a value into a part of a spec
+    objects_for_edits,  # the additional objects, such as `next`, that edits of a server refer to
     try_patch,
 )
 from tests.support.fixed_fields import (
     IMMUTABLE_FIELDS,
-    extra_objects,
+    extra_objects,  # the objects that must exist for a reference to another name
     immutable_fields,
     other_value,  # a value that the schema accepts and that differs from the subject's
     referenced_resource_id,
@@ -75,7 +75,7 @@ def other_reference_name(kind: str, field: str) -> str:
 async def system_without_transition_rules(kind: str, fields: list[str]) -> AsyncIterator[tuple[System, str]]:
     """Creates the subject and removes the transition rules from the CRDs, as with an old API server."""
     async with running_system() as system:
-        await system.set_quirks(dropsTags={})  # so that the tags of a SecurityRule can be checked
+        await system.set_quirks(dropsTags={})  # by default, the cloud drops the tags of a SecurityRule
         resource_id = await create_with_alternatives(system, kind, fields)
         for crd in crds(system.catalog):
             crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"].pop(TRANSITION_RULES, None)
@@ -136,10 +136,7 @@ def mutable_edit(kind: str, turn: int) -> Object:
 @pytest.mark.parametrize("kind", KINDS_WITH_IMMUTABLE_FIELDS)
 @pytest.mark.field_case(69)
 async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reported(kind: str) -> None:
-    """The object stays Active. Ready is False with `ChangeRefused`, the field and both values.
-
-    Other changes in the same edit are applied. The old value clears the message.
-    """
+    """The message names the field and both values until the old value is restored. Other changes are applied."""
     async with system_without_transition_rules(kind, immutable_fields(kind)) as (system, resource_id):
         count = len(await system.resources(include_deleted=True))
         skipped = (("DBaaS", "elasticIPReference"), ("ScheduledJob", "region"))  # the cloud does not show these

@@ -73,7 +73,7 @@ async def test_a_protected_resource_stays_attached(field: str, where: str) -> No
         await protect(system, where, field, value=None)
         await system.until(lambda: is_up_to_date(system, SERVER), within=60)
         [call] = await system.writes(since)  # the request that detaches it
-        assert call["path"].endswith(ACTION_BY_REFERENCE_FIELD[field].name)
+        assert call["path"].endswith(ACTION_BY_REFERENCE_FIELD[field].name)  # an action is a POST that changes a server
 
 
 async def test_a_protected_volume_does_not_block_changes_of_other_volumes() -> None:
@@ -81,13 +81,13 @@ async def test_a_protected_volume_does_not_block_changes_of_other_volumes() -> N
     async with running_system() as system:
         since = await create_server(system, DATA_VOLUMES)
         await system.annotate("BlockStorage", "next", deletion_protection="true")
-        spare = objects_for_edits(SERVER, DATA_VOLUMES)[0]
+        spare = objects_for_edits(SERVER, DATA_VOLUMES)[0]  # the manifest of the volume `next`
         spare["metadata"]["name"] = "fourth"
         await system.apply_until_active(spare)
         await edit(system, SERVER, DATA_VOLUMES, [ref("fourth")])
         await until_message(system, SERVER, "BlockStorage default/next is protected", within=30)
         [call] = [row for row in await system.writes(since) if "cloudServers" in row["path"]]
-        action = ACTION_BY_REFERENCE_FIELD[DATA_VOLUMES]  # `add` and `remove` name the members of its body
+        action = ACTION_BY_REFERENCE_FIELD[DATA_VOLUMES]  # `add` and `remove` are the keys of its request body
         requested = {member: [item["uri"] for item in found] for member, found in call["requestBody"].items()}
         new, old = [await referenced_uris(system, DATA_VOLUMES, ref(name)) for name in ("fourth", "third")]
         assert requested == {action.add: new, action.remove: old}

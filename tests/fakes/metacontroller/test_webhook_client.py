@@ -1,6 +1,7 @@
 """Webhook calls (metacontroller.md §2.1, §2.4-2.6): valid responses, and the effects of failures.
 
 `vpc()` is the object `one` in the Namespace `a`, which `harness.stored()` reads. Times are in seconds.
+`ACTIVE_RESPONSE` is a valid response with the phase Active.
 """
 
 from __future__ import annotations
@@ -176,7 +177,7 @@ async def test_a_slow_body_is_cut_off_by_the_same_timeout():
 
 
 async def test_a_text_that_is_no_utf_8_fails_only_its_own_sync():
-    """JSON can contain half of a surrogate pair, which cannot be encoded. Only this sync fails."""
+    """JSON can contain half of a surrogate pair, which cannot be encoded."""
     harness = await harness_with_responses(b'{"status": {"message": "\\ud83d"}, "children": []}', ACTIVE_RESPONSE)
     await harness.run_for(1)
     assert len(harness.events()) == 1

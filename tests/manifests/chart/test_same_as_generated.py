@@ -42,7 +42,7 @@ HTTP, HTTPS = (f"{scheme}://{HOOKS_NAME}.{NAMESPACE}.svc:{port}" for scheme, por
     ],
 )
 def test_the_controllers_are_the_generated_ones(catalog, installation_name, base_url, auth):
-    found = of_kind("CompositeController", render(INSTALLATIONS[installation_name]))
+    found = of_kind("CompositeController", render(INSTALLATIONS[installation_name]))  # named sets of values
     expected = composite_controllers(operator_names(catalog, base_url), auth=auth)
     for item in found:
         assert item["metadata"].pop("labels")["app.kubernetes.io/managed-by"] == "Helm"
@@ -59,7 +59,7 @@ def test_the_crds_are_the_generated_ones(catalog):
     for kind in catalog:
         committed = yaml.safe_load((REPO_ROOT / "crds" / f"{kind.names.plural}.yaml").read_text())
         item = only("CustomResourceDefinition", found, committed["metadata"]["name"])
-        annotations = committed["metadata"]["annotations"] | KEEP_ANNOTATION
+        annotations = committed["metadata"]["annotations"] | KEEP_ANNOTATION  # helm.sh/resource-policy: keep
         assert item == {**committed, "metadata": {**committed["metadata"], "annotations": annotations}}
     assert len(found) == len(list(catalog))
 

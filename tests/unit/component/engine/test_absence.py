@@ -1,4 +1,8 @@
-"""Tests what counts as proof for a pass that an object does not exist."""
+"""Tests what counts as proof for a pass that an object does not exist.
+
+`Rollout.apply_waves` plans and writes until it is done or must wait, and returns its last `Plan`. Its `attempt_id`
+only decides whether failed Jobs and Helm hooks run again.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +89,7 @@ async def test_a_read_that_began_within_the_settle_time_does_not_prove_absence()
         deleted_component(cluster, record), {}
     )
     assert isinstance(plan, Plan)
-    assert [item.name for item in plan.inventory] == ["a"]  # the record is kept
+    assert [item.name for item in plan.inventory] == ["a"]  # the record of the ConfigMap is kept
 
 
 async def test_a_deletion_finds_dependents_of_a_kind_that_the_discovery_cache_lacks() -> None:
@@ -95,7 +99,7 @@ async def test_a_deletion_finds_dependents_of_a_kind_that_the_discovery_cache_la
     kube = KubeClient(client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     await cluster.objects.resources(cluster.deadline())  # caches the served kinds before Widget exists
     owner = await define_widgets(cluster, kube)
-    _, widget = valid_dependents(crd(), WIDGET)
+    _, widget = valid_dependents(crd(), WIDGET)  # `crd()` defines the kind Widget
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", applied_object(widget, owner))
     since = cluster.clock.now() - SETTLE_TIME
     record = inventory_entry(widget).model_copy(update={"since": since})
@@ -114,5 +118,6 @@ async def test_a_deletion_finds_foreign_objects_of_a_kind_that_the_discovery_cac
     await define_widgets(cluster, kube)
     await create(cluster, "/apis/x.io/v1/namespaces/default/widgets", WIDGET)
     component = deleted_component(cluster, inventory_entry(valid_dependents(crd())[0]))
+    # A foreign instance is somebody else's object that would be deleted with the Component's CRD.
     found = await find_foreign_instance(component, cluster.objects, kube, cluster.deadline())
     assert str(found).startswith("Widget default/w does not belong to this Component")

@@ -155,6 +155,7 @@ async def test_a_health_check_expression_runs_inside_the_sandbox_and_a_costly_on
         component = read_component({"metadata": {"namespace": "a", "uid": "b"}, "spec": spec})
         live = {"apiVersion": "v1", "kind": "Thing", "metadata": {"name": "c"}, "all": list(range(1000))}
         found = await HealthChecker(pool, SystemClock()).build_check(component, Deadline(inf), {Key.of(live): live})
+        # The result is a function that checks an object's readiness, or else an error with a `text`.
         return found(live, None).ready if callable(found) else found.text
 
     endless = "all.all(a, all.all(b, all.all(c, all.all(d, d >= 0))))"
@@ -212,7 +213,7 @@ main()
 def test_with_landlock_a_worker_reaches_only_its_folder_and_the_gateway(tmp_path):
     (tmp_path / "secret").write_text("secret")
     (tmp_path / "scratch").mkdir()
-    with socket.create_server(("127.0.0.1", 0)) as other:
+    with socket.create_server(("127.0.0.1", 0)) as other:  # COMMAND, below, starts a render worker
         command = [*(word.replace("main()", ESCAPE_ATTEMPTS) for word in COMMAND), str(other.getsockname()[1])]
         done = subprocess.run(command, cwd=tmp_path / "scratch", capture_output=True, text=True, check=False)
     assert (done.stdout.splitlines(), done.stderr) == (["scratch", "gateway"], "")
