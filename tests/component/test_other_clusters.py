@@ -11,24 +11,24 @@ from hooks.component.clusters.remotes import IDLE_SECONDS, MAX_KUBECONFIGS, Remo
 from hooks.component.model.names import CLUSTER
 from hooks.fakes.lean_client import LeanClient
 from hooks.fakes.loopback import Loopback
-from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
+from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig  # the ref names the Secret `far`
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.faults import inject
 from tests.support.time import LoopClock
 
-REF_TIED_TO_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}  # no Secret means a deleted cluster
+REF_TIED_TO_SECRET = KUBECONFIG_REF | {"clusterGoesWithSecret": True}  # a deleted Secret means a deleted cluster
 
 
 @pytest.mark.component_scenario(77)
 async def test_a_deletion_needs_only_the_secret_with_the_kubeconfig(cluster, user) -> None:
-    remote = add_cluster(cluster)
+    remote = add_cluster(cluster)  # a client of the new cluster `far.test`
     await user.apply(secret("far", value=kubeconfig()), secret("values", values="a: 1"))
     await user.install(config_map("a"), kubeConfig=KUBECONFIG_REF, valuesFrom=[{"name": "values"}])
     for kind, name in (("Secret", "far"), ("Secret", "values"), ("Component", "app")):
         await user.delete(kind, name)
     await user.until_status("DeletionPending/DeletionRetrying", "Secret default/far does not exist")
     assert await remote.get("ConfigMap", "a")
-    await user.apply(secret("far", **{"value.yml": kubeconfig()}))  # another default key
+    await user.apply(secret("far", **{"value.yml": kubeconfig()}))  # the operator reads this key too
     await user.until_gone("Component", "app", within=15)
     assert await remote.get("ConfigMap", "a") is None
 

@@ -11,7 +11,7 @@ import pytest
 from starlette.responses import JSONResponse
 
 from hooks.component.controllers import reconcile
-from hooks.component.model.redaction import Redactor
+from hooks.component.model.redaction import Redactor  # replaces the secrets of a pass with "(hidden)" in texts
 from hooks.component.render.pool import WorkerPool
 from tests.support.component import scenarios_secrets as scenarios
 from tests.support.component.faults import refuse
@@ -30,12 +30,12 @@ LABEL_TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\n  label
 @pytest.mark.quick
 @pytest.mark.parametrize("name", scenarios.SCENARIOS)
 async def test_errors_about_values_show_no_secret(cluster, user, name) -> None:
-    receiver = enable_notifications(cluster)
+    receiver = enable_notifications(cluster)  # records the notifications that the operator sends
     await scenarios.SCENARIOS[name](user)
     assert "UpdateError" in json.dumps(await user.events())
     output = json.dumps(receiver.bodies) + cluster.log.getvalue()
     assert '"severity": "error"' in output
-    assert [part for part in SECRET_PARTS if part in output] == []
+    assert [part for part in SECRET_PARTS if part in output] == []  # parts of the scenarios' secret values
 
 
 async def test_a_token_that_a_server_repeats_is_hidden(cluster, user) -> None:
@@ -87,7 +87,7 @@ async def test_a_failed_patch_reports_the_rendered_secrets_to_the_redactor() -> 
     patch = {"patch": "[{op: remove, path: /missing}]", "target": {"kind": "Secret"}}
     job = build_render_job({"a.yaml": json.dumps(secret("made", A=PASSWORD))}, postBuild={"patches": [patch]})
     result = await WorkerPool([InProcessWorker()]).run(job)
-    assert result.fault
+    assert result.fault  # the error message of the render
     assert result.secrets == (b64encode(PASSWORD.encode()).decode(),)
 
 

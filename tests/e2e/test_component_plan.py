@@ -12,7 +12,7 @@ from hooks.__main__ import main
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.support.component.app import deployment, job
-from tests.support.component.plans import NAMESPACE, check_plans_of_a_lifecycle, plan
+from tests.support.component.plans import NAMESPACE, check_plans_of_a_lifecycle, plan  # NAMESPACE is "planned"
 from tests.support.component.user import blueprint, component, config_map
 
 pytestmark = pytest.mark.real_time

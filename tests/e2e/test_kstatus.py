@@ -12,7 +12,7 @@ from typing import Any
 from hooks.component.engine.observe.kstatus import compute_readiness
 from hooks.component.model.status import Readiness
 from tests.e2e.oracles import ask_oracle
-from tests.support.ready_objects import READY, ready_object
+from tests.support.ready_objects import READY, ready_object  # READY has a ready object for each kind
 
 OBJECT_COUNT = 50_000
 CONDITION_VALUES = {

@@ -53,7 +53,7 @@ def test_the_package_from_a_git_url_starts_local_mode_and_deploys_a_chart(tmp_pa
     sh(f"{sys.executable} -m hatchling build --target sdist --directory {tmp_path}", REPO_ROOT)
     commit = "git -c user.name=test -c user.email=test@example.com commit -qm all"
     sh(f"mkdir git; cd git; tar xf ../*.tar.gz --strip-components=1; git init -q; git add -f .; {commit}", tmp_path)
-    python = install(tmp_path / "venv", f"git+file://{tmp_path}/git")
+    python = install(tmp_path / "venv", f"git+file://{tmp_path}/git")  # a new venv with the package
     (work := tmp_path / "work/hooks").mkdir(parents=True)
     for name in ("__init__.py", "../hooks.py", "../yaml.py", "../json.py"):
         (work / name).write_text(FAILS_ON_IMPORT)  # the user's files have the names of modules that the commands import
@@ -83,9 +83,9 @@ def test_the_package_from_a_git_url_starts_local_mode_and_deploys_a_chart(tmp_pa
 async def test_both_operators_are_installed_from_the_wheel(tmp_path: Path) -> None:
     python = install(tmp_path / "venv", build_wheel(tmp_path))
     async with install_environment(tmp_path) as env:  # a new cluster with a simulated node and cloud
-        await env.sh("rm -r bin helm crds metacontroller component-operator")
+        await env.sh("rm -r bin helm crds metacontroller component-operator")  # only the wheel may provide these files
         env.environ = env.environ | {"PATH": f"{python.parent}:{env.environ['PATH']}", "PYTHONPATH": ""}
-        env.write("cloud.yaml", env.with_simulator_url("{}"))
+        env.write("cloud.yaml", env.with_simulator_url("{}"))  # chart values with only the simulator's URLs
         await env.sh("kubectl create namespace aruba-system")
         await env.sh(
             "kubectl -n aruba-system create secret generic key --from-file=client-id --from-file=client-secret"

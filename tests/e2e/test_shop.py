@@ -19,7 +19,7 @@ from hooks.fakes.source_controller import SourceController
 from tests.e2e.flux.definitions import flux_definitions
 from tests.e2e.install_environment import FAST_METACONTROLLER_FLAGS, InstallEnvironment, install_environment
 from tests.e2e.pages import follow_page
-from tests.e2e.test_databases import DISABLE_DATABASES, KUBECTL_AS_OPERATOR  # command lines of helm and kubectl
+from tests.e2e.test_databases import DISABLE_DATABASES, KUBECTL_AS_OPERATOR  # a `helm upgrade`, and `kubectl --as`
 from tests.e2e.test_install_command import API_KEY_FLAGS, write_settings_file
 from tests.support.pages import REPO_ROOT
 
@@ -44,7 +44,7 @@ async def install(env: InstallEnvironment, stack: AsyncExitStack) -> None:
         return await env.sh(f"{command} --values settings.yaml {API_KEY_FLAGS}")
 
     shutil.copytree(REPO_ROOT / "examples/shop", env.folder / "shop")
-    write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})
+    write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})  # writes settings.yaml
     instead = {"flux install": install_flux, "aruba-hooks install": install_operators}  # run in place of these commands
     await follow_page(env, PAGE, ["2. Move it to a cluster", "Check the result"], instead)
 

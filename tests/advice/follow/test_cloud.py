@@ -28,7 +28,7 @@ from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud.compute import flavors
 from tests.advice.cloud import CloudCase, CloudProblem, as_cases
 from tests.advice.harness import follow, parameters
-from tests.docs import situations_active as active
+from tests.docs import situations_active as active  # these modules have functions that produce problems
 from tests.docs import situations_adopting_and_policies as adopting
 from tests.docs import situations_creating as creating
 from tests.docs import situations_deleting as deleting
@@ -38,7 +38,7 @@ from tests.support.checks import condition
 from tests.support.faults import FaultyKubernetes, respond_with_status
 from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
-from tests.support.shop import PROTECTED, renamed
+from tests.support.shop import PROTECTED, renamed  # PROTECTED is the annotation `deletion-protection`
 
 FAST_POLLING = creating.FAST_POLLING["environ"]  # the operator reads the cloud often
 NEEDS_GRANT = {"ARUBA_ADOPTION_SCOPE": "namespace"}  # a Namespace adopts only with an administrator's permission
@@ -56,7 +56,7 @@ def _cloud_with_unlisted_flavor(monkeypatch):
 
 
 async def is_ready(problem: CloudProblem, key: ObjectName | None = None) -> bool:
-    live = await problem.live(key) or {"metadata": {}}
+    live = await problem.live(key) or {"metadata": {}}  # by default, the object that shows the advice
     ready = condition(live, "Ready")
     return (ready.get("status"), ready.get("observedGeneration")) == ("True", live["metadata"].get("generation"))
 
@@ -105,7 +105,7 @@ async def can_log_in(problem: CloudProblem) -> bool:
 
 
 async def remove_manifest(problem: CloudProblem) -> None:
-    problem.manifests.pop(problem.key, None)
+    problem.manifests.pop(problem.key, None)  # `manifests` is what the deployment tool applies again
     await problem.system.delete(problem.key.kind, problem.key.name)
 
 
@@ -121,7 +121,7 @@ def annotates(**annotations: str):
 
 
 async def will_keep_resource(problem: CloudProblem) -> bool:
-    """Deletes the object once it has the delete policy orphan. The harness checks that no resource is lost."""
+    """Deletes the object once it has the delete policy orphan. `CloudProblem` checks that no resource is lost."""
     live = await problem.live()
     if live and live["metadata"].get("annotations", {}).get("arubacloud.com/delete-policy") == "orphan":
         await remove_manifest(problem)
@@ -200,7 +200,7 @@ async def deleted_while_managed_elsewhere(system):
 
 
 async def ambiguous_deletion(system):
-    await adopting.tags_and_response_lost(system)
+    await adopting.tags_and_response_lost(system)  # the create's response is lost, and the VPC loses its owner tag
     await system.until_reason("VPC", "shop", "Ambiguous")
     await system.delete("VPC", "shop")
     return "VPC"
@@ -357,8 +357,8 @@ async def replaced_without_proof(system):
     other = await create_foreign_resource(system, "SecurityRule", tags=[])
     await system.admin("POST", f"resources/{other}", {"metadata": {"name": "of-somebody"}})
     meta = (await kinds.live_subject(system, "SecurityRule"))["metadata"]
-    path = meta["annotations"]["arubacloud.com/resource-path"].split()[0]
-    # The operator's records end with the object's UID.
+    path = meta["annotations"]["arubacloud.com/resource-path"].split()[0]  # the URL path of the group's rules
+    # The annotations that the operator writes end with the object's UID.
     await system.annotate("SecurityRule", meta["name"], replaced=f"{path}/{other} {meta['uid']}")
     return "SecurityRule"
 
@@ -374,7 +374,7 @@ async def failed_copy(system):  # a copy is a Backup that a BackupSchedule has c
 
 async def scheduled_copy(system) -> str:
     await schedules.create_schedule(system)
-    await schedules.run_on_july_days(system, 2)
+    await schedules.run_on_july_days(system, 2)  # moves the clock through the nightly run of 2 July
     return schedules.copy_names_of_days(2)[0]
 
 
@@ -410,7 +410,7 @@ async def has_complete_copy(problem: CloudProblem) -> bool:
 
 
 async def tenant_not_allowed(system):
-    await system.annotate("Namespace", "default", tenants="ARU-000002")
+    await system.annotate("Namespace", "default", tenants="ARU-000002")  # the only tenant that it may use
     await system.apply(cloud_object("Project", "shop", {"tenant": "ARU-000001"}))
     return "Project"
 
@@ -481,8 +481,8 @@ NETWORK_KINDS = ("VPC", "Subnet")
 DATABASE_SERVER_KINDS = ("DBaaS", "DBaaSDatabase", "DBaaSUser", "DBaaSGrant")
 KEEP, DELETE = remedies.KEEP_RESOURCE, remedies.DELETE_ON_PURPOSE
 ROWS = [  # remedy, title, what produces the problem, what shows that it is solved, and perhaps a further step
-    CloudCase(KEEP, "protected", adopting.deleted_with(**PROTECTED), is_gone),
-    CloudCase(KEEP, "protected child", adopting.child_annotated(**PROTECTED), is_gone),
+    CloudCase(KEEP, "protected", adopting.deleted_with(**PROTECTED), is_gone),  # a VPC is annotated, then deleted
+    CloudCase(KEEP, "protected child", adopting.child_annotated(**PROTECTED), is_gone),  # the Subnet of a deleted VPC
     CloudCase(KEEP, "protected owner", adopting.owner_is_protected, is_gone),
     CloudCase(KEEP, "suspended", adopting.deleted_with(suspend="true"), is_gone),
     CloudCase(KEEP, "managed elsewhere", deleted_while_managed_elsewhere, is_gone),
@@ -605,7 +605,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(remedies.CORRECT_DRIFT, "size", active.drifted("report"), has_no_message, environ=FAST_POLLING),
     CloudCase(remedies.ALLOW_REPLACEMENT, "rule", edited_adopted_rule, has_resources("SecurityRule", count=1)),
     CloudCase(remedies.ALLOW_REPLACEMENT, "resize", resized_server_with(delete_policy="orphan"), is_resized),
-    CloudCase(remedies.UNPROTECT, "address", adopting.protected_address, is_ready),
+    CloudCase(remedies.UNPROTECT, "address", adopting.protected_address, is_ready),  # the server drops its ElasticIP
     CloudCase(remedies.UNPROTECT, "resize", resized_server_with(**PROTECTED), is_resized),
     CloudCase(remedies.ALLOW_FLAVOR, "new flavor", resized_server_with(UNLISTED_FLAVOR), is_resized),
     CloudCase(remedies.RENAME_SERVER, "same name", server_name_is_taken, is_resized),
@@ -637,7 +637,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         copy_of_deleted_schedule,
         has_complete_copy,
         kinds=schedules.KINDS,
-        all_advice_destroys_data=True,  # so the harness does not require a safe step first
+        all_advice_destroys_data=True,  # so `follow` does not require a safe step first
     ),
     CloudCase(
         remedies.GRANT, "tenant", tenant_not_allowed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}

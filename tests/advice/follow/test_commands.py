@@ -40,7 +40,7 @@ from tests.component import test_import_helm as helm
 from tests.component.test_deploy_git import URL, running_source_controller
 from tests.component.test_deploy_values import chart  # has the PVC `data` only if `disk.enabled` is true
 from tests.component.test_environment import both_operators
-from tests.component.test_incidents import add_pod
+from tests.component.test_incidents import add_pod  # creates the Pod `pod-0` with an owner and a status
 from tests.support import kinds, shop
 from tests.support.component import cloud_objects, deploying, pod_states
 from tests.support.component.app import deployment, manifest
@@ -55,7 +55,7 @@ from tests.unit.cli.test_plan_report import plan_report
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
 
 
-def as_advice(items: list[dict]) -> tuple[Advice, ...]:
+def as_advice(items: list[dict]) -> tuple[Advice, ...]:  # the items are `remedies` from a command's JSON output
     return tuple(
         Advice(item["name"], item["action"], tuple(item.get("command", ())), "destroysData" in item) for item in items
     )
@@ -67,7 +67,7 @@ async def advice_of(kubectl: Commands, line: str) -> Message:
         text = await kubectl(line)
     except CommandError as error:
         return error.message
-    if " why " not in line:
+    if " why " not in line:  # `parse_advice` expects the command in backticks, on the line of its sentence
         return parse_advice(
             text.replace(":\n  ", " `").replace("-n default\n", "-n default`\n"), [remove.DELETE_SOURCE]
         )
@@ -99,7 +99,7 @@ class Problem(ComponentProblem):
 
 
 def prints_then_repairs(text: str, repair):
-    """For a command that only informs: its output must have the text, after which the user repairs the problem."""
+    """Returns a `run` for a command that only informs: it must print the text, and then `repair` is called."""
 
     async def run(problem: Problem, line: str) -> None:
         await run_line(f"{line} | grep -F '{text}'", problem.user.client)
@@ -110,7 +110,7 @@ def prints_then_repairs(text: str, repair):
 
 async def suspended_in_manifest(problem: Problem) -> None:
     await problem.install(OLD)
-    await problem.edit({"spec": {"suspend": True}})
+    await problem.edit({"spec": {"suspend": True}})  # changes the Component's own manifest, and applies it
 
 
 async def suspended_by_command(problem: Problem) -> None:
@@ -143,7 +143,7 @@ async def read_log(problem: Problem, line: str) -> None:
     """Runs the advised command, which must print the hook's log, and then removes the hook from the source."""
 
     async def request(method: str, path: str, **options) -> Response:
-        """The small Kubernetes API has no logs."""
+        """Answers the request for the log itself, because the simulated Kubernetes API has no logs."""
         if "/pods/pod-0/log?container=main" in path:
             return Response(200, content=b"no such table")
         return await problem.user.client.request(method, path, **options)
@@ -261,12 +261,12 @@ async def removal_of_component_from_manifest(problem: Problem) -> None:
 
 async def removal_with_data_under_flux(problem: Problem) -> None:
     await problem.deploy_by_command(VOLUME)
-    await problem.user.patch("Component", "app", {"metadata": TOOL_METADATA[Tool.FLUX]})
+    await problem.user.patch("Component", "app", {"metadata": TOOL_METADATA[Tool.FLUX]})  # the label that Flux adds
 
 
 async def remove_from_source(problem: Problem) -> None:
     problem.manifest = None
-    if problem.tool is Tool.COMPONENT:
+    if problem.tool is Tool.COMPONENT:  # the Component `parent` applies `app`, and now prunes it
         await problem.user.apply(blueprint("parent", config_map("other")))
     else:
         await problem.delete()
@@ -323,7 +323,7 @@ async def start(row: Row, tool: Tool) -> AsyncIterator[Problem]:
         yield problem
 
 
-def as_case(row: Row) -> Case:
+def as_case(row: Row) -> Case:  # runs for each deployment tool only if the advice differs between the tools
     tools = row.remedy.shown_for if row.remedy.depends_on_applier else (Tool.HAND,)
     return Case(row.remedy, row.produce.__name__, partial(start, row), tools, row.remedy in WITHOUT_SAFE_ALTERNATIVE)
 
@@ -386,7 +386,7 @@ async def volume_in_use_below_project(system):
 
 
 async def is_object_gone(problem: cloud.CloudProblem) -> bool:
-    """Whether the object is gone. The harness checks that its resource is kept."""
+    """Whether the object is gone. `CloudProblem` checks that its resource is kept."""
     return await problem.live() is None
 
 
@@ -509,7 +509,7 @@ async def widened_subnet(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 
         async def run(line: str) -> None:
             await run_line(line, platform.user.client)
-            await platform.user.until_state("Ready", "app", within=400)  # the subnet looks again after listing-age
+            await platform.user.until_state("Ready", "app", within=400)  # longer than `listing-age` (300 s)
 
         yield ScriptedProblem(partial(message_until_ready, platform.user), run)
 
@@ -622,7 +622,7 @@ async def release_with_subchart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
                 return parse_advice(results[0].stderr, [NAME_CHART])
 
             async def run(line: str) -> None:
-                words_after_helm_flag = line.replace("CHART", str(archive)).split()[4:]
+                words_after_helm_flag = line.replace("CHART", str(archive)).split()[4:]  # CHART is a placeholder
                 results[0] = await helm.run_import(user, *words_after_helm_flag)
                 assert results[0].code == 0
 

@@ -177,7 +177,7 @@ async def test_a_replacement_survives_a_kill_after_any_write(write: int, user_ac
         async def kill_after_write(app: Any, *request: Any) -> None:
             await app(*request)
             if next(writes) == write + 1:  # the first write is the test's own edit
-                system.net.cut(HOOKS)
+                system.net.cut(HOOKS)  # makes the operator unreachable, until `start_hooks` below
                 killed.set()
 
         for host in (CLOUD, KUBE):
@@ -185,12 +185,12 @@ async def test_a_replacement_survives_a_kill_after_any_write(write: int, user_ac
         await edit(system, port=443)
         await asyncio.wait_for(killed.wait(), 60)
         if user_action == "replace":
-            assert await system.replace(kinds.subject("SecurityRule", port=443)) == 200  # kubectl replace
+            assert await system.replace(kinds.subject("SecurityRule", port=443)) == 200
         elif user_action == "delete":
             await system.delete(*RULE)
         system.operator = system.start_hooks()
         if user_action == "replace" and write in (3, 4, 5):  # the new rule exists, and `replace` erased its record
-            message = (await until_rule_has_reason(system, "Ambiguous"))["message"]
+            message = (await until_rule_has_reason(system, "Ambiguous"))["message"]  # a person must name the rule
             assert f"has not deleted the replaced resource {old_id}" in message
             await system.annotate(*RULE, resource_id=(await system.resources("SecurityRule"))[-1]["id"])
         await (system.until_gone(*RULE, within=600) if user_action == "delete" else until_rule_has_reason(system))
@@ -400,7 +400,7 @@ async def test_an_adopted_rule_is_replaced_only_if_it_may_be_deleted() -> None:
         assert f"{DELETE_POLICY}=delete" in (await until_rule_has_reason(system, "ChangeRefused"))["message"]
         await system.annotate(*RULE, delete_policy="delete")
         await system.until(lambda: has_second_rule(system), every=0.05)
-        await system.annotate(*RULE, resource_id=old_id)  # as a GitOps tool does
+        await system.annotate(*RULE, resource_id=old_id)  # a GitOps tool applies the old ID again
         assert (await until_rule_has_reason(system)).get("message") is None
         assert await ports(system) == ["443"]
 
@@ -409,13 +409,13 @@ async def test_a_forged_replaced_annotation_does_not_delete_the_rule_of_somebody
     async with running_system() as system:
         await system.apply_until_active(*stack_of("rules"))
         other_rule = await system.get("SecurityRule", "ingress-shop")
-        path = other_rule["metadata"]["annotations"]["arubacloud.com/resource-path"].split()[0]
+        path = other_rule["metadata"]["annotations"]["arubacloud.com/resource-path"].split()[0]  # URL path of the rules
         uid = (await system.get(*RULE))["metadata"]["uid"]
         await system.admin("POST", f"resources/{other_rule['status']['resourceID']}", {"metadata": {"tags": []}})
         await system.annotate("SecurityRule", "ingress-shop", delete_policy="orphan")
         await system.delete("SecurityRule", "ingress-shop")
         await asyncio.sleep(5)
-        # The operator's records end with the object's UID.
+        # REPLACED names the old rule that is to be deleted. The operator's annotations end with the object's UID.
         await system.patch(
             *RULE, {"metadata": {"annotations": {REPLACED: f"{path}/{other_rule['status']['resourceID']} {uid}"}}}
         )

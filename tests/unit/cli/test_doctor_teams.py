@@ -19,12 +19,12 @@ def binding(namespace, role, kind, name, /, **subject):  # without a Namespace, 
     return {"metadata": metadata, "roleRef": {"name": role}, "subjects": [{"kind": kind, "name": name, **subject}]}
 
 
-def team_bindings(namespace, role="admin"):
+def team_bindings(namespace, role="admin"):  # for the operator, and for the ServiceAccount that it impersonates
     operator = binding(namespace, "hooks-components", "ServiceAccount", "hooks", namespace=OPERATOR[0])
     return [operator, binding(namespace, role, "ServiceAccount", "deployer")]
 
 
-def team_findings(objects, cluster_wide=False, **settings):
+def team_findings(objects, cluster_wide=False, **settings):  # `cluster_wide`: it may impersonate in any Namespace
     chosen = Settings(**{"default_service_account": "deployer", "http_sources": (), **SEPARATING_SETTINGS, **settings})
     setup = TeamSetup(chosen, OPERATOR, cluster_wide, objects, has_cloud_kinds=False, installation=RENDERED_SETUP)
     return [str(finding) for finding in describe_teams(setup)]

@@ -60,7 +60,7 @@ def reader_for(api):
 @pytest.mark.parametrize(
     ("kind", "refused_path", "requests"),
     [
-        ("ConfigMap", "", cached_reader.MAX_NAMESPACED_REQUESTS + 2),
+        ("ConfigMap", "", cached_reader.MAX_NAMESPACED_REQUESTS + 2),  # beyond that limit, one cluster-wide list
         ("ConfigMap", "/api/v1/configmaps", 101),  # the refused list, and one for each of 100 Namespaces
         ("Secret", "", 100),  # Secrets are never listed in the whole cluster
     ],
@@ -98,7 +98,7 @@ async def test_why_follows_a_chain_that_is_longer_than_the_stack_of_python():
     api, first = RecordingApi(chain), component_key("default", "app-0")
     read = reader_for(api)
     await read.list_collection(first._replace(name=""))  # caches all Components of the Namespace
-    findings = await find_root_causes(SearchContext(read), [Candidate(first, chain[0])])
+    findings = await find_root_causes(SearchContext(read), [Candidate(first, chain[0])])  # where `why` starts
     assert "Component default/app-1100 does not exist" in "\n".join(
         output.as_text([first], findings, lambda advice: advice)
     )
@@ -130,7 +130,7 @@ async def test_the_passes_and_name_reads_of_a_plan_grow_linearly_with_the_childr
             clock,
             operator.engine_settings(Settings()),
         )
-        for goal in ("Ready", "gone"):
+        for goal in ("Ready", "gone"):  # plans the creation, and then the deletion of the Project with its children
             keys = keys if goal == "Ready" else copies.delete_all(items[:1], ())
             _, outcomes = await simulate(*parts, keys, lambda: counts.update(["passes"]))
             assert [(outcome.goal, outcome.done) for outcome in outcomes] == [(goal, True)] * len(items), outcomes
