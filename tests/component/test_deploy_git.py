@@ -1,11 +1,11 @@
-"""Tests `deploy` and `remove` with Git and a fake of Flux's source controller. `deploy*` return the exit code."""
+"""The commands `deploy` and `remove` with a fake of Flux. The helpers `deploy` and `deploy_git` return exit codes."""
 
 from __future__ import annotations
 
 import asyncio
 from contextlib import asynccontextmanager
 
-from hooks.cli.deploy.apply import FETCH_REQUEST
+from hooks.cli.deploy.apply import FETCH_REQUEST  # an annotation; each new value makes Flux fetch at once
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, deploy_git, packed_manifests
@@ -13,7 +13,7 @@ from tests.support.component.rollbacks import config_map_text
 from tests.support.component.running import running_components
 from tests.support.component.user import component, config_map, crd_manifest
 
-URL, GIT_SOURCE = "https://git.test/app.git", Repository("app")
+URL, GIT_SOURCE = "https://git.test/app.git", Repository("app")  # identifies the GitRepository default/app
 FOREIGN_KUSTOMIZATION = """
 {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: theirs},
  spec: {sourceRef: {kind: GitRepository, name: app}}}

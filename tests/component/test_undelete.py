@@ -110,7 +110,7 @@ async def test_undelete_continues_an_interrupted_run(tmp_path) -> None:
                 if "dryRun" not in request["query"] and next(writes) == step:
                     raise InterruptedError
 
-            kubectl.before_write = interrupt
+            kubectl.before_write = interrupt  # called before each write request of the command
             with suppress(InterruptedError):
                 await kubectl("component undelete app")
                 break
@@ -179,7 +179,7 @@ async def test_a_running_delete_hook_is_stopped_and_runs_in_the_next_deletion(us
     # This finalizer keeps a Job until its result is stored.
     assert RESULT_FINALIZER in (await user.live("Job", "cleanup"))["metadata"]["finalizers"]
     assert "Job default/cleanup" in await Commands(user)("component undelete app")
-    assert runs.killed == runs.take_started() == ["cleanup"]  # it was deleted while it ran
+    assert runs.killed == runs.take_started() == ["cleanup"]  # `killed` has the Jobs deleted while they ran
     await user.delete_and_wait("Component", "app")
     assert runs.take_started() == ["cleanup"]
 
@@ -189,8 +189,8 @@ async def test_undelete_refuses_before_its_first_write() -> None:
         await begin_deletion(user, runs)
         before = await user.live("Component", "app")
         for path in ("/status", "/secrets"):
-            kubectl.forbidden = (path,)
-            with pytest.raises(CommandError, match="not you"):  # the message of a forbidden path
+            kubectl.forbidden = (path,)  # a request whose path contains this text gets a 403
+            with pytest.raises(CommandError, match="not you"):  # the message of that 403
                 await kubectl("component undelete app")
         assert await user.live("Component", "app") == before
 
@@ -257,7 +257,7 @@ async def test_undelete_refuses_a_cloud_object_that_its_component_would_prune_ag
 
 async def test_undelete_of_a_component_that_a_protected_volume_blocks_changes_no_cloud_object() -> None:
     async with running_both_operators() as platform:
-        await platform.deploy(PROJECT, disk("data", PROTECTED))
+        await platform.deploy(PROJECT, disk("data", PROTECTED))  # a BlockStorage with deletion protection
         before = [obj["metadata"] for obj in await platform.system.objects()]
         message = await platform.blocked_deletion()  # deletes `app`, and waits for DeletionBlocked
         assert message.split("`")[1] == "kubectl component undelete app -n default"  # the first command in it

@@ -1,7 +1,7 @@
 """Tests which changes wake a Component, that is, start a pass at once, and which do not.
 
-DecoratorControllers watch workloads and sources, and wake a Component by changing one of its labels. Without
-them (`composite_controllers`), Metacontroller's related resources do that. A Lease reveals a workload's deletion.
+DecoratorControllers watch workloads and sources, and wake a Component by changing one of its labels. `all_controllers`
+includes them; `composite_controllers` relies on related resources instead. A Lease reveals a workload's deletion.
 """
 
 from __future__ import annotations
@@ -74,7 +74,7 @@ async def test_a_workload_that_fails_is_noticed_at_once(controllers) -> None:
         await user.mark_deployment_ready("web")
         await user.until_ready(revision=1, within=0.2)
         labels = (await user.live("Component", "app"))["metadata"].get("labels", {})
-        assert (WOKEN in labels) == (controllers is all_controllers)  # WOKEN is the label of a wake-up
+        assert (WOKEN in labels) == (controllers is all_controllers)  # the label that a wake-up changes
 
 
 @pytest.mark.parametrize("scenario", [scenarios.a_deleted_workload_comes_back, scenarios.a_chain_and_a_cycle])
@@ -91,7 +91,7 @@ async def test_the_customize_hook_asks_for_no_related_resources() -> None:
     async with running_components(controllers=controllers_with_flux) as cluster:
         user, flux = cluster.user(), await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
         await user.apply(*component_depending_on("db"), *component_depending_on("web", "db"))  # `web` depends on `db`
-        await deploy_from_git(flux, "app")
+        await deploy_from_git(flux, "app")  # a Component with a GitRepository as its source
         controller = controllers_with_flux(cluster.names)[0]
         for name in ("web", "app"):
             body = {"controller": controller, "parent": await user.live("Component", name)}
@@ -122,7 +122,7 @@ async def test_a_health_check_expression_sees_every_change(cluster, user) -> Non
 async def test_drift_of_a_ready_workload_is_corrected_at_once(user) -> None:
     await user.install(deployment("web", drift="correct", ready_after=0, team="a"))
     await asyncio.sleep(QUIET_AFTER)
-    (name,) = operator_annotations({"team": "a"})
+    (name,) = operator_annotations({"team": "a"})  # the key `team` with the operator's prefix
     await user.annotate("Deployment", "web", {name: "b"})
     await user.until_live("Deployment", "web", lambda live: live["metadata"]["annotations"][name] == "a", within=1)
 
@@ -220,7 +220,7 @@ async def test_a_component_becomes_pending_at_once_when_its_dependency_fails(clu
 
 
 async def test_dependencies_are_polled_if_the_operator_may_not_label_components(cluster, user) -> None:
-    refuse(cluster, "PATCH", "/components/")
+    refuse(cluster, "PATCH", "/components/")  # the operator's requests get a 403
     await user.deploy(deployment("web"))
     await user.apply(*component_depending_on("later", "app"))
     await asyncio.sleep(QUIET_AFTER)

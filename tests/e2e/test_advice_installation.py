@@ -102,7 +102,7 @@ async def refusal_problem(
     offered = (remedies.REMOVE_FINALIZERS, remedies.KEEP_OPERATOR, remedy)  # all advice that the output may have
 
     async def message() -> Message:
-        return parse_advice("".join(printed), offered)
+        return parse_advice("".join(printed), offered)  # the advice of these remedies that the output contains
 
     async def run(line: str) -> None:
         await env.sh(f"{manual_step}\n{line}")
@@ -192,7 +192,7 @@ SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `
               flags="--kubeconfig other --context prod"),
         finding(remedies.RUN_INSTALL, "edited", f"aruba-hooks install\n{EDITED.command}", EDITED.symptom),
     ],
-    "helm": [
+    "helm": [  # RUN_HELM advises `helm upgrade`
         finding(remedies.RUN_HELM, "edited", f"{HELM}\n{EDITED.command}", EDITED.symptom),
         finding(remedies.RUN_HELM, "stopped", *STOPPED),
         finding(remedies.RUN_HELM, "no replicas in the values", f"{HELM},controller.replicas=0", STOPPED.symptom),
@@ -203,7 +203,7 @@ SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `
         finding(remedies.RUN_HELM, "memory", f"{HELM},{LITTLE_MEMORY}", "may not start"),
         finding(remedies.RUN_HELM, "teams", f"{HELM},options.defaultServiceAccount=deployer",
                 "Teams are not separated"),
-        finding(remedies.SCALE, "sap", START_SAP_OPERATOR, "SAP's operator is running"),
+        finding(remedies.SCALE, "sap", START_SAP_OPERATOR, "SAP's operator is running"),  # advises `kubectl scale`
         finding(remedies.SCALE, "go", START_GO_OPERATOR, "Go operator is running", flags="--operator aruba"),
         Case(shared.START_PROXY, "oidc", auth_provider_problem),
     ],
@@ -224,9 +224,9 @@ SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `
         finding(remedies.RUN_INSTALL, "stopped", *STOPPED),
         finding(remedies.RUN_INSTALL, "metacontroller", "kubectl -n ops delete sts metacontroller", "was not found"),
         finding(remedies.DESCRIBE_PODS, "image", *NO_IMAGE, shows="ImagePull", repair=f"{INSTALL} --force-conflicts"),
-        finding(remedies.RESTART, "token", ROTATE_TOKEN, "no status for"),
+        finding(remedies.RESTART, "token", ROTATE_TOKEN, "no status for"),  # restarts Metacontroller
         finding(remedies.READ_LOG, "token", ROTATE_TOKEN, "no status for", shows='"serving"', repair=RESTART),
-        finding(doctor.RESTRICT, "unrestricted Components", "", "are not restricted"),
+        finding(doctor.RESTRICT, "unrestricted Components", "", "are not restricted"),  # advises `install` with limits
         finding(doctor.ADD_QUOTA, "no quota", "", "no quota limits"),
         finding(remedies.RUN_INSTALL, "unserved group", UNSERVED_GROUP, "does not serve it", flags="--operator aruba"),
     ],

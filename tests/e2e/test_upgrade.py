@@ -23,7 +23,7 @@ from tests.e2e.helm_installation import (
 )
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.loose_schemas import remove_checks
-from tests.e2e.pages import follow_page
+from tests.e2e.pages import follow_page  # runs the commands in the given sections of a page of the manual
 from tests.support.releases import RELEASES, extract_release
 from tests.support.stacks import stack_of
 from tools.charts import CHART
@@ -87,10 +87,10 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
         assert await env.cloud_resources() == []
 
 
-@pytest.mark.parametrize("commit", RELEASES)
+@pytest.mark.parametrize("commit", RELEASES)  # the Git commits of the earlier releases
 @pytest.mark.sample(1)
 async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
-    """The old release creates a stack. The upgrade writes nothing to the cloud, and one command deletes the stack."""
+    """The old release creates a set of objects. The upgrade writes nothing to the cloud; one command deletes them."""
     old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
     use_old_code = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     async with install_environment(tmp_path) as env:
@@ -100,7 +100,7 @@ async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: s
         env.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))
         await env.sh("kubectl wait --for=condition=Established crd --all && kubectl apply -f stack.yaml")
         await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
-        # The annotation REQUESTED is a digest of the values that were sent for a rule.
+        # The annotation REQUESTED is a digest of the values that were sent to the cloud for a SecurityRule.
         assert REQUESTED not in await env.sh("kubectl get securityrules -o yaml"), "only the new webhooks write it"
         calls = await env.cloud_writes()
 

@@ -12,7 +12,7 @@ import pytest
 
 from tests.process.http_server import Handler, Server
 from tools.release import offline, vulnerabilities
-from tools.release.audit import SCANNED_LISTS, audit
+from tools.release.audit import SCANNED_LISTS, audit  # SCANNED_LISTS names runtime.txt, test.txt and build.txt
 from tools.release.installed import InstalledPackage, find_installed, to_spdx
 from tools.release.pins import IMAGE_ENVIRONMENT
 
@@ -33,7 +33,7 @@ def installed_package(name):
     listed = pinned_versions()
     optional = listed["audit.txt"] | listed["docs.txt"]
     if name in optional and (name not in listed["test.txt"] or name == "colorama"):  # tests need it only on Windows
-        return InstalledPackage(optional[name], "MIT", python="", requirements=())
+        return InstalledPackage(optional[name], "MIT", python="", requirements=())  # no Requires-Python
     return find_installed(name)
 
 
@@ -44,7 +44,7 @@ def scanned_versions():
         pin.name: pin.version
         for pinned in listed
         for pin in pinned.pins
-        if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)  # {} is this machine
+        if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)  # markers for this machine ({}) or the image
     }
 
 

@@ -16,9 +16,9 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden", "status": 403}}
 WINDOW = 60
-"""Seconds for which reads may lag (a propagation window). After two windows, a project counts as lost."""
+"""The default `propagation-window`: how long reads may lag. After two windows, a project counts as lost."""
 ORPHAN_ADVICE = "arubacloud.com/delete-policy=orphan"
-"""The annotation that releases the object. The message must name it."""
+"""The annotation that lets the object be removed without deleting its resource. The message must name it."""
 
 
 async def delete_project_in_console(system: System, has_other_project: bool) -> str:
@@ -50,7 +50,7 @@ async def test_an_object_is_removed_after_its_project_was_deleted_in_the_console
 
     The API key or the API's URL could be wrong for a moment, whether other projects are visible or not.
     """
-    async with running_system(environ=ALL_EVENTS) as system:
+    async with running_system(environ=ALL_EVENTS) as system:  # also writes the Events of routine steps
         await kinds.create_subject(system, kind)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
         await asyncio.sleep(120)  # until the resource is no longer new: two windows
@@ -115,7 +115,7 @@ async def delete_and_forbid_reads(system: System, kind: str) -> str:
     """Creates and deletes the subject. The DELETE succeeds, but every later GET gets a 403, also that of the list."""
     resource = await kinds.create_subject(system, kind)
     await system.delete(kind, kinds.name(kind))
-    await system.until(lambda: kinds.deleted_paths(system, kind), every=0.05)
+    await system.until(lambda: kinds.deleted_paths(system, kind), every=0.05)  # until the DELETE was sent
     hidden = f"/{system.catalog[kind].collection.name}(/{resource})?$"  # such as "vpcs"
     await system.inject_faults({"match": {"method": "GET", "path": hidden}, "then": FORBIDDEN})
     return resource

@@ -161,7 +161,7 @@ class ErrorResponseHarness(ObjectPerResponse):
         return not any([await self.live_object(case) for case in self.expected])
 
 
-@pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)  # the kinds whose resources have an ID
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) -> None:
@@ -176,7 +176,7 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
         await harness.assert_reasons(has_resource=False)
         await harness.assert_retries_are_paced()
         first, second = (await harness.attempt_times("503"))[:2]
-        assert second - first >= 60  # seconds for which lists may lag
+        assert second - first >= 60  # the propagation window, for which lists may lag
         await harness.assert_recovery(tag="first")  # the tag that the edits set
         assert await kinds.deleted_paths(system) == []
 
@@ -185,14 +185,14 @@ async def test_every_error_response_to_a_create_is_shown_and_retried(kind: str) 
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.needs_tags_or_region
 async def test_every_error_response_to_an_update_is_shown_and_retried(kind: str) -> None:
-    """PUTs and a server's actions are retried as creates are, but no object gets the phase Failed."""
+    """For kinds with `mutable` fields, PUTs and a server's actions are retried like creates, but no phase is Failed."""
     async with running_system() as system:
         harness = ErrorResponseHarness(system, kind, "changing", ON_UPDATE)
         await harness.apply()
         await system.until(system.all_active)
         await harness.start_responding(by_id=True)
         for case in harness.names:
-            await harness.edit(case)
+            await harness.edit(case)  # sets a tag, or adds a subnet to a server
         await harness.assert_reasons(has_resource=True)
         await harness.assert_retries_are_paced()
         deleted_id = await harness.id(CASE_TO_DELETE)

@@ -32,10 +32,10 @@ def restart_with_environ(system: System, environ: dict[str, str]) -> None:
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
-        await system.apply(another_project())
+        await system.apply(another_project())  # the account still shows this project
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
-        await system.inject_faults(*await faults_hiding_project(system))  # hides only the project `shop`
+        await system.inject_faults(*await faults_hiding_project(system))  # hides only the subject's project, `shop`
         await system.until(lambda: has_ready_reason(system, kind, "TenantUnreadable"), within=100)
         await asyncio.sleep(100)
         assert (await live_subject(system, kind))["status"]["resourceID"] == resource
@@ -47,7 +47,7 @@ async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> Non
 
 @pytest.mark.sample(1)
 @pytest.mark.quick
-@pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.parametrize("kind", kinds.WITH_ID)  # the kinds whose resources have an ID
 async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(kind: str) -> None:
     """It does not matter for how long the key is in use. The deletion finishes when the right key is back."""
     async with running_system() as system:

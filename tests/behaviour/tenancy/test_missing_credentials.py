@@ -45,12 +45,12 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
 
     The operator removes only its own finalizer.
     """
-    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:  # Vault mode; the key is soon read again
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:  # Vault mode; a key is cached for only 1 s
         resource_id = await kinds.create_subject(system, kind)
         await system.patch(
             kind, kinds.name(kind), {"metadata": {"finalizers": [*await finalizers(system, kind), FOREIGN_FINALIZER]}}
         )
-        credentials = system.vault.secrets.pop(OWN_TENANT)
+        credentials = system.vault.secrets.pop(OWN_TENANT)  # the API key of the subject's tenant
         await asyncio.sleep(5)  # longer than ARUBA_CREDENTIALS_AGE
         reads = len(system.vault.reads)  # the secrets read so far
         await system.delete(kind, kinds.name(kind))
@@ -120,7 +120,7 @@ def test_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
     for secret, environ in (({key: value}, {**DIRECT_MODE, variable: ""}), ({}, {**DIRECT_MODE, variable: value})):
         loaded = Settings.load(config={}, secret=secret, environ=environ)
         assert loaded.settings is None
-        assert [fault.partition(":")[0] for fault in loaded.faults] == [key]
+        assert [fault.partition(":")[0] for fault in loaded.faults] == [key]  # `faults` are the error messages
 
 
 @pytest.mark.sample(2)

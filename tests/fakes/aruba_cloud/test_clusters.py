@@ -19,7 +19,7 @@ from tests.fakes.aruba_cloud.harness import (
 
 
 async def project_with_cluster(**quirks: Any) -> tuple[CloudClient, Project, str]:
-    """Returns the client, the project and the URI of a ready KaaS."""
+    """Returns the client, the project and the URI of a ready KaaS, which is Aruba's managed Kubernetes cluster."""
     cloud, project = await project_with_prerequisites()  # with a network, an address, a key and volumes
     await cloud.set_quirks(**quirks)
     return cloud, project, await cloud.create(project.kaas, "apps", kaas_properties(project.uris))
@@ -41,9 +41,9 @@ async def download_kubeconfig(cloud: CloudClient, kaas: str) -> str:
 @pytest.mark.parametrize("cascade", [False, True])
 async def test_a_cluster_is_deleted_with_its_own_subnet_and_security_group(cascade: bool) -> None:
     cloud, project, kaas = await project_with_cluster()
-    await cloud.admin("POST", f"/resources/{id_of(kaas)}", {"uses": [id_of(project["ip"])]})  # named public-ip
+    await cloud.admin("POST", f"/resources/{id_of(kaas)}", {"uses": [id_of(project["ip"])]})  # named "public-ip"
     node_subnet = (await cloud.get(kaas))["properties"]["nodecidr"]["uri"]
-    in_use = node_subnet, project["subnet"], project["ip"]
+    in_use = node_subnet, project["subnet"], project["ip"]  # URIs of the project's resources
     assert {(await cloud.call("DELETE", uri)).status_code for uri in in_use} == {400}
     assert (await resource_names(cloud)).count("nodes") == 2  # the cluster's own subnet and security group
     await cloud.call("DELETE", kaas, deleteOnCascade=cascade)

@@ -168,7 +168,7 @@ class TestCelRules:
             "messageExpression": "'bad size ' + string(self.spec.sizeGB) + ' of ' + self.metadata.name",
             "reason": "FieldValueForbidden",
         }
-        with_rule = crd(**{"x-kubernetes-validations": [rule]})
+        with_rule = crd(**{"x-kubernetes-validations": [rule]})  # replaces the root rule of the Widget CRD
         await merge_patch(client, f"{CRDS}/widgets.toys.example.com", {"spec": with_rule["spec"]})
         response = await client.post(WIDGETS, json=widget("xx", sizeGB=60))
         assert response.json()["details"]["causes"] == [
@@ -192,7 +192,7 @@ class TestCelRules:
 
 
 async def test_an_unchanged_invalid_field_does_not_block_a_write(client):
-    await create_widget(client, code="xy", metadata=WITH_FINALIZER)
+    await create_widget(client, code="xy", metadata=WITH_FINALIZER)  # so that the deletion below needs a write
     stricter = crd()
     code = stricter["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["code"]
     original, code["minLength"] = code["minLength"], 4

@@ -1,4 +1,4 @@
-"""The work queue of the simulated Metacontroller (metacontroller.md §2.6, §3.2, §3.6)."""
+"""The work queue of the simulated Metacontroller (docs/background/metacontroller.md §2.6, §3.2, §3.6)."""
 
 from __future__ import annotations
 
@@ -80,7 +80,7 @@ async def test_the_back_off_doubles_from_5_ms_to_1000_s_and_starts_anew_after_a_
     waits = []
     for _ in range(20):
         before = now()
-        queue.retry("a")
+        queue.retry("a")  # adds the key after its backoff, as after a failed sync
         await take_keys(queue, 1)
         waits.append(round(now() - before, 3))
     assert waits[:6] == [0.005, 0.01, 0.02, 0.04, 0.08, 0.16]

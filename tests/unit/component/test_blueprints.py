@@ -40,7 +40,7 @@ def composite_controller():
 
 @asynccontextmanager
 async def running_controller():
-    cluster = await FakeCluster().prepare()
+    cluster = await FakeCluster().prepare()  # no controller of Components runs, so the tests play its part
     kube = KubeClient(cluster.client, cluster.clock, GROUP, VERSION, SAP_OPERATOR_NAME)
     telemetry = Telemetry(create_logger(io.StringIO(), "error", cluster.clock.now), Metrics("component"))
     search, labels = ComponentSearch(cluster.objects, kube, Settings), LabelWriter(cluster.objects, kube, telemetry.log)
@@ -73,14 +73,14 @@ async def test_a_version_is_deleted_when_no_component_uses_it():
         await cluster.blueprint("web", a="1")  # a Blueprint whose file a.yaml has the text "1"
         await cluster.blueprint("other", a="other")
         for name in ("one", "two"):
-            await cluster.component(name, "web")
+            await cluster.component(name, "web")  # a Component whose source is the Blueprint `web`
             await cluster.run_component(name)  # stores the Blueprint's current version in the Component's status
         await cluster.component("three", "other")
         await cluster.run_component("three")
         await cluster.blueprint("web", a="2")
         await cluster.run_component("one")
         await asyncio.sleep(1000)
-        assert await cluster.versions() == ["1", "2", "other"]  # a.yaml of each; the Component two uses "1"
+        assert await cluster.versions() == ["1", "2", "other"]  # each version's a.yaml; `two` still uses "1"
         await cluster.run_component("two")
         await asyncio.sleep(601)  # until the next regular search for unused versions
         assert await cluster.versions() == ["2", "other"]

@@ -13,7 +13,7 @@ import trustme
 from hooks.server import Server
 from hooks.server.connections import PortLimits
 from tests.process.serve.certificates import trusting
-from tests.process.serve.process import CALL_BODY
+from tests.process.serve.process import CALL_BODY  # the JSON body of a webhook call for a VPC
 from tests.unit.server.harness import WebhookHarness
 
 pytestmark = pytest.mark.real_time
@@ -67,7 +67,7 @@ async def listening_port(app=None, tls=None, **limits):
 def tls_contexts():
     ca, context = trustme.CA(), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     ca.issue_cert("127.0.0.1").configure_cert(context)
-    return context, trusting(ca)
+    return context, trusting(ca)  # the server's context, and a client's context that trusts it
 
 
 # The defaults of PortLimits are 100 header lines, 32 KiB of headers, 1 MiB of unread body and 8 pipelined requests.

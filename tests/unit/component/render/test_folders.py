@@ -13,7 +13,7 @@ from hooks.component.render import kustomize
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import TOO_SLOW, WorkerStopped
-from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
+from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE  # .component-config.yaml, .component-ignore
 from tests.support.rendering import (
     build_render_job,
     chart,
@@ -238,12 +238,12 @@ async def test_a_timeout_in_kustomize_says_how_many_objects_kustomize_can_handle
             pass
 
         async def send(self, request, seconds):
-            return WorkerStopped(TOO_SLOW, last_step)
+            return WorkerStopped(TOO_SLOW, last_step)  # no reply in time, and where the job last was
 
     monkeypatch.chdir(tmp_path)
     run_render_job(build_render_job(BASE, path="base", skipTemplates=True)._replace(trace=True))  # writes TRACE_FILE
     last_step = (tmp_path / TRACE_FILE).read_text()
-    assert last_step == IN_KUSTOMIZE
+    assert last_step == IN_KUSTOMIZE  # the job writes this while kustomize runs
     result = await WorkerPool([TimingOutWorker()]).run(build_render_job({}))
     assert "kustomize, which handles about 1,200 objects" in result.fault  # `fault` is the error message
 
