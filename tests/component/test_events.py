@@ -50,7 +50,7 @@ async def test_ready_is_reported_again_after_an_error(cluster, user, replicas) -
         cluster.start_hooks()  # a second replica gets the calls for a while
     fault = refuse(cluster, "GET", "/configmaps")  # Kubernetes responds to the operator with 403
     await user.until_status("Error")
-    assert metric_values(await scrape(cluster), "reconcile_errors_total", type="403")
+    assert metric_values(await scrape(cluster), "reconcile_errors_total", type="403")  # a metric, by suffix and label
     cluster.net.hosts[HOOKS] = cluster.operator.app  # back to the first replica
     fault.remove()
     await user.until_ready()
@@ -147,7 +147,7 @@ async def test_an_account_that_may_not_write_events_costs_one_request_in_five_mi
 async def test_a_hanging_remote_cluster_gets_one_event_per_component_and_delays_no_other_events() -> None:
     async with running_components(events="all") as cluster:
         user, _ = cluster.user(), add_cluster(cluster)
-        remote_receiver = EventReceiver(cluster, "far.test", status=201, delay=30)
+        remote_receiver = EventReceiver(cluster, "far.test", status=201, delay=30)  # responds to each Event after 30 s
         await user.apply(secret("far", value=kubeconfig()), blueprint("two", config_map("a"), config_map("b")))
         for name in "vwxyz":
             await user.apply(

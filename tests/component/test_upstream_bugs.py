@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from hooks.component.engine.observe.readiness import assess_readiness
-from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME  # the finalizer on CRDs that a Component manages
 from tests.support.component.app import WIDGET_GROUP, manifest
 from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, crd_manifest, custom_object
@@ -82,7 +82,7 @@ async def test_lookup_works_inside_include_and_tpl(user, as_chart) -> None:
     text = '{{ define "h" }}' + call + "{{ end }}" + config_map_template(f'cat (include "h" .) (tpl `{call}` .)')
     await user.apply(config_map("other", text="found"))
     await user.deploy_files(chart(a=text) if as_chart else {"a.yaml": text})
-    await until_rendered_text(user, "found found")
+    await until_rendered_text(user, "found found")  # in the ConfigMap of `config_map_template`
 
 
 def test_a_missing_value_is_an_empty_text() -> None:

@@ -12,12 +12,12 @@ from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, UNINSTALL_GUI
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page, skip_command
 from tests.support.pages import REPO_ROOT
-from tests.support.releases import RELEASES, extract_release
+from tests.support.releases import RELEASES, extract_release  # RELEASES has the commits of our releases
 
 pytestmark = pytest.mark.real_time
 
 WITHOUT_HELM = "docs/operate/install-without-helm.md"
-RELEASE = f"component-operator --namespace {NAMESPACE}"  # Helm's arguments; RELEASES lists our published versions
+RELEASE = f"component-operator --namespace {NAMESPACE}"  # names the Helm release in a command
 GET_PASSWORD = "kubectl -n shop get secret database --ignore-not-found -o jsonpath='{.data.password}'"
 FORBIDDEN_REQUESTS = (
     "-n shop create configmaps",
@@ -103,7 +103,7 @@ async def _check_restricted_operator(env: InstallEnvironment) -> None:
     await env.sh("kubectl -n shop patch component shop --type=merge -p 'spec: {valuesFrom: [{name: values}]}'")
     await env.sh("kubectl -n shop wait --for=jsonpath='{.status.observedGeneration}'=2 component/shop --timeout=60s")
     get_message = "kubectl -n shop get component shop -o jsonpath='{.status.conditions[0].message}' | sed -n /new-key/p"
-    await env.sh((await env.until(lambda: env.sh(get_message))).split("`")[-2])  # the last command of the message
+    await env.sh((await env.until(lambda: env.sh(get_message))).split("`")[-2])  # the command that the message advises
     await env.sh("kubectl -n shop wait --for=condition=Ready component/shop --timeout=60s")
     assert await env.sh(GET_PASSWORD) not in ("", before)
 

@@ -16,7 +16,7 @@ import yaml
 
 from hooks.common.clock import SystemClock
 from hooks.component.manifests import crds
-from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.names import SAP_OPERATOR_NAME  # also the finalizer that SAP's operator uses
 from tests.e2e.controlplane.processes import background_process
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page
@@ -95,12 +95,11 @@ async def _reapply(env: InstallEnvironment, user: AppUser) -> None:
 async def _snapshot(user: AppUser) -> Object:
     """Returns the revision, the inventory and the objects of the Component.
 
-    The inventory has the time of each write, also for deleted Jobs. SAP's operator ignores `hook`, and
-    `standsFor`, which is our own digest of a manifest whose `digest` is still that of SAP's operator.
+    The inventory has the time of each write, also for deleted Jobs. SAP's operator ignores `hook` and `standsFor`.
     """
     status = await user.status()
     records = {item["name"]: item | {"standsFor": None, "hook": None} for item in status["inventory"]}
-    version = status["revision"], status["processingDigest"]  # a digest of the spec, annotations and their references
+    version = status["revision"], status["processingDigest"]
     return {"version": version, "inventory": records} | await sap.dependents(user)
 
 

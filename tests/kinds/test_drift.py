@@ -17,7 +17,7 @@ from tests.support.system import running_system
 from tests.support.types import Object
 
 FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # the longest time between two checks of an idle object
-KINDS_WITH_PUT = [kind for kind in kinds.WITH_ID if kind_data(kind).put is not None]
+KINDS_WITH_PUT = [kind for kind in kinds.WITH_ID if kind_data(kind).put is not None]  # the API can update these
 SYNC_COUNT = 100  # passes, each with a read of the cloud
 
 
@@ -81,7 +81,7 @@ NULLABLE = ("description", "folderId", "dataCenter")
 def changes_hiding_fields(kind: str) -> list[Object]:
     """Returns one change in the cloud for each member of the kind's requests. It sets that member to null."""
     requested = {field.at.path.split(".")[0] for field in kinds.KINDS[kind].fields if field.at is not None}
-    # `put({})` has the properties of a PUT. Without those in `required_for_put`, the PUT would differ or be omitted.
+    # `put(spec)` returns a PUT's properties. The operator needs those in `required_for_put` to build that PUT.
     members = sorted({*requested, *kind_data(kind).put({})} - {*NULLABLE, *kind_data(kind).required_for_put})
     metadata = ["name", "location"] if kind_data(kind).put_has_region else ["name"]
     return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
@@ -125,8 +125,7 @@ async def check_hidden_field(kind: str, change: Object) -> None:
         assert body["metadata"]["name"] == kinds.name(kind)
         assert ("location" in body["metadata"]) == kind_data(kind).put_has_region
         assert [tag for tag in body["metadata"]["tags"] if not OWNER_TAG.fullmatch(tag)] == ["new-tag"]
-        # A PUT never makes the resource the default one.
-        assert body.get("properties", {}).get("default") in (None, False)
+        assert body.get("properties", {}).get("default") in (None, False)  # a PUT never makes it the default
 
 
 @pytest.mark.parametrize("kind", sorted(set(kinds.WITH_ID) - set(KINDS_WITH_PUT)))

@@ -1,7 +1,7 @@
 """With nonsense in place of every stored message, the campaigns send the same writes.
 
-So no decision reads a message. A *variant* is a value of `make campaign OPERATOR=`, and a *seed* is one random run.
-More seeds: `python -m tests.properties.campaign --operator data --nonsense --seeds 100`.
+So no decision reads a message. For more seeds, run
+`python -m tests.properties.campaign --operator data --nonsense --seeds 100`.
 """
 
 import pytest
@@ -20,8 +20,8 @@ def test_the_writes_do_not_depend_on_messages(variant, seed):
 
 
 def remember_from_message(status):
-    """A planted fault, like the next function: decides from the message whether a copy waits for its source."""
-    # The facts that a pass reads from the conditions of the last status. `may_have_run` is not part of the fault.
+    """A planted fault, like the next function: infers from the message that a backup was deleted with its source."""
+    # `Remembered` is what a pass reads from the last status. `may_have_run` is not part of the fault.
     return Remembered(may_have_run=False, awaits_source="deleted" in str(status.get("message")))
 
 

@@ -12,11 +12,11 @@ import pytest
 
 from hooks.aruba.engine.act import adopt, create, delete
 from hooks.aruba.engine.observe import name_checks, ownership
-from hooks.aruba.model.by_name import ByName
-from tests.properties.exploration import only_exhaustive
+from hooks.aruba.model.by_name import ByName  # its method `live` derives an ID for a resource that has none
+from tests.properties.exploration import only_exhaustive  # marks a case that only `make exhaustive` runs
 from tests.properties.name_protocol import Scenario, search
 
-DATABASE, USER = Scenario(), Scenario("DBaaSUser")
+DATABASE, USER = Scenario(), Scenario("DBaaSUser")  # the default kind is DBaaSDatabase
 NO_CHECK = AsyncMock(return_value=None)  # replaces a check, which then never objects
 # Two objects with the same name in the cloud. `services` has the DBaaS of each.
 SAME_SERVICE, TWO_SERVICES = Scenario(services=("one", "one"), depth=1), Scenario(services=("one", "two"), depth=1)

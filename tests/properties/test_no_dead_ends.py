@@ -12,7 +12,7 @@ import os
 
 import pytest
 
-from tests.properties.exploration import only_exhaustive
+from tests.properties.exploration import only_exhaustive  # marks a case that only `make exhaustive` runs
 from tests.properties.no_dead_ends.reasons import Pair, pairs_in_source, reasons_in_source
 from tests.properties.no_dead_ends.search import Search
 from tests.properties.no_dead_ends.state import SPECS
@@ -35,7 +35,7 @@ def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subt
         reached |= search.pairs
         with subtests.test(kind):
             assert not search.problems, "\n\n".join(search.problems.values())
-            assert len(search.origins) >= STATES_PER_KIND  # it has one entry for each known state
+            assert len(search.origins) >= STATES_PER_KIND  # `origins` has one entry for each state found
     # No kind of the search has a password. tests/behaviour/databases/test_passwords.py shows the way out.
     # The search has one object, so no reference loses its resource. See tests/behaviour/drift/test_lost_parents.py.
     tested_elsewhere = {"SecretUnavailable", "ResourceMissing"}

@@ -25,7 +25,7 @@ from tests.support.kinds import (
 )
 from tests.support.manifests import cloud_object
 from tests.support.second_cluster import restore_status
-from tests.support.shop import resource_ids
+from tests.support.shop import resource_ids  # the IDs of all resources in the simulated cloud
 from tests.support.system import System, running_system
 from tests.support.tenants import annotate_subject, until_subject_has_reason
 
@@ -78,7 +78,7 @@ async def has_noticed_loss(system: System, kind: str, original: str) -> bool:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -> None:
-    """The copy could be a replacement that the operator has created. A deletion waits until a person decides."""
+    """`Ambiguous`: the operator neither uses nor deletes the copy, which could be its own. A person must decide."""
     async with running_system() as system:
         original = await kinds.create_subject(system, kind)
         copy = await copy_in_console(system, kind)
@@ -213,4 +213,4 @@ async def test_a_created_resource_does_not_become_an_adopted_one_before_the_firs
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": []}})
         assert await system.replace(kinds.subject("VPC")) == 200  # kubectl replace
         await system.until(system.all_active)
-        assert (await subject_status(system, "VPC"))["origin"] == "Created"
+        assert (await subject_status(system, "VPC"))["origin"] == "Created"  # as opposed to adopted

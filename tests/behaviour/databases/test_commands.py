@@ -35,7 +35,7 @@ pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 
 async def test_databases_users_and_grants_are_imported_without_a_write() -> None:
     async with running_system() as system:
-        await create_dbaas(system, database(), dbaas_user(), grant())
+        await create_dbaas(system, database(), dbaas_user(), grant())  # the DBaaS and these objects become Active
         await create_in_console(system, "DBaaSDatabase", name="Other")
         await system.annotate("Project", "shop", delete_policy="orphan")
         await system.delete("Project", "shop")
@@ -102,7 +102,7 @@ async def test_a_plan_shows_the_passwords_that_would_be_sent() -> None:
 async def test_a_plan_fails_for_a_password_that_the_cloud_refused_but_not_for_a_new_password() -> None:
     async with running_system() as system:
         await create_dbaas(system, dbaas_user())
-        await set_password(system, "weak")
+        await set_password(system, "weak")  # changes the Secret
         await until_reason_message(system, "DBaaSUser", "ValidationFailed")
         assert exit_codes(await plan_report(system, dbaas_user()))[0] == 1
         assert exit_codes(await plan_report(system, dbaas_user(), password_secret(valid_password(2)))) == (0, 2)
@@ -117,7 +117,7 @@ async def test_a_plan_without_the_permission_to_read_secrets_says_what_it_cannot
         await create_in_console(system, "DBaaSUser", name="third")
         await until_reason_message(system, "DBaaSUser", "Available", name="theirs")
 
-        FaultyKubernetes(system)  # gives the plan another host name than the operator
+        FaultyKubernetes(system)  # the plan now uses the host DIRECT_KUBE, so the next fault spares the operator
         inject(system.net, DIRECT_KUBE, respond_with_status(403, "Forbidden"), matching(path="/secrets"))
         adopting = with_resource_id(dbaas_user("third", username="third"), "third")
         report = await plan_report(system, dbaas_user(), dbaas_user("theirs", username="theirs"), adopting)

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.aruba.model.annotations import USED_BY
+from hooks.aruba.model.annotations import USED_BY  # the annotation that names the servers that use a resource
 from tests.support.adoption import with_resource_id
 from tests.support.checks import assert_no_leftovers, condition, is_active_and_ready
 from tests.support.console import last_call_number

@@ -18,9 +18,9 @@ from tests.manifests.chart.rendering import (
     render,
 )
 from tests.support.releases import extract_release
-from tools.charts import CHART, COMPONENT_RELEASE
+from tools.charts import CHART, COMPONENT_RELEASE  # CHART is the folder of the Aruba operator's chart
 
-_, _, COMPONENT_CHART = COMPONENT_RELEASE
+_, _, COMPONENT_CHART = COMPONENT_RELEASE  # Namespace, release name, chart folder
 NO_HTTP_SOURCES = nested("options.httpSources", None)
 """The old release lacks this list. It stays unset in an upgrade, and the process has the same default as the chart."""
 CURRENT_LOGIN_URL = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
@@ -32,7 +32,7 @@ CURRENT_LOGIN_URL = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
     [
         ("d35a473", CHART, MINIMAL_VALUES),
         ("166ccbf", CHART, MINIMAL_VALUES),
-        ("166ccbf", COMPONENT_CHART, IMAGE | HOOK_TOKEN),
+        ("166ccbf", COMPONENT_CHART, IMAGE | HOOK_TOKEN),  # values for the image and the webhooks' token
     ],
 )
 def test_the_values_file_of_an_older_release_renders_the_same_objects(tmp_path, commit, chart, values):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, operator_rbac
-from hooks.component.names import operator_names
+from hooks.component.names import operator_names  # the names in an installation; its argument is the webhooks' URL
 from hooks.manifests import composite_controllers
 
 

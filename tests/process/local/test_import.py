@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.process.local.reader import GuideReader
+from tests.process.local.reader import GuideReader  # runs shell commands against local mode
 from tests.support import kinds
 from tests.support.samples import SAMPLES_FOLDER, all_samples, sample_secrets  # in docs/reference/samples
 from tests.support.waiting import until_blocking
@@ -32,7 +32,7 @@ def test_the_printed_steps_adopt_all_kinds_without_a_write_to_the_cloud(reader: 
     reader.run(f"kubectl wait --for=condition=Ready --timeout=110s -f {SAMPLES_FOLDER}")
     project = reader.run("kubectl get project shop-prod -o jsonpath='{.status.resourceID}'")
     before = reader.resource_ids(), cloud_writes(reader)
-    reader.run("kubectl annotate aruba --all arubacloud.com/delete-policy=orphan")
+    reader.run("kubectl annotate aruba --all arubacloud.com/delete-policy=orphan")  # aruba: all cloud kinds
     reader.run("kubectl delete aruba --all --wait=false\nkubectl delete -f secrets.json")
     until_blocking(lambda: not reader.run("kubectl get aruba -o name"), every=0.5)
 

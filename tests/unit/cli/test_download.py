@@ -19,7 +19,7 @@ from hooks.cli.shared import backup_link
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, AsyncHTTPTransport, Limits, clients
 from hooks.fakes.aruba_cloud import Simulator
-from hooks.fakes.loopback import Loopback
+from hooks.fakes.loopback import Loopback  # routes requests by host name to apps in this process
 from tests.support.foreign_project import make_foreign_project
 
 UNKNOWN_ID = "0" * 24
@@ -141,7 +141,7 @@ def test_a_backup_is_found_and_saved_without_its_dbaas_and_without_a_cluster(acc
 
 
 def test_a_backup_name_with_a_path_cannot_put_the_file_in_another_folder(account, tmp_path):
-    account.simulator.world.store.find(account.backup).overrides["name"] = "../outside"
+    account.simulator.world.store.find(account.backup).overrides["name"] = "../outside"  # the name in responses
     assert account.run("--backup", account.backup).code == 0
     assert list(files(tmp_path)) == [f"{account.backup}.backup"]
 

@@ -28,7 +28,7 @@ KINDS = discover()
 VPC = KINDS["VPC"]
 VPC_PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
 METACONTROLLER_FINALIZER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
-GO_FINALIZER = "vpc.arubacloud.com/finalizer"
+GO_FINALIZER = "vpc.arubacloud.com/finalizer"  # of Aruba's Go operator
 RUNNING_OPERATOR = ActiveOperator("CompositeController vpcs.arubacloud.com")
 
 
@@ -36,7 +36,7 @@ RUNNING_OPERATOR = ActiveOperator("CompositeController vpcs.arubacloud.com")
 async def system_without_operator(*items: Object) -> AsyncIterator[System]:
     """A cluster with these objects, in which no operator runs."""
     system = System()
-    await system.prepare()
+    await system.prepare()  # installs the CRDs
     await system.apply(*items)
     yield system
     await system.kubernetes.aclose()
@@ -65,7 +65,7 @@ def api_client(system: System) -> ApiClient:
 
 
 async def release(system: System, *operators: ActiveOperator, apply: bool = True) -> ReleaseResult:
-    return await release_object(api_client(system), ReleaseTarget(VPC, VPC_PATH, operators), apply)
+    return await release_object(api_client(system), ReleaseTarget(VPC, VPC_PATH, operators), apply)  # apply is --yes
 
 
 async def test_all_metadata_of_this_operator_and_the_go_operator_is_removed_and_nothing_else() -> None:

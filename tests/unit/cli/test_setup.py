@@ -12,10 +12,10 @@ from hooks.cli.doctor.finding import Level, fail
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.operators import ARUBA, INSTALL_LABELS  # labels of a release that `install` has made
-from hooks.cli.shared.setup import OperatorSetup, find_setup
+from hooks.cli.shared.setup import OperatorSetup, find_setup  # how an operator was installed
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
-from tests.unit.cli.test_doctor import only_problem, problems
+from tests.unit.cli.test_doctor import only_problem, problems  # the problems among the findings of `doctor`
 
 SECRETS = "/api/v1/namespaces/ops/secrets"
 RELEASE = {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}  # marks ownership

@@ -19,12 +19,12 @@ def slow_queue(max_per_sender: int) -> tuple[SendQueue[int], list[int]]:
 
 async def test_a_sender_with_too_many_messages_loses_only_its_own_and_takes_turns_with_other_senders() -> None:
     outbox, sent = slow_queue(max_per_sender=3)
-    # False means that the oldest message was dropped.
+    # `put(message, sender)` returns False if it has dropped the sender's oldest message.
     assert [outbox.put(number, "loud") for number in range(5)] == [True, True, True, False, False]
     assert outbox.put(9, "quiet")
     await outbox.drain(60)
     assert sent == [2, 9, 3, 4]
-    assert not outbox.busy
+    assert not outbox.busy  # no sender has a queue any more
 
 
 async def test_memory_and_connections_are_limited_for_all_senders_together() -> None:
@@ -32,4 +32,4 @@ async def test_memory_and_connections_are_limited_for_all_senders_together() -> 
     for round_number in (1, 2):
         assert sum(outbox.put(number, str(number % 10)) for number in range(MAX_QUEUED + 50)) == MAX_QUEUED
         await outbox.drain(0.5)  # ends before the first sends do, and drops the rest
-        assert len(sent) == round_number * MAX_IN_FLIGHT
+        assert len(sent) == round_number * MAX_IN_FLIGHT  # the limit of concurrent sends

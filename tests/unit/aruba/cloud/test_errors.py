@@ -179,10 +179,10 @@ def test_the_shortened_text_of_a_huge_body_keeps_the_invalid_field_and_the_trace
 def test_a_problem_with_the_account_is_not_an_error_in_the_spec():
     entry = {"field": "Ecommerce.SubscriptionServices.OrderId", "message": "invalid"}
     failure = classify(400, validation_error_body(entry))
-    assert failure.cause is Cause.ACCOUNT
+    assert failure.cause is Cause.ACCOUNT  # the billing service has refused the order
     assert "Ecommerce.SubscriptionServices.OrderId: invalid" in failure.text
     assert classify(400, validation_error_body(entry, BAD_NAME)).cause is Cause.SEMANTIC
-    assert classify(402).cause is Cause.TRANSIENT
+    assert classify(402).cause is Cause.TRANSIENT  # like any 4xx without a rule of its own
 
 
 @pytest.mark.field_case(85)

@@ -11,7 +11,7 @@ from tests.unit.aruba.engine.builders import object_under_test, time_ago
     ("reason", "observed", "next_attempt", "expected"),
     [
         ("Available", 1, None, Activity.AT_REST),  # Ready, and not being deleted
-        ("CreateOutcomeUnknown", 1, None, Activity.FAILING),
+        ("CreateOutcomeUnknown", 1, None, Activity.FAILING),  # it is unknown whether a POST has created a resource
         ("CreateOutcomeUnknown", 0, None, Activity.WORKING),  # observedGeneration is 0, but the generation is 1
         ("InUse", 1, None, Activity.WORKING),  # it only waits for another object
         ("InUse", 1, time_ago(seconds=1), Activity.FAILING),  # a request has failed, so there is a backoff
