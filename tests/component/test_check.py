@@ -43,7 +43,7 @@ PROJECT = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name:
 def run_check(tmp_path, monkeypatch, capsys):
     """Writes files and runs `check`. Returns the errors and what is not checked, each as `FILE:LINE: MESSAGE`."""
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(check, "WorkerProcess", InProcessWorker)
+    monkeypatch.setattr(check, "WorkerProcess", InProcessWorker)  # renders templates without a subprocess
 
     def run_check(files: dict[str, str], *arguments: str) -> tuple[list[str], list[str]]:
         for name, text in files.items():
@@ -81,7 +81,7 @@ def test_packing_refuses_a_symlinked_overlay_whose_base_is_outside_the_folder(tm
         (tmp_path / name / "kustomization.yaml").write_text(f"resources: [{entry}]")
     (tmp_path / "cluster/web").symlink_to("../apps/prod")
     with pytest.raises(BadInput, match=r'"\.\./base" leads out of it: refer to \S*apps/prod instead'):
-        pack_files(tmp_path / "cluster", templates)
+        pack_files(tmp_path / "cluster", templates)  # `templates` is the option --templates
 
 
 def copy_input_folder(case: str) -> None:

@@ -6,19 +6,18 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT  # the demo with the Component `shop`
+from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT  # the demo's Component `shop`, and its cloud resources
 from tests.support.checks import assert_no_leftovers, rejected_writes
 from tests.support.component.running import running_components
 from tests.support.component.user import User
 from tests.support.system import System, running_system
 
-USES = {
+USES = {  # for each kind, the kinds that must be deleted after it
     "CloudServer": ("BlockStorage", "ElasticIP", "KeyPair", "Subnet", "SecurityGroup"),
     "SecurityRule": ("SecurityGroup",),
     **dict.fromkeys(("SecurityGroup", "Subnet"), ("VPC",)),
     **dict.fromkeys(("VPC", "BlockStorage", "ElasticIP", "KeyPair"), ("Project",)),
 }
-"""For each kind, the kinds that must be deleted after it."""
 
 
 @asynccontextmanager

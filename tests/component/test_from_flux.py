@@ -1,4 +1,8 @@
-"""Tests that a new Component is compared with the Flux Kustomization or HelmRelease that it replaces."""
+"""Tests that a new Component is compared with the Flux Kustomization or HelmRelease that it replaces.
+
+`installed_by_flux` applies manifests with Flux's labels, and creates Flux's object, which is suspended by default.
+HELM_CHART has hook Jobs, and renders INSTALLED_CONFIG_MAP when it continues Helm's revision 1 with the value `n: 1`.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +46,7 @@ async def test_a_takeover_needs_an_equivalent_of_each_safeguard_of_flux(user, se
     """`setting` is in Flux's Kustomization, and `counterpart` is its equivalent in the Component's spec."""
     target_namespace = setting.get("targetNamespace", "default")
     await user.apply(bare_object("Namespace", "shop"), secret("keys"), *team_permissions(group=""))
-    await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)  # it is suspended
+    await installed_by_flux(user, "Kustomization", config_map("a", target_namespace), **setting)
     await user.deploy(config_map("a"))
     await user.until_status(BLOCKED, text)
     assert OWNER_ID not in (await user.live("ConfigMap", "a", target_namespace))["metadata"]["labels"]

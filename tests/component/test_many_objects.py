@@ -36,7 +36,7 @@ async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluste
     assert requests.keys() == {"GET"}
     assert requests["GET"] <= 10 * passes + 3 * 6, "the Blueprint has up to six passes with three searches"
 
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
     passes, requests = count_and_clear_requests(cluster)
     assert passes == 1, "the objects have existed for long, so nothing is left to wait for"
-    assert requests["DELETE"] == count + 1  # the objects and the version of the Blueprint
+    assert requests["DELETE"] == count + 1  # the objects and the BlueprintVersion

@@ -17,7 +17,7 @@ FAILED, READY = f'aruba_object_phase{{{VPC_LABELS},phase="Failed"}}', f"aruba_ob
 HOOK_CALLS = 'aruba_hook_duration_seconds_count{outcome="ok"}'
 OVERDUE = 'aruba_schedule_overdue_timestamp_seconds{namespace="shop",name="nightly"}'
 NO, YES, RISING, RECENTLY, ABSENT = "0x70", "1x70", "0+1x70", "0x60 1x10", "_x70"
-"""Series of 70 minutes in the notation of promtool. RECENTLY is 1 only in the last ten minutes."""
+"""Series of 70 minutes in promtool's notation: always 0, always 1, +1 each minute, 1 for the last ten, no samples."""
 HEALTHY = {
     FAILED: NO,
     READY: YES,

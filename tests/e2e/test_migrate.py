@@ -95,11 +95,11 @@ async def check_observe_mode(baseline: Baseline) -> None:
 
 
 AVAILABLE = ReportedState("Active", "Available")
-EXPECTED_STATES: dict[Key, ReportedState] = {  # gooperator/objects.py has the state in which each object was left
-    ("ElasticIP", "waiting"): ReportedState("Pending", "Observing", "Would send POST"),
-    ("ElasticIP", "half-way"): ReportedState("Pending", "Observing", "Would adopt"),
-    ("BlockStorage", "late"): ReportedState("Pending", "Observing", "Would adopt"),
-    ("ElasticIP", "going"): ReportedState("Deleting", "Observing", "Would send DELETE"),
+EXPECTED_STATES: dict[Key, ReportedState] = {  # by kind and name; gooperator/objects.py creates the objects
+    ("ElasticIP", "waiting"): ReportedState("Pending", "Observing", "Would send POST"),  # it has no resource yet
+    ("ElasticIP", "half-way"): ReportedState("Pending", "Observing", "Would adopt"),  # in creation, without an ID
+    ("BlockStorage", "late"): ReportedState("Pending", "Observing", "Would adopt"),  # failed, without an ID
+    ("ElasticIP", "going"): ReportedState("Deleting", "Observing", "Would send DELETE"),  # in deletion
     ("CloudServer", "shop"): ReportedState("Active", "Drifted", "Drift: spec.dataVolumeReferences"),
 }
 """The states in observe mode, with only the start of each message. All other objects are AVAILABLE.
@@ -138,7 +138,7 @@ async def leave_observe_mode(baseline: Baseline) -> None:
 
 
 async def _are_all_active(env: InstallEnvironment, count: int) -> bool:
-    """Checks that all objects are Active and that their origin is recorded."""
+    """Checks that all objects are Active and have `origin`: whether the resource was created, taken over or adopted."""
     found = await list_objects(env)
     done = [item for item in found if item["status"]["phase"] == "Active" and "origin" in item["status"]]
     return len(found) == len(done) == count and all(map(is_current, done))
@@ -201,7 +201,7 @@ async def check_separate_crd_release(env: InstallEnvironment) -> None:
 async def check_uninstall_without_the_guide(env: InstallEnvironment) -> None:
     """Without the steps, uninstalling the Go operator deletes the CRDs and all objects, despite the annotation."""
     await env.sh(f"{INSTALL_GO} --take-ownership")
-    await create_objects(env, sample_objects()[:1], {("Project", "shop"): "any"})  # only the Project
+    await create_objects(env, sample_objects()[:1], {("Project", "shop"): "any"})  # the Project, with the ID "any"
     await list_objects(env)  # wait until every kind is served again, since deleting a CRD takes long otherwise
     await env.sh(f"kubectl annotate crd {' '.join(CRD_NAMES)} helm.sh/resource-policy=keep --overwrite")
     await env.sh("helm uninstall arubacloud-operator --namespace aruba-system")

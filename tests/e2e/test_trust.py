@@ -39,7 +39,7 @@ def write_certificates(folder: Path) -> None:
     server_ca.cert_pem.write_to_path(folder / "ca.crt")
 
 
-async def _check_unauthenticated_calls(env: InstallEnvironment) -> None:
+async def _check_unauthenticated_calls(env: InstallEnvironment) -> None:  # `env.node.proxy` reaches Services by name
     call = f"curl -sS -o /dev/null -w '%{{http_code}}' -x {env.node.proxy} --cacert ca.crt -X POST"
     url = f"https://{SERVICE}:8443/v2/vpcs/sync"
     connection_error = await env.sh(f"{call} -d '{{}}' {url}", fails=True)
@@ -47,5 +47,4 @@ async def _check_unauthenticated_calls(env: InstallEnvironment) -> None:
     with_certificate = f"{call} --cert client.crt --key client.key -d '{{}}' {url}"
     assert await env.sh(with_certificate) == "401", "the token is still required"
     token = await read_hook_token(env)
-    # Authenticated, and only the empty body is refused.
-    assert await env.sh(f'{with_certificate} -H "Authorization: Bearer {token}"') == "400"
+    assert await env.sh(f'{with_certificate} -H "Authorization: Bearer {token}"') == "400"  # only the body is wrong

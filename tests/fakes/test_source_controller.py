@@ -28,9 +28,7 @@ async def test_only_settled_and_readable_files_become_the_artifact():
             raise PermissionError(13, "Permission denied", "a.yaml")
         return files
 
-    class ObservingClock(SystemClock):
-        """Records the result of each round."""
-
+    class ObservingClock(SystemClock):  # the controller sleeps after each round, so `sleep` records the round's result
         async def sleep(self, seconds):
             if status := (await client.get(f"{GIT_REPOSITORIES}/shop")).json().get("status"):
                 archive = await client.get(status["artifact"]["url"])

@@ -21,13 +21,13 @@ from tests.support.checks import assert_no_leftovers
 from tests.support.manifests import cloud_object
 from tests.support.system import System, running_system
 
-WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocation]  # all but DBaaSRestore
+WITH_RESPONSES = [name for name, kind in kinds.KINDS.items() if not kind.invocation]  # not DBaaSRestore: only a POST
 
 
 async def members_by_kind(system: System, kind: str) -> dict[str, list[str]]:
     """Prepares the system, and returns the members of the subject and of everything that it refers to."""
-    await create_referenced_objects(system, kind)  # creates the objects that the subject refers to
-    lifecycle = ObjectLifecycle(system, kind, number=0)  # drives the object item-0
+    await create_referenced_objects(system, kind)
+    lifecycle = ObjectLifecycle(system, kind, number=0)  # creates, edits or deletes the object item-0
     await lifecycle.create()
     members = {name: await response_members(system, name) for name in system.plurals}
     await lifecycle.delete()

@@ -69,6 +69,7 @@ async def test_the_openapi_file_declares_every_request() -> None:
 
 
 async def test_a_plan_predicts_that_an_adopted_tunnel_refuses_a_change() -> None:
+    """SecretMustBeConfirmed: every change also sends the spec's key, which would replace that of the tunnel."""
     async with running_system() as system:
         await adopt_subject(system, "VPNTunnel")
         report = await plan_report(system, kinds.subject("VPNTunnel", tags=["other"]))

@@ -40,7 +40,7 @@ async def cloud_outage(system, kind):
 INTERRUPTIONS = {
     "suspension": temporary_annotations(suspend="true"),
     "observe": temporary_annotations(mode="observe"),
-    "own protection": temporary_annotations(**PROTECTED),
+    "own protection": temporary_annotations(**PROTECTED),  # the annotation deletion-protection
     "Kubernetes refuses": forbid_project_reads,
     "cloud outage": cloud_outage,
 }
@@ -75,7 +75,7 @@ async def test_a_backup_keeps_waiting_when_its_volume_is_orphaned(interruption):
         await apply_and_wait(system, network()[0], *volume_and_backup())  # a Project, a volume and its Backup
         await system.annotate("BlockStorage", "shop", **PROTECTED)
         await delete_objects(system, volume_and_backup())
-        await until_reason_message(system, "Backup", "WaitingForSource")
+        await until_reason_message(system, "Backup", "WaitingForSource")  # the volume's deletion has not begun
         await system.annotate("BlockStorage", "shop", delete_policy="orphan")
         await system.until_gone("BlockStorage", "shop", within=600)
         await INTERRUPTIONS[interruption](system, "Backup")
@@ -97,7 +97,7 @@ MESSAGE_OF_EARLIER_RELEASE = (
     [
         ("DeletionBlocked", MESSAGE_OF_EARLIER_RELEASE, True),
         ("DeletionBlocked", "The deletion is blocked: this object is protected", False),
-        ("Suspended", "Suspended: the operator does nothing", True),
+        ("Suspended", "Suspended: the operator does nothing", True),  # an old status hides a block, so one is assumed
         ("KubernetesRefused", "Kubernetes refused a request of the operator", True),
         ("Deleting", "Starting the deletion", False),
     ],

@@ -34,7 +34,6 @@ EXHAUSTIVE_CASES = [
     (demo_manifests, {}),
     (demo_manifests, DEFAULT_VPC),
 ]
-"""Only `make exhaustive` runs these combinations."""
 
 
 @pytest.mark.parametrize(
@@ -46,7 +45,7 @@ async def test_a_stack_is_created_once_changed_and_deleted(manifests, extra_quir
     names = {item["kind"]: item["metadata"]["name"] for item in items}
 
     async with running_system() as system:
-        await system.set_quirks(**plausible_quirks(lag=10.0) | extra_quirks)  # lag in seconds
+        await system.set_quirks(**plausible_quirks(lag=10.0) | extra_quirks)  # seconds of each lag quirk
         await system.apply(*items)
         await system.until(lambda: all_active_and_ready(system), within=600, every=1)
         await system.patch("VPC", names["VPC"], {"spec": {"tags": ["website", "production"]}})

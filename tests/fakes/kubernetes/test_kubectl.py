@@ -72,7 +72,7 @@ async def test_get_supports_output_formats_categories_and_selectors(tmp_path):
         assert table[0].split() == ["NAME", "REGION", "SIZE", "READY", "AGE"]
         assert table[1].split()[:3] == ["one", "it", "10"]  # the region of `widget`, and the default size
         assert "PHASE" in await tool.ok("get", "widgets", "-o", "wide")
-        assert "one" in await tool.ok("get", "toys", "-A")  # a category
+        assert "one" in await tool.ok("get", "toys", "-A")  # a category of the CRD of Widget
         assert await tool.ok("get", "widget", "one", "-o", "jsonpath={.spec.region}") == "it"
         assert (await tool.ok("get", "wd", "-o", "custom-columns=S:.spec.sizeGB")).split() == ["S", "10"]
         assert await tool.ok("get", "wd", "-l", "team=a", "-o", "name") == f"widget.{GROUP}/one\n"
@@ -115,7 +115,7 @@ async def test_waiting_for_conditions_fields_and_deletion(tmp_path):
         assert await asyncio.gather(*waits) == [f"widget.{GROUP}/one condition met\n"] * 2
         deletion = asyncio.create_task(tool.ok("delete", "wd", "one"))
         gone = asyncio.create_task(tool.ok("wait", "wd", "one", "--for=delete", "--timeout=60s"))
-        await tool.until_output("get", "wd", "one", "-o", "jsonpath={.metadata.deletionTimestamp}")
+        await tool.until_output("get", "wd", "one", "-o", "jsonpath={.metadata.deletionTimestamp}")  # until it is set
         assert not deletion.done()
         await tool.ok("patch", "wd", "one", "--type=merge", "-p", '{"metadata":{"finalizers":null}}')
         assert "deleted" in await deletion

@@ -40,7 +40,7 @@ def rendered_pod(values) -> dict:
     return pod_spec(render(values))
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
+@pytest.mark.parametrize("mode", INSTALLATIONS)  # the chart's values for each tested installation, by name
 def test_the_pods_comply(mode):
     assert pod_security_violations(rendered_pod(INSTALLATIONS[mode])) == []
 
@@ -112,4 +112,4 @@ def test_the_grace_period_covers_the_pre_stop_sleep_and_the_shutdown():
     spec = rendered_pod(MINIMAL_VALUES)
     pause = spec["containers"][0]["lifecycle"]["preStop"]["sleep"]["seconds"]
     assert pause > 0
-    assert spec["terminationGracePeriodSeconds"] >= pause + SHUTDOWN_TIMEOUT * 2
+    assert spec["terminationGracePeriodSeconds"] >= pause + SHUTDOWN_TIMEOUT * 2  # twice the server's time to stop

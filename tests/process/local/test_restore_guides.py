@@ -41,7 +41,7 @@ def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
     reader.follow_page("docs/reference/restores.md")
     assert reader.run(GET_RESOURCE_IDS).split() == before
 
-    assert set(before) <= reader.resource_ids()
+    assert set(before) <= reader.resource_ids()  # the IDs of all resources in the simulated cloud
     reader.run(DELETE_PROJECT)
     assert reader.resource_ids().isdisjoint(before)
 

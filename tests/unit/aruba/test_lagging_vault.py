@@ -43,7 +43,7 @@ def test_a_revoked_token_is_no_outage_if_another_thread_has_replaced_it_meanwhil
     clock = AdjustableClock()
     vault = LaggingVault(clock)
     reader = VaultReader(vault, lambda: VaultConfig("https://vault.example"), clock)
-    reader.look_up("a")
+    reader.look_up("a")  # reads the API key of the tenant a, and logs in for that
     clock.offset += 3
     assert reader.look_up("a").outcome is LookupOutcome.OK
     vault.last_revoked, read = 1, vault.read_api_key

@@ -21,8 +21,8 @@ def test_each_field_that_a_description_names_is_in_the_schema():
     for crd in crds(discover()):
         description = KindDescription.model_validate_json(crd["metadata"]["annotations"][KIND_DESCRIPTION])
         references = (*description.partOf, *description.uses)  # its owners, and the objects that it needs
-        paths = [item.field for item in (*references, *description.irreversible)]
-        paths += (reference.idField for reference in references)
+        paths = [item.field for item in (*references, *description.irreversible)]  # irreversible: a rollback keeps it
+        paths += (reference.idField for reference in references)  # the field with the ID of the reference's target
         paths += (field.ifFailed for field in description.irreversible if field.ifFailed != "restore")  # else a path
         for path in filter(None, paths):
             node = crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]

@@ -20,7 +20,7 @@ async def annotate(harness, annotations=None, labels=None, uid="u-1", version="4
 
 
 @pytest.fixture
-def harness():
+def harness():  # `harness.kube` is the client under test, and `harness.api` its fake server
     return KubeClientHarness()
 
 
@@ -83,7 +83,7 @@ async def test_a_crd_that_is_deleted_or_missing_counts_as_deleting(harness, meta
 
 
 async def test_without_a_selector_all_objects_are_listed(harness):
-    harness.api.responses = [JSONResponse({"kind": "List", "metadata": {}, "items": [vpc()]})]
+    harness.api.responses = [JSONResponse({"kind": "List", "metadata": {}, "items": [vpc()]})]  # the next response
     assert await harness.kube.list_objects("vpcs", "", harness.deadline()) == [vpc()]
     assert harness.api.requests[0].query == {"limit": "100"}
 

@@ -43,7 +43,7 @@ async def test_an_event_names_the_object_and_its_source(harness):
 
 
 async def test_recording_an_event_does_not_wait_for_the_server(harness):
-    harness.api.responses = [never_respond]
+    harness.api.responses = [never_respond]  # scripts the responses to the next requests
     harness.kube.record_event(vpc(), "VPC", warning=False, reason="Created", message="x")
     assert harness.clock.monotonic() < 0.1
     await harness.kube.drain(harness.deadline(seconds=60))

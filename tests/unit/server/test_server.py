@@ -74,7 +74,7 @@ async def test_sockets_have_the_protocol_tcp():
 
 async def test_a_stopping_server_closes_connections_and_ends_its_passes():
     """Keep-alive connections are served for a short time and then closed. After that no new call is accepted."""
-    harness, clock = WebhookHarness(), SystemClock()
+    harness, clock = WebhookHarness(), SystemClock()  # the webhook app, whose `limiter` tracks the running passes
     server, time_left, proceed = Server(harness.app), [], asyncio.Event()
     harness.engine.before_reply = proceed.wait  # each pass waits until `proceed` is set
 

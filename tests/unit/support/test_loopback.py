@@ -1,4 +1,4 @@
-"""The simulated network behaves like a real one: handlers outlive their callers, and a cut drops connections."""
+"""The simulated network behaves like a real one: handlers outlive their callers, and `cut` disconnects a host."""
 
 from __future__ import annotations
 

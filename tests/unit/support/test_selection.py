@@ -18,7 +18,7 @@ from tests.support.system import SERVER_KINDS, System
 def test_the_marker_every_kind_chooses_two_fixed_kinds_and_one_more_kind_of_a_server():
     chosen = [choose_kinds(f"test_{number}", WITH_ID) for number in range(100)]
     assert {tuple(kinds[:2]) for kinds in chosen} == {CORE}  # BlockStorage and Project
-    assert {kind for _, _, kind in chosen} == set(SERVER_KINDS) - set(CORE)
+    assert {kind for _, _, kind in chosen} == set(SERVER_KINDS) - set(CORE)  # the kinds of a server and its network
 
 
 def test_a_new_kind_does_not_change_the_kinds_that_are_chosen_for_a_test():

@@ -1,4 +1,4 @@
-"""The real connection pool still works after many cancelled calls."""
+"""Tests the client of the cloud API with its real connection pool, against a server on a local socket."""
 
 import asyncio
 import re

@@ -14,7 +14,7 @@ from hooks.aruba.model.failure import Failure
 from tests.support.time import LoopClock
 
 FIRST_KEY, SECOND_KEY = Credential("id-1", "secret-1"), Credential("id-2", "secret-2")
-_, MAX_BACKOFF = FAILED_BACKOFF  # seconds between failed lookups
+_, MAX_BACKOFF = FAILED_BACKOFF  # the shortest and the longest wait after a failed lookup, in seconds
 
 
 class CacheHarness:
@@ -45,7 +45,7 @@ def successful_lookup(credential: Credential) -> VaultLookup:
 
 
 VAULT_SEALED = VaultLookup(LookupOutcome.DOWN, None, "Vault is sealed")
-LOGIN_REFUSED = VaultLookup(LookupOutcome.REFUSED, None, "refused")
+LOGIN_REFUSED = VaultLookup(LookupOutcome.REFUSED, None, "refused")  # Vault has refused the operator's login
 SECRET_MISSING = VaultLookup(LookupOutcome.MISSING, None, "there is no secret")
 
 

@@ -21,7 +21,7 @@ def object_with_spec(spec, *entries, api_version="apps/v1"):
     return {"apiVersion": api_version, "kind": "Thing", "metadata": {"managedFields": list(entries)}, "spec": spec}
 
 
-def ssa_merge_dependent(body):
+def ssa_merge_dependent(body):  # a stand-in for a dependent with this manifest, updated by server-side apply
     return SimpleNamespace(body=body, update=UpdatePolicy.SSA_MERGE, instructions=())
 
 

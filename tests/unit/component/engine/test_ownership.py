@@ -55,7 +55,7 @@ def test_an_object_of_another_component_is_adopted_only_with_the_policy_always(p
 
 
 def conflict_message(found):
-    return describe_conflicts([found], OURS, Advisor())[0].cause  # the text without its advice
+    return describe_conflicts([found], OURS, Advisor())[0].cause  # the text without the next step from `Advisor`
 
 
 def test_an_owner_without_annotation_is_named_by_its_label():

@@ -18,7 +18,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.webhook_api.replies import SyncReply
 from tests.unit.aruba.engine.builders import NOW, ObjectUnderTest, object_under_test, time_ago
 
-CLOUD_UNAVAILABLE = Failure(Cause.TECHNICAL, "down", 503)
+CLOUD_UNAVAILABLE = Failure(Cause.TECHNICAL, "down", 503)  # the class of the failure, its text and the HTTP status
 
 
 def deleting_vpc(**status: Any) -> ObjectUnderTest:
@@ -34,9 +34,9 @@ def deleting_vpc(**status: Any) -> ObjectUnderTest:
 
 
 def after_a_failed_lookup(item: ObjectUnderTest) -> ObjectUnderTest:
-    """Returns the object with the status that a pass with a failed lookup writes."""
+    """Returns the object with the status after a failed lookup. A *situation* has all facts that decide the step."""
     observation = Observation(ResourceState.UNREACHABLE, None, CLOUD_UNAVAILABLE)
-    situation = classify_situation(item.context(), observation, Diff(), (), Dependents())
+    situation = classify_situation(item.context(), observation, Diff(), (), Dependents())  # no changes or violations
     assert decide(situation) is Step.WAIT
     ctx = replace(item.assessment(situation), observation=observation)  # the state of the pass
     reply = build_reply(Step.WAIT, ctx, Done(), NOW)  # `Done()` is the outcome of a step without a failure
