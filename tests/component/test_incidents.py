@@ -29,7 +29,6 @@ def chart_with_version(number: str, **templates: str) -> Object:
 
 
 async def add_pod(user: AppUser, owner: Object, status: Object, labels: Object | None = None, **spec: object) -> None:
-    """Creates the Pod `pod-0` with this owner and status."""
     reference = {name: owner[name] for name in ("apiVersion", "kind")}
     reference |= {name: owner["metadata"][name] for name in ("name", "uid")}
     meta = {"name": "pod-0", "ownerReferences": [reference], "labels": labels or {}}
@@ -50,11 +49,11 @@ async def test_the_history_names_the_chart_and_the_changed_keys_but_not_their_va
         await user.patch("Component", "app", {"spec": {"suspend": None}})
         await user.until_status("Ready")
     text = await Commands(user)("component history app")
-    assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]  # the rows below the head
+    assert ["shop-1.1.0" in row for row in text.splitlines()[1:]] == [True, False]  # the rows below the header
     changes = "values: from Secret default/extra, image.tag; changed: ConfigMap/a"
     assert in_one_line(text).endswith(f"shop-1.2.0 1 in use {changes}")  # 1 is the number of objects
     assert "-word" not in json.dumps(await user.status())
-    for item in await history_secrets(user):  # an older operator fails at any other key
+    for item in await history_secrets(user):  # an older operator cannot read a revision with other keys
         content = json.loads(zlib.decompress(b64decode(item["data"]["manifests"])))
         assert content.keys() - {"secrets"} == {"objects", "crds", "namespace"}
 

@@ -27,8 +27,7 @@ async def test_an_idle_replica_reports_the_same_components_and_drops_deleted_one
     await user.until_status("Processing", "Deployment")
     for host in (HOOKS, "idle.test"):
         metrics = await scrape(cluster, host)
-        # One series for each state.
-        assert sorted(metric_values(metrics, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]
+        assert sorted(metric_values(metrics, "component_state", name="app")) == [0, 0, 0, 0, 0, 1]  # one per state
         assert metric_values(metrics, "component_state", name="app", namespace="default", state="Processing") == [1]
         assert metric_values(metrics, "runtime_dependents_total", name="app") == [2]
         assert metric_values(metrics, "unready_dependents_total", name="app") == [1]
@@ -51,7 +50,7 @@ async def test_scrapes_share_one_list_of_components_and_show_no_old_state_if_it_
     for metrics in await asyncio.gather(*(scrape(cluster) for _ in range(3))):
         assert metric_values(metrics, "listing_success") == [1]
         assert sum(metric_values(metrics, "runtime_requests_total")) == len(cluster.requests) == before + 1
-    cluster.net.cut(KUBE_FOR_HOOKS)
+    cluster.net.cut(KUBE_FOR_HOOKS)  # the operator can no longer reach Kubernetes
     await asyncio.sleep(LISTING_TTL)
     metrics = await scrape(cluster)
     assert (metric_values(metrics, "listing_success"), metric_values(metrics, "component_state")) == ([0], [])
@@ -75,7 +74,6 @@ async def test_page_dashboard_and_alerts_name_only_metrics_and_labels_that_exist
         ]
 
     rows = re.findall(r"\n\| `(component_\w+)` \| (\w+) \|(.*?)\|", METRICS_PAGE.read_text())
-    # `le` is the bound of a histogram's bucket.
     assert {name: (kind, set(re.findall(r"\w+", labels))) for name, kind, labels in rows} == {
         item.samples[0].name.removesuffix("_bucket"): (item.type, set(item.samples[0].labels) - {"le"})
         for item in metrics

@@ -120,7 +120,7 @@ async def test_a_crd_is_read_in_full_only_when_it_has_changed(cluster, user) -> 
 
 
 @pytest.mark.parametrize(
-    # `expected` has the number of all lists, and of those that select by name.
+    # Up to MAX_LISTS_BY_NAME objects get one list each. `expected` counts all lists, and those that select by name.
     ("count", "expected"),
     [(MAX_LISTS_BY_NAME, (MAX_LISTS_BY_NAME,) * 2), (MAX_LISTS_BY_NAME + 1, (1, 0))],
 )
@@ -210,7 +210,7 @@ async def test_a_replica_that_has_missed_the_creation_still_finds_the_object(clu
     item = mark_unneeded(Item.model_validate(await user.inventory_entry("a")), cluster.clock.now())  # to be deleted
     label = (await user.live("ConfigMap", "a"))["metadata"]["labels"][OWNER_ID]
     served = await cluster.objects.resources(cluster.deadline())  # the kinds that the API server serves
-    live = await read_live_objects(  # `absent` is what the replica remembers
+    live = await read_live_objects(  # `absent`: objects that the replica has just seen missing
         [item], {}, OwnerId(text="", label=label), served, cluster.objects, cluster.deadline(), absent={item.key}
     )
     assert item.key in live
@@ -245,7 +245,7 @@ async def test_an_object_that_was_not_created_recently_is_pruned_without_a_wait(
 
 
 async def test_an_object_with_another_owner_label_is_not_created_again(cluster, user) -> None:
-    """A needless create could arrive after its deletion."""
+    """The inventory says that the object is still to be applied. A needless create could arrive after its deletion."""
     await user.install(config_map("a"))
     item = Item.model_validate(await user.inventory_entry("a") | {"phase": "ScheduledForApplication"})
     served = await cluster.objects.resources(cluster.deadline())

@@ -1,7 +1,8 @@
 """Tests the history of a Component, and rollbacks after a failed upgrade or on request.
 
 `version_manifests("2")` has the ConfigMap `a` with the text "2", the ConfigMap `only-2`, and the Deployment `web`.
-`WITH_QUICK_ROLLBACK` stores three revisions, and lets an upgrade time out after 20 seconds.
+`takes` is the time until `web` is ready. `deploy_versions` deploys versions 1 to `count` with `WITH_QUICK_ROLLBACK`,
+which stores three revisions. Waits of 700 s or more are longer than the default requeue interval.
 """
 
 from __future__ import annotations
@@ -15,8 +16,8 @@ import pytest
 
 from hooks.cli.shared.object_client import CommandError
 from hooks.component.controllers.stores import revisions
-from hooks.component.controllers.stores.revisions import SECRET_TYPE
-from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK
+from hooks.component.controllers.stores.revisions import SECRET_TYPE  # of the Secrets that store revisions
+from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK  # names of annotations
 from tests.support.component.app import AppUser, confirm_as_advised, deployment, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.faults import is_write, refuse, restart_operator_after
@@ -55,7 +56,7 @@ async def test_an_upgrade_that_times_out_is_undone_until_the_next_change(user) -
     assert "Not finished within 20s. Deployment default/web is not ready" in message
     assert (await config_map_text(user), await user.get("ConfigMap", "only-2")) == ("1", None)
     await user.delete("ConfigMap", "only-1")
-    await user.until_live("ConfigMap", "only-1", within=700)  # the next regular pass
+    await user.until_live("ConfigMap", "only-1", within=700)
     await user.until_status("Error/RolledBack", within=1)
     await user.set_manifests(*version_manifests("3"))
     await user.until_ready(revision=3)
@@ -96,10 +97,10 @@ async def test_a_failed_hook_is_tried_again_and_the_old_chart_runs_its_rollback_
     await user.install_files(files("1"), rollback={"history": 3, "retries": 2})
     await user.deploy_files(files("2"), rollback={"history": 3, "retries": 2})
     assert "the post-upgrade hook Job default/check failed" in (await until_rolled_back(user)).replace("The", "the")
-    # The first attempt and two retries.
+    # `runs.take_started()` returns the Jobs started since its last call. `check` runs once, and is retried twice.
     assert (runs.take_started(), await config_map_text(user)) == (["check"] * 3 + ["before-1", "after-1"], "1")
     await user.remove()
-    assert runs.take_started() == ["end-1"]  # the Jobs that have started since the last call
+    assert runs.take_started() == ["end-1"]
 
 
 async def test_a_namespace_that_is_missing_for_a_short_time_does_not_fail_the_upgrade(user) -> None:
@@ -153,7 +154,7 @@ async def test_a_rollback_asks_before_it_deletes_data_and_keeps_adopted_and_orph
     message = await until_rolled_back(user)
     assert "PersistentVolumeClaim/default/new@" in message  # it asks for a confirmation to delete this PVC
     assert "theirs" not in message
-    await confirm_as_advised(user, message)
+    await confirm_as_advised(user, message)  # sets the annotation that the message names
     await user.until_gone("PersistentVolumeClaim", "new")
     await until_rolled_back(user)
     assert await config_map_text(user) == "1"
@@ -187,7 +188,7 @@ async def test_a_requested_rollback_needs_no_source_and_lasts_until_it_is_withdr
     await start_new_revision(user)
     await asyncio.sleep(60)
     await until_rolled_back(user, to=2, state="Pending")
-    await request_rollback(user, value=None)  # removes the request
+    await request_rollback(user, value=None)
     await user.until_status("Ready")
     assert await config_map_text(user) == "3"
 
@@ -220,7 +221,7 @@ async def test_a_rollback_request_on_a_new_component_is_ignored(user) -> None:
         component("app", **WITH_QUICK_ROLLBACK) | {"metadata": {"name": "app", "annotations": {ROLLBACK: "1"}}}
     )
     await user.until_ready()
-    await asyncio.sleep(700)  # longer than the default requeue interval
+    await asyncio.sleep(700)
     await user.until_ready(within=0)
 
 
@@ -231,7 +232,7 @@ async def test_a_corrupted_history_secret_is_never_applied_and_is_written_again(
 
     await deploy_versions(user, count=1)
     await corrupt_history()
-    await asyncio.sleep(700)  # longer than the default requeue interval
+    await asyncio.sleep(700)
     [item] = await history_secrets(user)
     assert len(item["data"]["manifests"]) > 100  # the manifests are back
     await corrupt_history()
@@ -246,7 +247,7 @@ async def test_a_changed_lookup_result_updates_the_stored_revision(user) -> None
     await user.apply(config_map("given", text="first"))
     await user.install_files(chart(a=copy), **WITH_QUICK_ROLLBACK)
     await user.apply(config_map("given", text="second"))
-    await asyncio.sleep(700)  # longer than the default requeue interval
+    await asyncio.sleep(700)
     await user.deploy_files(chart(a=config_map("a"), web=deployment("web")), **WITH_QUICK_ROLLBACK)
     await until_rolled_back(user)
     assert await config_map_text(user) == "second"
@@ -278,7 +279,6 @@ async def test_the_history_is_deleted_when_it_is_switched_off_and_with_an_orphan
 
 
 PASSWORD = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {word: '%d-{{ randAlphaNum 8 }}'}\n"
-"""A Secret with a generated password after the prefix `%d`."""
 
 
 @pytest.mark.parametrize("is_chart", [True, False])
@@ -369,7 +369,7 @@ async def test_an_upgrade_that_has_changed_nothing_continues_when_its_ownership_
     await user.install(*version_manifests("1"), moved_away, **WITH_QUICK_ROLLBACK)
     await user.set_manifests(*version_manifests("2"), moved_away, config_map("theirs"))
     await asyncio.sleep(100)
-    await user.until_status("Error/Error", "theirs", within=0)  # state/reason
+    await user.until_status("Error/Error", "theirs", within=0)
     await user.delete("Component", "other")
     await user.until_ready(revision=2, within=ROLLBACK_TIMEOUT)
 
@@ -440,7 +440,7 @@ async def test_a_failed_write_or_deletion_of_a_history_secret_is_retried(cluster
     await asyncio.sleep(30)
     assert await stored_revisions(user) == [1, 2]
     deleting.remove()
-    await asyncio.sleep(700)  # longer than the default requeue interval
+    await asyncio.sleep(700)
     assert (await stored_revisions(user), len(await history_secrets(user))) == ([2], 1)
 
 
@@ -466,7 +466,7 @@ async def test_no_rollback_follows_a_first_installation_a_later_outage_or_an_upg
     await user.mark_deployment_ready("web")
     await user.until_status("Ready")
     await user.set_status("Deployment", "web", availableReplicas=0)
-    await asyncio.sleep(800)  # longer than the default requeue interval
+    await asyncio.sleep(800)
     await user.until_status("Error/Timeout", within=0)
     assert (await user.status())["operation"]["type"] == "Upgrade"
 

@@ -50,7 +50,6 @@ UNUSUAL_SPECS = (
     {"sourceRef": {"blueprint": {"name": "x"}, "fluxBucket": None}},
     {"sourceRef": {"httpRepository": {"url": "https://example.org/a.tar.gz"}}},
 )
-"""Specs that are unusual, but valid."""
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
@@ -94,7 +93,6 @@ async def test_the_scenarios_that_depend_on_the_api_server_and_its_garbage_colle
 
 
 async def test_the_crds_accept_all_valid_objects(cluster: ControlPlane) -> None:
-    """The API server reports unknown fields, because the validation is strict."""
     samples = [(kind.names["plural"], sample) for kind in served_kinds() for sample in kind.samples.values()]
     odd = [("components", component(f"odd-{number}", **spec)) for number, spec in enumerate(UNUSUAL_SPECS)]
     async with cluster.client() as kube:
@@ -151,7 +149,7 @@ async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(
     async with real_components(cluster, tmp_path, router.with_default) as user, kubelet(cluster):
         async with router.killing("default", seed=1) as killed:
             await run_concurrently(user, scenarios_daily.SCENARIOS)
-    assert killed.kills > 10  # the kills really happened
+    assert killed.kills > 10
 
 
 async def test_the_events_of_a_component_and_its_objects_are_accepted(cluster: ControlPlane, tmp_path: Path) -> None:

@@ -16,7 +16,6 @@ BASE_URL = "https://hooks.test:8443"
 
 
 def run_controllers(capsys, *args):
-    """Returns the printed CompositeControllers, and the printed ClusterRoles."""
     assert main(["controllers", *args]) == 0
     items = list(yaml.safe_load_all(capsys.readouterr().out))
     return tuple([item for item in items if item["kind"] == kind] for kind in ("CompositeController", "ClusterRole"))
@@ -45,7 +44,7 @@ def test_every_hook_has_ca_token_and_client_certificate(capsys, ca):
         plural = controller["spec"]["parentResource"]["resource"]
         webhook = hook["webhook"]
         assert webhook["url"] == f"{BASE_URL}/v2/{plural}/{name}?edition=2%20a"
-        assert webhook_url(hook) == f"{BASE_URL}/v2/{plural}/{name}"
+        assert webhook_url(hook) == f"{BASE_URL}/v2/{plural}/{name}"  # as `doctor` reads it, without the query
         assert webhook["caBundle"] == {"inline": ca.read_text()}
         secret = {"namespace": "aruba-system", "name": "hook-token", "key": "token"}
         assert webhook["authorization"] == {"type": "Bearer", "secretRef": secret}

@@ -69,6 +69,7 @@ def fill_placeholders(template, *words):
 
 
 def render(template):
+    """Renders the template with Helm's engine. A `Dialect` supplies the operator's template functions."""
     files = {path: text.encode() for path, text in chart(a=template).items()}
     output = engine().render(files, {"ours": "value"}, {}, Dialect(build_render_job({}), RenderContext({})), str)
     return output["templates/a.yaml"]  # `chart(a=...)` makes this file

@@ -1,4 +1,4 @@
-"""When `make release` stops. tests/e2e/test_release.py builds a release and uses it."""
+"""The errors that stop `make release`. tests/e2e/test_release.py builds a release and uses it."""
 
 from __future__ import annotations
 

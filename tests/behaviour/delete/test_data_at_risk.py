@@ -31,7 +31,7 @@ async def test_the_deletion_of_a_volume_waits_while_backups_cannot_be_listed() -
         await kinds.create_subject(system, "BlockStorage")
         await system.inject_faults({"match": {"method": "GET", "path": "/backups$"}, "then": {"status": 503}})
         await delete(system, VOLUME)
-        await assert_nothing_is_deleted(system)
+        await assert_nothing_is_deleted(system)  # the cloud has received no DELETE after 45 s
         await system.admin("DELETE", "faults")
         await until_objects_are_gone(system, VOLUME)
 
@@ -42,7 +42,7 @@ async def test_a_volume_with_a_blocked_deletion_and_an_invalid_policy_has_a_stab
         await system.apply_until_active(*kinds.prerequisites("Backup"), backup("kept", delete_policy="orphan"))
         await system.annotate(*VOLUME, on_external_delete="misspelt")
         await delete(system, ("Backup", "kept"), VOLUME)
-        await until_reason_message(system, "BlockStorage", "BackupsExist")
+        await until_reason_message(system, "BlockStorage", "BackupsExist")  # backups may be lost with the volume
         await asyncio.sleep(10)
         before = await system.get(*VOLUME)
         await asyncio.sleep(120)
@@ -81,7 +81,7 @@ async def test_the_deletion_of_a_backup_waits_for_the_later_incremental_backups(
         expected = ["full-1", "full-2", "incremental-1", "incremental-2", "incremental-3"]
         assert await backup_names_in_cloud(system) == expected
         await delete(system, ("Project", "shop"))
-        await system.until(system.all_gone, within=90)  # no object of the operator is left
+        await system.until(system.all_gone, within=90)
 
 
 @pytest.mark.kinds(*schedules.KINDS)
@@ -91,7 +91,7 @@ async def test_a_schedule_keeps_the_backup_that_an_incremental_backup_builds_on(
         await schedules.run_on_july_days(system, 2)  # the nightly backup of 2 July
         await system.apply_until_active(backup("changes", type_="Incremental"))
         await schedules.run_on_july_days(system, 3, 4)
-        expected = ["changes", *schedules.copy_names_of_days(2, 4)]
+        expected = ["changes", *schedules.copy_names_of_days(2, 4)]  # the Backups of 2 and 4 July
         assert await schedules.copy_names(system) == await backup_names_in_cloud(system) == expected
         assert "used by Backup default/changes" in (await schedules.reason_and_message(system))[1]
         assert await system.all_active()
@@ -101,7 +101,7 @@ async def test_a_schedule_keeps_the_backup_that_an_incremental_backup_builds_on(
 async def test_the_deletion_of_a_registry_waits_while_its_volume_has_a_protected_snapshot() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, REGISTRY[0])
-        spec = {"volumeReference": ref("registry")}
+        spec = {"volumeReference": ref("registry")}  # the volume of the registry
         await system.apply_until_active(cloud_object("Snapshot", "shop", spec, deletion_protection="true"))
         await system.delete(*REGISTRY)
         message = await until_reason_message(system, REGISTRY[0], "DeletionBlocked")
@@ -131,7 +131,7 @@ async def test_a_restore_names_the_other_databases_and_needs_the_consent_of_thos
         message = await restores.until_object_has_reason(system, "ConsentMissing")
         assert "other databases untouched: 'ledger', 'scratch'" in message
         for name in ("shop", "ledger"):
-            await system.annotate("DBaaSDatabase", name, allow_restore="undo")
+            await system.annotate("DBaaSDatabase", name, allow_restore="undo")  # consent to that restore, by its name
         await asyncio.sleep(45)
         message = await restores.until_object_has_reason(system, "ConsentMissing")
         uid = (await system.get("DBaaSRestore", "undo"))["metadata"]["uid"]

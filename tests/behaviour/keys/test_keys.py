@@ -37,7 +37,7 @@ async def test_the_name_of_a_key_has_the_owner_tag_and_a_renamed_key_is_still_ma
         assert re.fullmatch("shop-k8s-[a-z2-7]{16}", post["requestBody"]["name"])  # the name and the owner tag
         await system.admin("POST", f"resources/{key}", {"metadata": {"name": "renamed", "tags": []}})
         foreign = await create_in_console(system, "KMSKey")
-        await system.clock.sleep(400)  # longer than the setting listing-age (300 s)
+        await system.clock.sleep(400)
         assert await kinds.has_ready_reason(system, "KMSKey", "Available")
         await delete_subject(system, "KMSKey")
         assert [row["id"] for row in await system.resources("KMSKey")] == [foreign["id"]]
@@ -79,7 +79,7 @@ async def test_a_key_without_an_object_blocks_the_deletion_of_its_kms_whatever_t
         await system.delete("Project", "shop")
         assert "'theirs'" in await until_reason_message(system, "Project", "KeysExist")
         await system.admin("DELETE", f"resources/{foreign['id']}")
-        await until_all_deleted(system)  # waits for `all_gone` (no objects), then checks the cloud for leftovers
+        await until_all_deleted(system)
         await assert_no_rejected_writes(system)  # the cloud has rejected none
 
 
@@ -127,7 +127,7 @@ async def test_a_wrong_404_does_not_hide_that_the_cloud_has_ignored_a_delete() -
 
 async def test_a_kms_whose_purchase_fails_is_reported_and_not_created_again() -> None:
     async with running_system() as system:
-        await system.set_quirks(kmsOrderFails=True)
+        await system.set_quirks(kmsOrderFails=True)  # a new KMS fails, with the cloud's reason "Ecommerce"
         await system.apply(*kms_with_key_and_kmip())
         assert "Failed: Ecommerce" in await until_reason_message(system, "KMS", "CloudFailed")
         await system.clock.sleep(400)
@@ -204,11 +204,11 @@ async def test_plan_and_import_cover_key_stores_and_registries() -> None:
 
 
 async def test_the_probe_reports_the_shape_of_keys_without_their_names(tmp_path) -> None:
-    cloud, parents = ProbedCloud(tmp_path), {}
+    cloud, parents = ProbedCloud(tmp_path), {}  # a simulated account for the command `probe`
     for kind in ("Project", "KMS", "KMSKey", "KMIP"):
         response = await cloud.http.post(f"{ADMIN_PATH}/resources", json={"kind": kind, "name": "hush-hush", **parents})
         parents = {"projectId": response.json()["projectId"]}
-    assert (await cloud.probe(), cloud.writes) == (0, [])  # the command `probe` exits with 0
+    assert (await cloud.probe(), cloud.writes) == (0, [])  # the exit code, and the writes to the cloud
     report = cloud.report.read_text()
     assert json.loads(report)["responses"].keys() >= {"get KMS", "get KMSKey", "list KMIP"}
     assert not re.search("hush|[0-9a-f]{14}", report)  # no name and no ID

@@ -59,7 +59,7 @@ async def test_a_failed_registry_that_survives_its_deletion_is_reported() -> Non
         assert await kinds.deleted_paths(system, "BlockStorage") == []
         await system.set_quirks(registryFails=False)
         await system.until(system.all_gone, within=600, every=1)
-        await until_all_deleted(system)  # also checks the cloud for leftovers and duplicates
+        await until_all_deleted(system)
 
 
 def prerequisites_without_rules() -> list[kinds.Object]:

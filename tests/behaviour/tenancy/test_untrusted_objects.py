@@ -1,4 +1,8 @@
-"""Tests that an object in another Namespace affects a resource only if it has a permitted reference and a resource."""
+"""Tests that an object in another Namespace affects a resource only if it has a permitted reference and a resource.
+
+With the reference policy `granted`, a target's Namespace must list the referring Namespace in `allow-references-from`.
+With the adoption scope `namespace`, a Namespace may adopt only in the projects that its `allow-adoption-in` lists.
+"""
 
 from __future__ import annotations
 
@@ -64,7 +68,6 @@ async def test_a_server_that_was_never_created_does_not_use_an_elastic_ip() -> N
 
 
 async def assert_unused(system: System) -> None:
-    """Checks that the ElasticIP names no user and can be deleted."""
     assert "arubacloud.com/used-by" not in (await kinds.live_subject(system, "ElasticIP"))["metadata"]["annotations"]
     await delete_subject(system, "ElasticIP")
 
@@ -99,7 +102,7 @@ async def test_the_status_names_the_project_in_which_the_resource_was_seen() -> 
         before = await kinds.live_subject(system, "VPC")
         own, path = before["status"]["projectID"], before["metadata"]["annotations"]["arubacloud.com/resource-path"]
         other = (await system.admin("POST", "resources", {"kind": "Project", "name": "payments"}))["id"]
-        await asyncio.sleep(70)  # longer than the setting propagation-window (60 s)
+        await asyncio.sleep(70)
         await annotate_subject(system, "VPC", resource_path=path.replace(own, other), on_external_delete="report")
         assert (await until_subject_has_reason(system, "VPC", "ExternallyDeleted"))["status"]["projectID"] == other
         await system.patch("VPC", "shop", annotations_patch(resource_path=path) | {"spec": {"tenant": OTHER_TENANT}})
@@ -132,7 +135,7 @@ async def test_forged_annotations_block_an_adoption_only_if_their_namespace_may_
         await system.annotate("Namespace", UNTRUSTED, allow_adoption_in=allowed)
         await system.annotate("Namespace", "default", allow_adoption_in=project)
         await asyncio.sleep(2)
-        await system.apply(with_resource_id(kinds.subject("Project"), project))
+        await system.apply(with_resource_id(kinds.subject("Project"), project))  # asks to adopt this resource
         await until_subject_has_reason(system, "Project", reason)
 
 

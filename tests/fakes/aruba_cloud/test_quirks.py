@@ -51,7 +51,7 @@ async def post(cloud: CloudClient, path: str, properties: dict[str, Any], name: 
     ],
 )
 async def test_the_linked_resources_of_a_server_may_be_incomplete(quirk: str, expected: Any) -> None:
-    cloud, project = await project_with_server(serverLinks=quirk)
+    cloud, project = await project_with_server(serverLinks=quirk)  # the default links are group, ip and boot
     assert linked_names(project, await properties_of(cloud, project["server"])) == expected
 
 
@@ -101,7 +101,7 @@ async def test_quirks_restrict_backups_and_delete_them_with_their_volume() -> No
     assert (await post(cloud, path, source | {"type": "Incremental"})).status_code == 201
     await cloud.set_quirks(volumeTakesBackups=True)  # backups are deleted with their volume
     await cloud.call("DELETE", project["data"])
-    await cloud.finish_transitions()
+    await cloud.finish_transitions()  # waits until the cloud has finished the deletion
     assert (await cloud.get(path))["values"] == []
 
 

@@ -25,7 +25,7 @@ async def test_a_watch_without_a_version_starts_with_the_existing_objects(client
         assert type_and_name(await watch.next()) == ("ADDED", "one")
         await create_widget(client, "two")
         assert type_and_name(await watch.next()) == ("ADDED", "two")
-        await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 11}})
+        await merge_patch(client, WIDGET_PATH, {"spec": {"sizeGB": 11}})  # the path of the Widget "one"
         assert type_and_name(await watch.next()) == ("MODIFIED", "one")
         await client.delete(WIDGET_PATH)
         assert type_and_name(await watch.next()) == ("DELETED", "one")

@@ -36,6 +36,7 @@ def chart(request, tmp_path_factory):
     ],
 )
 def test_every_pod_gets_the_selected_image(chart, values, expected):
+    """`HOOK_TOKEN` and `API_KEY` are values that name the Secrets of the webhooks' token and of the cloud's key."""
     required = HOOK_TOKEN | API_KEY if chart.name == "aruba-cloud-operator" else HOOK_TOKEN
     found = [item for item in render(required | values, chart=chart) if item["kind"] in ("Deployment", "Job", "Pod")]
     pods = [item["spec"].get("template", item)["spec"] for item in found]

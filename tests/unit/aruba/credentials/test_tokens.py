@@ -30,11 +30,9 @@ async def test_a_clock_jump_does_not_change_the_lifetime_of_a_token(jump: timede
 
 
 class FakeVault:
-    """A fake Vault with one credential for all tenants; `reads` counts the lookups."""
-
     def __init__(self, credential: Credential) -> None:
         self.credentials = credential
-        self.reads = 0
+        self.reads = 0  # the number of lookups
 
     def look_up(self, tenant: str) -> VaultLookup:
         self.reads += 1
@@ -47,9 +45,10 @@ async def look_up_without_thread(look_up, tenant):
 
 @pytest.mark.field_case(79)
 async def test_after_a_401_one_lookup_and_one_token_request_suffice() -> None:
-    """100 requests are in flight when the credential is replaced. None of them fails."""
+    """100 requests are in flight when the credential is replaced. None fails. `keycloak` is the login server."""
     harness, vault = CloudHarness(), FakeVault(Credential("id-1", "secret-1"))
     cloud = harness.new_client(TenantCredentialCache(vault.look_up, CacheAges, harness.clock, look_up_without_thread))
+    # `CacheAges` has the default cache lifetimes, t-100 is a tenant, and `CREATE` is the POST of a VPC.
     assert await cloud.write("t-100", CREATE, harness.deadline()) == Live({})  # success, with an empty body
     await asyncio.sleep(REJECTED_BACKOFF)  # the shortest time between Vault lookups that a 401 causes
     vault.credentials, harness.keycloak.clients = Credential("id-2", "secret-2"), {"id-2": "secret-2"}
