@@ -1,4 +1,4 @@
-"""The guides that concern both operators, with the platform example and the real kubectl, in virtual time."""
+"""Runs the guides for both operators. The "platform" is a demo Component with a cluster, a database and an app."""
 
 from __future__ import annotations
 
@@ -91,7 +91,7 @@ async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
             assert await old.system.objects() == []
 
     async with successor_of(old) as new:
-        await run_linked_sections(new, RESTORE_TEXT, without="-f passwords.yaml")
+        await run_linked_sections(new, RESTORE_TEXT, without="-f passwords.yaml")  # those Secrets are restored already
         await reapply(new)
         assert await state(new) == before
 
@@ -99,7 +99,7 @@ async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
 @pytest.mark.sample(0)
 async def test_a_reapply_keeps_a_changed_password_although_the_manifests_contain_its_secret() -> None:
     (annotation,) = re.findall(r"```yaml\n(.*)\n```", (REPO_ROOT / "docs/cloud/with-gitops.md").read_text())
-    async with running_platform() as platform:
+    async with running_platform() as platform:  # `annotation` is Flux's `ssa: IfNotPresent`
         await platform.new_cluster()
         await platform.user.apply(re.sub(r"\S+/reconcile-policy: once", annotation, MANIFESTS.read_text()))
         await platform.until_ready()

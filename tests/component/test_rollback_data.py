@@ -66,7 +66,7 @@ async def test_the_rollback_of_a_parent_keeps_the_pvcs_and_replicas_of_its_child
     preview = await Commands(user)("component rollback app --no-wait")
     assert ("its data is kept" if as_child is in_spec else "keep their data") in preview
     await until_applied(user, version=0)
-    await until_rolled_back(user, state="Pending")
+    await until_rolled_back(user, state="Pending")  # a requested rollback is Pending, an automatic one is an Error
     assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (4, "2Gi")
     # The message asks for a confirmation to delete this PVC, which it names as kind/namespace/name@end-of-UID.
     await user.until_state("Ready", "db", "PersistentVolumeClaim/default/new@")
@@ -106,5 +106,5 @@ async def test_withdrawing_a_rollback_prunes_a_pvc_that_it_brought_back_only_aft
     await request_rollback(user, value=None)  # removes the request
     message = await user.until_status("Ready", "PersistentVolumeClaim/default/files@")
     assert await user.get("ConfigMap", "old") is None
-    await confirm_as_advised(user, message)
+    await confirm_as_advised(user, message)  # sets the annotation that the message advises
     await user.until_gone(PVC, "files")

@@ -49,7 +49,7 @@ async def test_files_move_into_the_secret_stay_there_and_move_back_only_on_reque
     assert (await live_password(user), "warning" in capsys.readouterr().err) == ("second-made-up", False)
     await asyncio.sleep(130)  # unused BlueprintVersions are deleted after a grace period of a minute
     assert "made-up" not in await text_readable_by_viewers(user)
-    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.annotate("Component", "app", {ROLLBACK: "1"})  # requests a rollback to revision 1
     await user.until_status("Pending/RolledBack")
     assert await live_password(user) == "first-made-up"
     assert await deploy(user, files_with("third-made-up"), "--no-secret-files") == 0
@@ -95,8 +95,8 @@ async def test_another_namespace_cannot_use_the_secret_and_it_is_deleted_with_th
 
 async def test_neither_a_plan_nor_a_message_shows_the_content_of_secret_files(user):
     bundle = build_bundle("app", files_with("made-up"), values={}, secret_paths=["db.yaml"])
-    output = await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))  # has a verb per object
-    assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)
+    output = await plan(user, bundle.secret(namespace=None), *bundle.objects(namespace=None))
+    assert (output.verbs, "made-up" in output.text) == ({"a": "create", "db": "create"}, False)  # planned actions
     failing = {".env": "TOKEN=made-up-token", "b.yaml": '{{ fail (readFile ".env" | toString) }}'}
     assert await deploy(user, files_with("made-up", **failing), "--secret-files") == 1
     assert "(hidden)" in await user.message()

@@ -78,7 +78,7 @@ async def test_a_refused_cross_namespace_reference_neither_reveals_changes_nor_b
         await user.set_manifests(config_map("b"))
         await user.until_ready(revision=2)
         await user.delete("Component", "own")
-        await user.remove()
+        await user.remove()  # deletes `app` and its Blueprint
         assert await labels(cluster, "listener", "team-a") == forged
         assert not [path for _, path in cluster.requests if path.endswith("v1alpha1/components")]
 
@@ -165,7 +165,7 @@ async def test_a_conflict_reveals_a_missing_owner_only_if_a_dependency_could_rev
 
 
 def enforce_operator_rbac(cluster: ComponentSystem) -> list[str]:
-    """Lets the API server authorize the webhooks as their ServiceAccount. Returns the list that gets each 403."""
+    """Lets the API server authorize the webhooks as their ServiceAccount. Returns a list that records each 403."""
     refused = list[str]()
 
     async def authorizing(app, scope, receive, send) -> None:

@@ -26,7 +26,7 @@ NO_CHANGES, ERROR, CHANGES = 0, 1, 2  # the exit codes of `plan --detailed-exitc
 @pytest.mark.sample(3)
 async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_system(cluster, tmp_path) as system:
-        await run_and_check_scenario(system, name)  # runs it, and compares with results.json
+        await run_and_check_scenario(system, name)  # compares the outcome with results.json
 
 
 @pytest.mark.sample(0)

@@ -108,7 +108,7 @@ async def _check_tenant_policy(kube: AsyncClient) -> None:
 
 
 async def _check_deletion_policies(kube: AsyncClient) -> None:
-    """Each policy refuses the deletion that it is about, and no other."""
+    """Checks that each policy refuses only its own case, with the Project that `_check_tenant_policy` created."""
     url = f"{API}/namespaces/team-blue/projects/mine"
     for changes, options, message in REFUSED_DELETIONS:
         await merge_patch(kube, url, {"metadata": {"annotations": changes}})

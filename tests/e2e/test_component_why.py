@@ -63,7 +63,7 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
         workload("Job", "run", {"backoffLimit": 0}, restartPolicy="Never"),
         config_map("text"),
     )
-    wanted = {
+    wanted = {  # for each root cause, without the suffix of a generated name: texts that `why` must show
         "Pod/image": (states.NO_IMAGE, "2 more Pods are in this state"),
         "Pod/crash": ("exit code 137 (OOMKilled)", "kubectl logs pod/crash-0 -n why -c main --previous"),
         "Secret/absent": ("NotFound",),
@@ -96,5 +96,5 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
         assert (await user.live("ConfigMap", "text", "why"))["data"] == {"text": "hello"}
         assert "(Suspended)" in await kubectl("component suspend app")
         assert "is Processing" in await kubectl("component resume app")
-        await user.remove()
+        await user.remove()  # deletes the Component and its Blueprint
         await user.delete("Namespace", "why")

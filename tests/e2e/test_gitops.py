@@ -46,7 +46,6 @@ class KubectlUser:
         self._flags = (f"--kubeconfig={system.cluster.admin}", f"--cache-dir={folder / 'cache'}")
 
     async def kubectl(self, *arguments: str) -> tuple[int, str]:
-        """Returns the exit code and the output."""
         command = KUBECTL, *arguments, f"--filename={self.file}", *self._flags
         result = await run_program(*command, env={"PATH": os.environ["PATH"]})
         return result.returncode, result.stdout + result.stderr
@@ -159,5 +158,5 @@ def _check_health_of_each_write(events: list[Event]) -> None:
     assert sorted(sequence, key=["InProgress", "Current"].index) == sequence, "once Current it stays so"
     for event, (result, _) in zip(events, results, strict=True):
         found, message = health(event.item), (event.item.get("status") or {}).get("message", "")
-        assert found.status == ARGO_HEALTH[result], event
+        assert found.status == ARGO_HEALTH[result], event  # Argo CD's health for that result of kstatus
         assert found.message == message or found.message.startswith("Waiting ")

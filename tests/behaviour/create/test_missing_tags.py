@@ -50,7 +50,7 @@ async def test_a_resource_without_a_tag_is_owned_if_the_cloud_confirmed_its_crea
         await asyncio.sleep(700)  # more than twice the setting listing-age (300 s)
         status = await subject_status(system, kind)
         assert await is_up_to_date(system, kind)
-        assert (status["origin"], status["hiddenFields"]) == ("Created", ["tags"])  # accepted, but not shown
+        assert (status["origin"], status["hiddenFields"]) == ("Created", ["tags"])  # the cloud hides them
         assert (len(await kinds.create_requests(system, kind)), await system.calls(method="PUT")) == (1, [])
         await system.delete("Project", "shop")
         await until_all_deleted(system, within=300)
@@ -95,7 +95,7 @@ async def test_a_rule_of_somebody_else_is_not_adopted_after_a_lost_post(delay: i
         await asyncio.sleep(delay)  # after propagation-window (60 s), a rule cannot result from the request
         foreign_id = await create_rule_in_console(system, **properties)
         await system.annotate(RULE, RULE_NAME, suspend=None)
-        await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))
+        await system.until(lambda: kinds.has_ready_reason(system, RULE, "Ambiguous"))  # the rule may be its own, or not
         await system.delete(RULE, RULE_NAME)
         await asyncio.sleep(200)
         assert [rule["id"] for rule in await system.resources(RULE)] == [foreign_id]
@@ -142,7 +142,7 @@ async def test_a_forged_created_id_gives_no_existing_rule_to_a_namespace_that_ma
 async def test_a_rule_is_still_deleted_after_kubectl_replace() -> None:
     async with running_system() as system:
         await kinds.create_subject(system, RULE)
-        assert await system.replace(kinds.subject(RULE)) == 200  # kubectl replace
+        assert await system.replace(kinds.subject(RULE)) == 200
         await asyncio.sleep(100)
         await delete_subject(system, RULE)
         assert await system.resources(RULE) == []

@@ -40,7 +40,7 @@ async def running_with_subject(kind: str, adoption_scope: str = "none") -> Async
 
 
 def successor(kind: str, name: str = "second", **spec: Any) -> Object:
-    """Returns the subject under a new name, with the annotation moved-from."""
+    """Returns the subject under a new name, with the annotation moved-from, which names the old object."""
     return renamed(kinds.subject(kind, **spec), name, moved_from=kinds.name(kind))
 
 
@@ -147,7 +147,7 @@ async def test_a_hand_over_whose_reply_is_lost_is_repeated() -> None:
         async def kill_after_hand_over(app: Any, scope: Any, receive: Any, send: Any) -> None:
             await app(scope, receive, send)
             if not killed.is_set() and REPLACED in (await system.get(RULE, "second"))["metadata"]["annotations"]:
-                system.net.cut(HOOKS)
+                system.net.cut(HOOKS)  # drops the running webhook calls and rejects new ones
                 killed.set()
 
         inject(system.net, KUBE, kill_after_hand_over, matching("PATCH", "/second$"))
@@ -173,7 +173,7 @@ async def test_the_new_object_finds_the_resource_whose_create_response_was_lost(
 @pytest.mark.kinds("CloudServer")
 async def test_a_resize_finishes_after_a_rename_although_the_old_object_still_exists() -> None:
     async with running_server() as (system, old):
-        await resize(system)
+        await resize(system)  # sets NEW_FLAVOR, which replaces the server
         await system.until(lambda: system.calls(method="DELETE"), every=0.01)
         *_, server = stack(flavorName=NEW_FLAVOR, resizePolicy="Replace")  # the server is the last manifest
         await system.apply(renamed(server, "second", moved_from="shop"))

@@ -1,4 +1,4 @@
-"""Tests the tables, partial metadata, discovery and OpenAPI documents that the fake Kubernetes API serves."""
+"""Tables, partial metadata, discovery and OpenAPI of the fake Kubernetes API, for the invented kind Widget."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ ACCEPT_TABLE = {"accept": "application/json;as=Table;v=v1;g=meta.k8s.io,applicat
 
 
 async def test_a_table_shows_the_printer_columns(client):
-    await create_widget(client, sizeGB=7)
+    await create_widget(client, sizeGB=7)  # named "one"; WIDGET_PATH is its path
     status = {"phase": "Active", "conditions": [{"type": "Ready", "status": "True"}]}
     await merge_patch(client, f"{WIDGET_PATH}/status", {"status": status})
     await asyncio.sleep(125)

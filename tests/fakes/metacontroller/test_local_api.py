@@ -19,4 +19,4 @@ async def test_repeated_failures_of_a_webhook_increase_the_count_of_one_event():
         (event,) = (await client.get("/api/v1/namespaces/default/events")).json()["items"]
     assert event["reason"] == "SyncError"
     assert event["count"] == 7  # the attempts that the backoff allows in 0.5 s
-    assert event["involvedObject"]["name"] == "one"
+    assert event["involvedObject"]["name"] == "one"  # the default name in `create_widget`

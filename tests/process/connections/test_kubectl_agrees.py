@@ -18,9 +18,9 @@ pytestmark = pytest.mark.real_time
 class Variant(NamedTuple):
     """One way to connect. `chain` has the server's certificates, and `refusal` a part of our error, if any."""
 
-    config: str = kubeconfig()
+    config: str = kubeconfig()  # a working kubeconfig; its arguments change the cluster and the user
     refusal: str = ""
-    files: Any = ()
+    files: Any = ()  # further files in $DIR, by path
     environ: Any = ()
     chain: tuple[Certificate, ...] = (SERVER,)
 
@@ -176,7 +176,7 @@ async def test_kubectl_agrees(name: str, tmp_path, request) -> None:
         error = station.call_with_kubectl()
         expected = set(station.api.callers)  # the identity that the API server has seen
         assert (bool(error), len(expected)) == ((True, 0) if variant.refusal else (False, 1)), error
-        for lean in (False, True):  # lean: the product's cheaper ApiServerClient, where the kubeconfig allows it
+        for lean in (False, True):  # lean: use our cheaper HTTP client, if the kubeconfig allows it
             message = await station.call(lean=lean)
             assert (variant.refusal in message) if variant.refusal else not message, message
             assert "made-up" not in message  # no message shows a secret

@@ -42,9 +42,9 @@ def test_generated_passwords_survive_a_restore(
     second_cluster.follow_page(PAGE, "2.")
     (step,) = (step for step in steps(PAGE) if step.section.startswith("3."))
     create, fingerprints = step.text.split("\n", 1)  # the first line, and the loop that restores the fingerprints
-    second_cluster.run(f"{create}; {WAIT_UNTIL_ERROR}")
+    second_cluster.run(f"{create}; {WAIT_UNTIL_ERROR}")  # a Component overwrites nothing without its fingerprint
     assert second_cluster.run(GET_PASSWORD) == password
-    second_cluster.run(fingerprints)  # the saved `status.keyFingerprint` of each Component
+    second_cluster.run(fingerprints)  # each saved `status.keyFingerprint` identifies the old random key and UID
     second_cluster.follow_page(PAGE, "4.")
     assert not set(second_cluster.run(GET_UIDS).split()) & set(uids)  # it really is another cluster
     assert second_cluster.run(GET_PASSWORD) == password

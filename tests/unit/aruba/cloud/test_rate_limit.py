@@ -39,7 +39,7 @@ async def test_requests_are_sent_at_the_configured_rate():
 
 
 async def test_requests_far_over_the_limit_fail_at_once_as_busy():
-    harness = CloudHarness(rate=2.0)
+    harness = CloudHarness(rate=2.0)  # `harness.send()` sends CREATE, the POST of a VPC
     before = harness.clock.monotonic()
     responses = await asyncio.gather(*(harness.send() for _ in range(10)))
     refused = [response for response in responses if isinstance(response, Failure)]
@@ -80,7 +80,7 @@ async def test_a_reserved_slot_expires():
 
 async def test_reserve_returns_the_reason_of_a_failure():
     harness = CloudHarness(rate=1.0)
-    harness.credentials = ("", "")
+    harness.credentials = ("", "")  # the client ID and secret
     assert (await harness.cloud.reserve(tenant="t", deadline=harness.deadline())).cause is Cause.CREDENTIALS
     harness.credentials = ("id-1", "secret-1")
     await harness.cloud.reserve(tenant="t", deadline=harness.deadline())
@@ -105,7 +105,7 @@ async def test_the_pause_after_a_429_applies_to_all_calls_to_the_collection(valu
     for paused in (
         await harness.send(),
         await harness.list(since=harness.ago(seconds=0)),
-        await harness.get("v1", since=harness.ago(seconds=0), proof=True),
+        await harness.get("v1", since=harness.ago(seconds=0), proof=True),  # by ID, not from a listing
         await harness.cloud.reserve(tenant="t", deadline=harness.deadline()),
     ):
         assert (paused.cause, paused.sent) == (Cause.THROTTLED, False)
@@ -118,7 +118,7 @@ async def test_the_pause_after_a_429_applies_to_all_calls_to_the_collection(valu
 @pytest.mark.field_case(89)
 async def test_a_pause_does_not_apply_to_other_credentials():
     harness = CloudHarness(lambda request: Reply(429 if request.bearer_token == "token-1" else 200, {}))
-    harness.keycloak.clients = {"a": "sa", "b": "sb"}
+    harness.keycloak.clients = {"a": "sa", "b": "sb"}  # the login server's client IDs and secrets
     cloud = harness.new_client(CredentialsByTenant({"t-100": ("a", "sa"), "t-200": ("b", "sb"), "t-300": ("a", "sa")}))
     assert (await cloud.write("t-100", CREATE, harness.deadline())).cause is Cause.THROTTLED
     assert await cloud.write("t-200", CREATE, harness.deadline()) == Live({})

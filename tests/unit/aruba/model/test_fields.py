@@ -31,7 +31,7 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     rotated = set(kind.rotation.fields if kind.rotation else ())  # sent again when their Secret changes
     may_be_ignored |= {"connectionSecret.name"} if kind.output else set()  # the kind writes a connection Secret
     may_be_ignored |= {kind.resize.policy} if kind.resize else set()  # the field that allows a resize
-    may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path  # a DBaaSRestore only sends a POST
+    may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path  # invocation: only a POST is sent
     # A `seed` names the source of the initial data, and an `on_delete` field is a parameter of the DELETE.
     assert set(ignored) == IGNORED | may_be_ignored | {f.name for f in kind.fields if f.seed or f.on_delete}
     assert all(len(why.split()) > 3 for why in ignored.values())  # the reason is a sentence
@@ -98,7 +98,7 @@ def test_a_kind_with_an_undeclared_field_is_rejected(spec: type[CommonSpec], fie
 
 
 def test_each_way_to_declare_a_field_is_accepted() -> None:
-    kind = toy_kind(ValidSpec, "/users/{user}/toys", changes=(Put(("size", "word", "tags")),))
+    kind = toy_kind(ValidSpec, "/users/{user}/toys", changes=(Put(("size", "word", "tags")),))  # edits send a PUT
     assert {f.name for f in kind.fields if f.compared} == {"tags", "size", "word", "shown"}
     assert kind.mutable == {"size", "word", "tags"}
 

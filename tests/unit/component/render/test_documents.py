@@ -1,4 +1,4 @@
-"""YAML files are read as Kubernetes reads them."""
+"""YAML files are read as Kubernetes reads them. A "fault" is the message about a mistake in a file."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which version of a Flux source or of a URL a Component gets."""
+"""Which version of a Flux source or of a URL a Component gets. A "fault" is the failure that `resolve` returns."""
 
 from __future__ import annotations
 
@@ -130,7 +130,7 @@ async def publish_then_fail_source(cluster):
     """Returns a Flux source whose repository has just become unreachable, and the version resolved before that."""
     source = Repository("a")
     first = await cluster.resolve_ref(await (await cluster.flux.install()).publish("a", ARCHIVE_V1))
-    cluster.flux.down.add(source)
+    cluster.flux.down.add(source)  # the repositories that the fake Flux cannot fetch
     await cluster.flux.fetch(source)
     return source, first
 
@@ -140,7 +140,7 @@ async def test_a_failing_source_gives_only_its_own_last_version_and_only_if_the_
     source, first = await publish_then_fail_source(cluster)
     await cluster.restart()
     found = await cluster.resolve_ref(source.ref, last=first.status, revision="v1")
-    assert found == first._replace(stale=Staleness(ANY, "v1", outdated=False))  # no newer version is known
+    assert found == first._replace(stale=Staleness(ANY, "v1", outdated=False))  # ANY: the text; no newer one is known
     other = await cluster.resolve_ref(await cluster.flux.publish("b", ARCHIVE_V2))
     for last, pins in ((None, {}), (other.status, {}), (first.status, {"revision": "v2"})):
         assert "is not ready (failed to fetch" in (await cluster.resolve_ref(source.ref, last=last, **pins)).text
