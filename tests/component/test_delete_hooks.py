@@ -8,7 +8,7 @@ from secrets import token_hex
 
 import pytest
 
-from hooks.component.controllers.stores import helm_hooks
+from hooks.component.controllers.stores import helm_hooks  # stores the delete hooks in a Secret
 from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.runs import hook_job, start_new_revision, with_helm_annotations
@@ -32,7 +32,7 @@ async def skip_hooks(user: AppUser) -> None:
 
 @pytest.mark.quick
 async def test_delete_hooks_run_around_the_deletion_when_the_source_is_gone(cluster, user, runs) -> None:
-    cluster.net.hosts["files.test"] = server = ArtifactServer()
+    cluster.net.hosts["files.test"] = server = ArtifactServer()  # an HTTP server for archives
     server.put("/a", pack(DELETE_HOOKS_CHART), etag="1")
     await user.apply(component("app", sourceRef={"httpRepository": {"url": "http://files.test/a"}}))
     await user.until_ready()

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.component.model.names import CLUSTER
+from hooks.component.model.names import CLUSTER  # the annotation that confirms a Component's move to another cluster
 from tests.component.test_delete_hooks import DELETE_HOOKS_CHART  # ConfigMap `a`, hook Jobs `before` and `after`
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
@@ -40,7 +40,7 @@ async def test_no_delete_hook_runs_for_the_release_of_another_component(user, ru
     await user.until_state("Ready", "first")
     if renamed:
         await user.install_files(RELEASE_NAMED_CHART | pre_hook)
-    await user.deploy_files(RELEASE_NAMED_CHART | pre_hook, name="first")
+    await user.deploy_files(RELEASE_NAMED_CHART | pre_hook, name="first")  # spec.name, which is the name of the release
     await user.until_status("Error", "is owned by")
     await user.remove()
     assert runs.take_started() == (["clean-app"] if renamed else [])  # Jobs and Pods started since the last call
@@ -91,7 +91,7 @@ async def test_an_upgrade_needs_no_permissions_in_the_namespace_of_a_finished_ho
 async def test_the_stored_hooks_are_deleted_with_a_component_that_abandons_its_cluster(cluster, user, method) -> None:
     remote, _ = add_cluster(cluster), add_cluster(cluster, "next.test", seed=3)  # another seed gives another cluster ID
     await user.apply(secret("far", value=kubeconfig()))
-    await user.install_files(DELETE_HOOKS_CHART, kubeConfig=KUBECONFIG_REF)
+    await user.install_files(DELETE_HOOKS_CHART, kubeConfig=KUBECONFIG_REF)  # refers to the Secret `far`
     if method == "finalizer":
         await user.delete("Secret", "far")
         await user.delete("Component", "app")

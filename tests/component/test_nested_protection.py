@@ -6,7 +6,7 @@ import json
 
 import yaml
 
-from hooks.component.model.names import CONFIRM
+from hooks.component.model.names import CONFIRM  # the annotation that confirms one step that loses something
 from tests.support.component.app import advised_confirmation
 from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 
@@ -28,7 +28,7 @@ async def test_a_confirmation_does_not_apply_to_a_child_that_was_created_again(u
     await user.apply(blueprint("child", custom_object(GROUP, "w")))  # the Widget `w`
     await user.install(child, other)
     await user.patch("Widget", "w", {"metadata": {"annotations": {f"{GROUP}/protected": "yes"}}})
-    await user.set_manifests(other)
+    await user.set_manifests(other)  # removes the child from the manifests of the parent, `app`
     await user.until_status("Error", "the child Component then asks again")
     await confirm(user, "app")
     await user.until_state("Deleting", "child", "is protected")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from uuid import UUID
 
-from hooks.component.model.names import STORED_FOR  # the label that names the Component of a Lease
+from hooks.component.model.names import STORED_FOR
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.runs import hook_job
@@ -43,7 +43,7 @@ async def test_only_the_secrets_and_the_lease_of_the_earlier_component_are_delet
 
     await user.apply(*map(restored_copy, backed_up.values()), restored_copy(app))
     await user.until_ready()
-    assert (await secrets_and_leases()).keys() > backed_up.keys()
+    assert (await secrets_and_leases()).keys() > backed_up.keys()  # the restored objects are still there
     await user.delete_and_wait("Component", "app")
     await asyncio.sleep(5)
     assert await secrets_and_leases() == lookalikes

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.aruba.model.published import PUBLISHED  # by field, the values that the operator knows
+from hooks.aruba.model.published import PUBLISHED  # for each spec field, the values that the operator knows
 from hooks.fakes.aruba_cloud.compute.flavors import FLAVORS
 from hooks.fakes.aruba_cloud.container import kaas, pools
 from hooks.fakes.aruba_cloud.database import dbaas

@@ -52,6 +52,7 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
         async with published_charts(client := isolate_helm_configuration(Path(folder), monkeypatch)):
             is_registry = remedy is remedies.LOG_IN_TO_REGISTRY
+            # `ours` is Helm's name for the test's private chart repository.
             source = f"oci://{client.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
             if remedy is remedies.PULL_CHART:
                 source = f"web --repo {client.repository}/public --version 1.0.0"

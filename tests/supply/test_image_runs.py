@@ -80,7 +80,7 @@ def unprivileged(python: Path) -> list[str]:
     setpriv = shutil.which("setpriv")
     if os.geteuid() != 0 or setpriv is None:
         return []
-    user, group = RUNTIME_STAGE.all("USER")[-1].split(":")
+    user, group = RUNTIME_STAGE.all("USER")[-1].split(":")  # the argument of the last USER instruction
     other = [setpriv, f"--reuid={user}", f"--regid={group}", "--clear-groups", "--no-new-privs"]
     probe = f"import hooks, sys; sys.exit(sys.base_prefix != {sys.base_prefix!r})"
     if subprocess.run([*other, python, "-c", probe], cwd="/", capture_output=True, check=False).returncode == 0:
@@ -89,7 +89,6 @@ def unprivileged(python: Path) -> list[str]:
 
 
 def cannot_write(command_prefix: list[str], python: Path, file: Path) -> bool:
-    """Checks that the server's user cannot create this file."""
     words = [*command_prefix, python, "-c", f"open({str(file)!r}, 'w')"]
     return subprocess.run(words, capture_output=True, check=False).returncode != 0
 

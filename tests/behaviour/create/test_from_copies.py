@@ -49,7 +49,7 @@ async def test_the_volume_waits_for_its_copy_and_then_outlives_it(copy) -> None:
         await system.apply(restored_volume(copy))
         await create_volume_with_copies(system)
         assert await requested_copies(system) == [f"{copy[0].lower()}s/{(await system.status(*copy))['resourceID']}"]
-        await system.annotate(*copy, deletion_protection=None)
+        await system.annotate(*copy, deletion_protection=None)  # the guide protects its Backup
         await system.delete(*copy)
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
         assert await system.get(*copy) is None

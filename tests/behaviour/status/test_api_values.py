@@ -6,10 +6,10 @@ import asyncio
 
 import pytest
 
-from hooks.aruba.kinds.cloudserver import data_volumes
+from hooks.aruba.kinds.cloudserver import data_volumes  # the IDs of a server's volumes, without the boot volume
 from hooks.aruba.model.live import Live, last_segment
 from hooks.fakes.aruba_cloud import FAST, Timings
-from hooks.fakes.aruba_cloud.resource import unlink
+from hooks.fakes.aruba_cloud.resource import unlink  # removes two simulated resources from each other's links
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.checks import condition
@@ -47,9 +47,9 @@ RULES_AS_SENT = {
 
 @pytest.mark.field_case(24)
 async def test_protocol_all_is_sent_as_any_without_a_port() -> None:
-    """Port `ALL` is accepted with `ICMP` and `ALL`, since the Go operator's schema required a port, and is not sent.
+    """The protocols `ICMP` and `ALL` accept the port `ALL`, because the Go operator's schema required a port.
 
-    The protocol and port that the cloud then returns do not count as drift.
+    That port is not sent. The protocol and port that the cloud then returns do not count as drift.
     """
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         await kinds.create_prerequisites(system, "SecurityRule")
@@ -213,7 +213,7 @@ ADDRESS_ID = "0123456789abcdef01234567"
 @pytest.mark.parametrize("tail", ["", "/"])
 @pytest.mark.field_case(40)
 def test_uris_compare_by_kind_and_id(head: str, collection: str, resource_id: str, tail: str) -> None:
-    """Upper case, a slash at the end or a missing provider make no difference. `Live` wraps a resource's body."""
+    """Upper case, a slash at the end or a missing provider make no difference."""
     uri = f"{head}{collection}/{resource_id}{tail}"
     live = Live({"properties": {"linkedResources": [{"uri": uri}, {"uri": ""}, {"uri": None}, {}]}})
     assert live.linked("elasticIps") == {ADDRESS_ID}  # the IDs of the linked resources in this collection
@@ -249,7 +249,6 @@ async def test_another_spelling_of_uris_is_no_drift() -> None:
 
 
 def stack_with_two_volumes() -> list[Object]:
-    """Returns the stack `server` with two data volumes for its server."""
     objects = stack_of("server")
     server = next(item for item in objects if item["kind"] == "CloudServer")
     server["spec"]["dataVolumeReferences"] = [ref("vol-a"), ref("vol-b")]
@@ -270,6 +269,7 @@ async def test_an_accepted_attach_without_effect_is_repeated() -> None:
         await system.until(lambda: system.calls(method="POST", path=ATTACH_PATH))
         await asyncio.sleep(3)
         status = await system.status("CloudServer", "shop")
+        # WaitingCondition: the resource exists, but something else is missing, here its data volumes.
         assert (status["phase"], status.get("dataVolumeIDs")) == ("WaitingCondition", None)
         assert len(await system.calls(method="POST", path=ATTACH_PATH)) == 1
         for kind, name, state in (  # the cloud abandons the attach

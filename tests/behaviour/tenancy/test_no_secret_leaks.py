@@ -39,8 +39,6 @@ ENVIRON = {
 
 
 class VaultWithCanaryToken(FakeVault):
-    """A Vault whose login returns `VAULT_TOKEN`."""
-
     def login(self, config: VaultConfig) -> VaultLease:
         lease = super().login(config)
         return lease._replace(token=VAULT_TOKEN)
@@ -79,7 +77,7 @@ def leaked_secrets(text: str, extra: set[str]) -> set[str]:
 @pytest.mark.parametrize("html", [False, True], ids=["json", "html"])
 async def test_secrets_in_responses_are_masked(endpoint: str, status: int, html: bool) -> None:
     """The token endpoint or the API returns all secrets it received, during reads, creates and deletes."""
-    vault = VaultWithCanaryToken(**{TENANT: (CLIENT, SECRET)})
+    vault = VaultWithCanaryToken(**{TENANT: (CLIENT, SECRET)})  # the tenant's API key, as Vault stores it
     async with running_system(**vault_options(vault, **ENVIRON)) as system:
         await system.admin("POST", "tokens", {"clients": {CLIENT: SECRET}})
         await kinds.create_subject(system, "VPC")

@@ -14,7 +14,7 @@ import pytest
 from hooks.aruba.cloud.session import CloudSession
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient, Request, Response
-from hooks.fakes.aruba_cloud import token_path
+from hooks.fakes.aruba_cloud import token_path  # the path of the cloud's token endpoint
 from tests.support.manifests import cloud_object, project, ref
 from tests.support.system import CLOUD, HOOKS, PLURALS, System
 from tests.support.tenants import CLIENTS, OTHER_TENANT, OWN_TENANT, last_call_or_login_number, requests_since
@@ -56,7 +56,7 @@ class Barrier:
 
 @pytest.fixture
 def barrier(monkeypatch: pytest.MonkeyPatch) -> Barrier:
-    instance, original = Barrier(), CloudSession._attempt
+    instance, original = Barrier(), CloudSession._attempt  # sends one request to the cloud with a given token
 
     async def attempt(self: CloudSession, request: Any, token: str) -> Any:
         await instance(token)
@@ -105,7 +105,7 @@ class ParallelCalls:
 
 @asynccontextmanager
 async def parallel_calls(seed: int) -> AsyncIterator[ParallelCalls]:
-    """Creates a Project for each tenant with many new VPCs, and delays calls randomly."""
+    """Creates a Project and many new VPCs per tenant, and delays calls. Vault has each client ID and secret."""
     system = System(**vault_options(FakeVault(**{OWN_TENANT: ("one", "s1"), OTHER_TENANT: ("two", "s2")})))
     await system.prepare()
     await system.admin("POST", "tokens", {"clients": {"one": "s1", "two": "s2"}})  # client IDs and secrets
@@ -136,8 +136,7 @@ class CloudRecorder:
     """Delays every call to the cloud randomly and records its token."""
 
     def __init__(self, system: System, seed: int) -> None:
-        self.client_ids: dict[str, str] = {}
-        """The client ID for each issued token."""
+        self.client_ids: dict[str, str] = {}  # the client ID for each issued token
         self.sent: list[tuple[str, str, str]] = []
         """Token, method and path of each call to the API."""
         self._forward, self._rng = system.net.handle_async_request, seeded_random(seed)
@@ -163,7 +162,7 @@ async def keep_tokens(system: System) -> None:
 
 
 async def expire_tokens(system: System) -> None:
-    """Tokens expire every few seconds, in the middle of a round."""
+    """Makes tokens expire every 5 s, in the middle of a round of `sync_all`."""
     await system.admin("POST", "tokens", {"lifetime": 5})
 
 

@@ -1,7 +1,6 @@
 """A kind's schema changes while objects are stored.
 
-The API server reads these objects with the new schema, but sends no event. Metacontroller still shows them as it read
-them before.
+The API server reads these objects with the new schema, but sends no event, so Metacontroller's cache stays as it was.
 """
 
 from __future__ import annotations
@@ -24,7 +23,7 @@ KINDS_WITH_MUTABLE_TAGS = [kind for kind in kinds.WITH_ID if "tags" in kinds.KIN
 
 
 class OlderSchemaView(Delivery):
-    """Shows objects as an older schema returned them: without a newly added field, or with a removed field."""
+    """Gives Metacontroller's cache objects of an older schema: without a new field, or with a removed field."""
 
     def __init__(self, kind: str, *, has_removed_field: bool) -> None:
         self._kind = kind

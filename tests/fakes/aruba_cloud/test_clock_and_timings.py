@@ -20,7 +20,7 @@ async def test_a_manual_clock_stands_still_and_switching_it_causes_no_jump() -> 
     await asyncio.sleep(5)
     clock.switch("manual")
     await asyncio.sleep(100)
-    assert clock.now() == EPOCH + timedelta(seconds=5)
+    assert clock.now() == EPOCH + timedelta(seconds=5)  # virtual time begins at EPOCH
     clock.advance(10)
     clock.switch("real")  # the clock follows the event loop's time again
     assert clock.now() == EPOCH + timedelta(seconds=15)
@@ -73,7 +73,7 @@ async def test_a_transition_can_last_a_number_of_reads(tmp_path: Path) -> None:
 def test_the_timings_fast_and_realistic_are_built_in() -> None:
     assert load_timings("fast") is FAST
     assert load_timings("realistic") is REALISTIC
-    assert REALISTIC.duration("BlockStorage", "createBootable") == AfterSeconds(15)
+    assert REALISTIC.duration("BlockStorage", "createBootable") == AfterSeconds(15)  # a volume with an image
     assert REALISTIC.duration("CloudServer", "attach") == AfterSeconds(4)
     assert FAST.duration("KeyPair", "create") == FAST.duration("Project", "delete") == Immediately()
     longest = max(
@@ -92,7 +92,7 @@ def test_a_file_overrides_single_timings(tmp_path: Path) -> None:
     assert timings.duration("VPC", "create") == AfterSeconds(90)
     assert timings.duration("VPC", "delete") == AfterSeconds(0.5)
     assert timings.duration("VPC", "update") == FAST.duration("VPC", "update")
-    assert timings.duration("BlockStorage", "createBootable") == AfterSeconds(9)
+    assert timings.duration("BlockStorage", "createBootable") == AfterSeconds(9)  # falls back to `create`
     assert timings.duration("Subnet", "update") == AfterReads(3)
     assert timings.duration("CloudServer", "create") == FAST.duration("CloudServer", "create")
 

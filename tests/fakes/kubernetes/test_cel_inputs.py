@@ -1,4 +1,4 @@
-"""The fake API server evaluates a CEL rule that has passed again when anything that the rule reads changes."""
+"""After a CEL rule has passed, the fake API server evaluates it again if anything that the rule reads changes."""
 
 from __future__ import annotations
 

@@ -134,7 +134,7 @@ async def test_a_job_runs_from_start_to_end_unless_it_is_suspended(client):
     await apply(client, manifest("Job", {"template": POD_TEMPLATE, "suspend": True}, ready_after="30s"))
     assert conditions(await status_of(client, "Job")) == {"Suspended": ("True", "JobSuspended")}
     await merge_patch(client, path("Job", "web"), {"spec": {"suspend": False}})
-    assert (await status_of(client, "Job"))["startTime"] == "2026-07-01T08:00:00Z"
+    assert (await status_of(client, "Job"))["startTime"] == "2026-07-01T08:00:00Z"  # when virtual time begins
     await asyncio.sleep(30.5)  # just after the Job has ended
     status = await status_of(client, "Job")
     assert (status["startTime"], status["completionTime"]) == ("2026-07-01T08:00:00Z", "2026-07-01T08:00:30Z")

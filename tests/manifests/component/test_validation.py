@@ -96,7 +96,7 @@ async def test_empty_objects_are_valid():
 async def test_an_inventory_of_another_version_of_the_operator_is_valid():
     # "Later", "Resting" and "Fine" are values that this version does not know.
     policies = dict.fromkeys(("adoptionPolicy", "reconcilePolicy", "updatePolicy", "deletePolicy"), "Later")
-    orders = {"applyOrder": -32768, "deleteOrder": 32767}  # the limits of both orders
+    orders = {"applyOrder": -32768, "deleteOrder": 32767}  # the lowest and highest wave numbers
     names = {"group": "", "version": "v1", "kind": "ConfigMap", "name": "greeting", "digest": ""}
     item = {**names, **policies, **orders, "phase": "Resting", "status": "Fine"}
     status = {"observedGeneration": 1, "inventory": [item]}

@@ -53,7 +53,7 @@ def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
         by_file = Settings.load({**API_KEY, key: text}, {}, {variable: "%%% bad %%%"})  # the file has priority
         by_variable = Settings.load({}, {}, {"ARUBA_CLIENT_ID": "id", "ARUBA_CLIENT_SECRET": "s", variable: text})
         for loaded in (by_file, by_variable):
-            assert loaded.faults == loaded.warnings == ()  # `faults` are the errors
+            assert loaded.faults == loaded.warnings == ()  # `faults` is the second result of `load`: the errors
             assert getattr(loaded.settings, setting.name) == setting.metadata["parse"](text)
 
 
@@ -159,7 +159,7 @@ def test_each_vault_login_reports_its_missing_settings(config, secret, missing):
 
 
 @pytest.mark.parametrize(
-    ("config", "secret", "auth_path"),
+    ("config", "secret", "auth_path"),  # auth_path: where Vault has mounted the auth method
     [
         ({}, {"role-id": "r", "role-secret": "s"}, "approle"),
         ({"role-path": "auth/custom"}, {"role-id": "r", "role-secret": "s"}, "auth/custom"),
@@ -194,7 +194,7 @@ def test_a_weak_hook_token_is_rejected_and_not_shown(text):
 
 
 def test_only_policies_that_are_set_are_in_the_settings():
-    assert load({}, API_KEY).settings.policies == {}
+    assert load({}, API_KEY).settings.policies == {}  # the default values of the objects' annotations
     settings = load({"mode": "observe", "drift-policy": "report", "suspend": "false"}, API_KEY).settings
     assert settings.policies == {
         "arubacloud.com/drift-policy": "report",

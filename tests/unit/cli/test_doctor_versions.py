@@ -65,17 +65,17 @@ async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) ->
 
 @pytest.fixture(scope="module")
 def older_release(tmp_path_factory):
-    """The files of an older release, which ran Helm hooks as ordinary waves."""
+    """The files of an older release, which applied Helm hooks in waves, like ordinary objects."""
     return extract_release("166ccbf", tmp_path_factory.mktemp("older"), "crds", "component-operator/crds", "helm")
 
 
 @pytest.mark.parametrize(
-    ("folder", "levels"),  # the levels of the Aruba and the Component operator; crds/ has only the CRDs of the first
+    ("folder", "levels"),  # the level of each operator's finding; crds/ has only the Aruba operator's CRDs
     [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])],
 )
 async def test_a_downgrade_is_checked_for_both_operators(older_release, folder, levels) -> None:
     older = _read_older_crds(str(older_release / folder))
-    both, args = ["aruba", "component"], Namespace(back_to=folder or ".")
+    both, args = ["aruba", "component"], Namespace(back_to=folder or ".")  # --back-to: the older checkout
     async with InstalledCluster().http_client() as client:
         cluster = ApiClient(client, LoopClock())
         found = [finding for name in both async for finding in _run_checks(name, both, cluster, client, args, older)]

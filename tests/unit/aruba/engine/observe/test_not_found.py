@@ -12,7 +12,7 @@ from hooks.aruba.engine.observe.preflight import check_before_create
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.wire import ProjectVisibility
+from hooks.aruba.model.wire import ProjectVisibility  # which projects the API key sees after a 404
 from tests.unit.aruba.engine.builders import (
     DEADLINE,
     NOW,
@@ -46,7 +46,10 @@ def active_vpc() -> ObjectUnderTest:
 
 
 def deleting_vpc(seconds: float | None, reason: str = "ShallSynchronize", **status: Any) -> ObjectUnderTest:
-    """Returns a VPC in deletion, missing for `seconds` (None: just now). `Synchronizing` means a DELETE was sent."""
+    """Returns a VPC in deletion, missing for `seconds` (None: just now).
+
+    The reason `ShallSynchronize` means that no DELETE was sent yet, and `Synchronizing` that a DELETE was sent.
+    """
     item = active_vpc()
     item.deleting = True
     assert item.status is not None
@@ -66,7 +69,7 @@ async def why_404_is_not_accepted(
     cloud = FakeCloud(visibility=visibility)
     failure = await confirm_not_found(item.context(), cloud, "thing-id", NOW, DEADLINE)
     assert cloud.calls == [Read("visibility", f"{VPCS}/thing-id", max_age=0.0, proof=True)] * calls
-    assert failure is None or failure.cause is Cause.NOT_VISIBLE
+    assert failure is None or failure.cause is Cause.NOT_VISIBLE  # the project or the tenant looks empty
     return None if failure is None else failure.text
 
 
@@ -94,7 +97,6 @@ async def test_what_is_visible_decides_whether_a_404_is_accepted(item, visibilit
 
 @pytest.mark.parametrize("visibility", ProjectVisibility)
 async def test_after_an_accepted_delete_a_404_is_expected(visibility: ProjectVisibility) -> None:
-    """The cloud accepted the DELETE, so no call is needed to confirm that the resource is gone."""
     assert await why_404_is_not_accepted(deleting_vpc(seconds=5, reason="Synchronizing"), visibility, calls=0) is None
 
 
@@ -170,7 +172,7 @@ async def test_an_overlapping_subnet_blocks_the_creation(cidr: Any, state: str, 
     text = f"spec.cidr 10.20.1.0/24 overlaps {cidr} of subnet 'other-a' (other-a-id) in the same VPC"
     assert (found is not None) is blocks
     if found is not None:
-        assert (found.state, found.live) == (ResourceState.NOT_OURS, other)  # this state blocks the creation
+        assert (found.state, found.live) == (ResourceState.NOT_OURS, other)  # another resource is in the way
         assert found.violation._replace(advice=()) == Violation("CidrMustNotOverlap", text)  # any advice
 
 
@@ -218,7 +220,7 @@ async def test_an_invalid_target_group_is_rejected_without_a_call(uri: str) -> N
 
 
 async def test_a_failed_lookup_of_the_target_group_is_not_an_error_in_the_spec() -> None:
-    failure = Failure(Cause.TECHNICAL, "down", 503)
+    failure = Failure(Cause.TECHNICAL, "down", 503)  # a failure of the cloud or the network
     found = await check_rule_target(f"{GROUPS}/g-1", FakeCloud(items={f"{GROUPS}/g-1": failure}))
     assert (found.state, found.failure, found.violation) == (ResourceState.UNREACHABLE, failure, None)
 

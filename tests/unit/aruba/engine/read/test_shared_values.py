@@ -1,4 +1,4 @@
-"""Values that an object shares with its references are compared, and each mistake is reported once."""
+"""An object's tenant, region and Project must match those of its references. Each mistake is reported once."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ MISTAKES: dict[str, tuple[Object, Object, list[Violation]]] = {
         {},
         [
             Violation(
-                "TenantMustMatchProject",
+                "TenantMustMatchProject",  # the name of the rule that the spec breaks
                 "spec.tenant is 't-2', but Project default/shop-prod and VPC default/shop-net have 't-1'",
                 "TenantMismatch",  # the reason of the condition Ready
             )
