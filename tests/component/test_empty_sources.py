@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from hooks.component.model.names import CONFIRM
+from hooks.component.model.names import CONFIRM  # the annotation that confirms a step that loses something
 from tests.support.component.app import confirm_as_advised
 from tests.support.component.plans import plan
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
@@ -57,11 +57,11 @@ async def test_an_emptied_source_needs_a_confirmation_each_time(user) -> None:
         output = await plan(user, blueprint("app", ""))  # the command `plan`, for a Blueprint without manifests
         await user.set_manifests("")
         message = await user.until_status("Error", "The source has no manifest, so ConfigMap default/data would")
-        assert (output.code, output.changes, output.says(message)) == (1, [], True)
+        assert (output.code, output.changes, output.says(message)) == (1, [], True)  # `plan` prints the message
         await user.clock.sleep(60)
         assert await user.get("ConfigMap", "data")
         assert re.search(rf"{CONFIRM}=empty:\w{{12}}`$", message)
-        await confirm_as_advised(user, message)
+        await confirm_as_advised(user, message)  # sets the annotation that the message names
         await user.until_status("Ready", "no objects")
         assert await user.get("ConfigMap", "data") is None
 

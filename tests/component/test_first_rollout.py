@@ -23,7 +23,7 @@ def state_and_reason(component: Object) -> tuple[str, str]:
 async def test_the_first_status_is_not_ready() -> None:
     async with running_components() as cluster, recording_components(cluster.client) as versions:
         user = cluster.user()
-        await user.install(config_map("hello"))
+        await user.install(config_map("hello"))  # `versions` gets the Component after each change
         assert versions[0]["status"] == {"observedGeneration": -1}  # before the operator's first write
         assert list(dict.fromkeys(map(state_and_reason, versions))) == [
             ("", ""),

@@ -59,7 +59,7 @@ async def install_with_subchart(user, folder: Path) -> Path:
     """Installs a release, and returns its chart's archive. Their default values differ, as after --reuse-values."""
     files = chart() | {f"charts/db/{name}": text for name, text in chart(a=config_map("db")).items()}
     installed = release_secret(1, "deployed", files | {"values.yaml": "size: 2"})  # Helm's release Secret
-    await apply_as_helm(
+    await apply_as_helm(  # applies objects with Helm's field manager, for the release `app`
         user, config_map("db"), with_manifest(installed, "---\n# Source: app/charts/db/templates/a.yaml\n")
     )
     published = files | {"values.yaml": "size: 1"}
@@ -68,8 +68,8 @@ async def install_with_subchart(user, folder: Path) -> Path:
 
 
 async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(user, runs, tmp_path):
-    files = HELM_CHART | chart(a=config_map_template("cat .Values.tag .Values.size"))
-    values = {"tag": 20260101, "size": 5000000}
+    files = HELM_CHART | chart(a=config_map_template("cat .Values.tag .Values.size"))  # HELM_CHART has hook Jobs
+    values = {"tag": 20260101, "size": 5000000}  # Helm has only floats, so it prints `size` as 5e+06
     await apply_as_helm(
         user, config_map("shown", text="20260101 5e+06"), release_secret(1, "deployed", files, values=values)
     )
@@ -79,7 +79,7 @@ async def test_a_release_with_large_numbers_is_taken_over_without_a_hook(user, r
     assert file.stat().st_mode & 0o077 == 0  # only the owner can read it
     await user.apply(*yaml.safe_load_all(file.read_text()))
     await user.until_ready()
-    assert runs.take_started() == []  # no Job or Pod has started
+    assert runs.take_started() == []  # the fixture `runs` has recorded no start of a Job or Pod
     code, objects, _ = await run_import(user)
     assert (code, objects) == (0, []), "the release has a Component now"
 
@@ -96,7 +96,7 @@ async def test_the_option_chart_must_name_the_installed_chart_of_a_release_with_
 
 @pytest.mark.parametrize("folder", ["crds", "files"])
 async def test_import_warns_that_the_crds_of_a_chart_will_be_updated(user, folder):
-    files = HELM_CHART | {f"{folder}/a.yaml": crd_manifest("example.org", "Widget")}
+    files = HELM_CHART | {f"{folder}/a.yaml": crd_manifest("example.org", "Widget")}  # it renders INSTALLED_CONFIG_MAP
     await apply_as_helm(user, INSTALLED_CONFIG_MAP, release_secret(1, "deployed", files))
     assert ("also updates the chart's CRDs" in (await run_import(user)).stderr) == (folder == "crds")
 

@@ -35,7 +35,7 @@ async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) 
     await user.apply(component("app") | {"metadata": {"name": "app", "annotations": annotations}})
     await user.until_ready()
     await user.patch("Component", "app", {"spec": {"values": {"a": 1}}})
-    await user.until_ready(revision=2)
+    await user.until_ready(revision=2)  # the source's revision is still the Blueprint's `generation:1`
     await user.set_manifests("{{ broken")
     await user.until_status("Error")
 
@@ -72,7 +72,7 @@ async def test_flux_is_also_notified_of_states_that_get_no_kubernetes_event(clus
 async def test_a_receiver_delays_nothing(cluster, user, status, delay, attempts) -> None:
     receiver = enable_notifications(cluster, status, delay)  # the receiver has the host name flux.test
     if not attempts:
-        cluster.net.cut("flux.test")
+        cluster.net.cut("flux.test")  # makes the receiver unreachable
     await user.deploy(config_map("a"))
     await user.until_ready(within=1)
     event_reasons = await reasons(user, "Component")

@@ -31,7 +31,7 @@ async def test_the_details_name_the_source_the_dependency_and_the_blocker_of_a_d
 
 async def test_status_waits_splits_the_message_into_a_summary_and_one_entry_for_each_object(user) -> None:
     await user.deploy(deployment("web"), config_map("later", apply_order=1), timeout="30s")
-    message = await user.until_status("Error/Timeout")
+    message = await user.until_status("Error/Timeout")  # wave 1, with `later`, waits for the unready Deployment
     waits = (await user.status())["waits"]
     (web,) = waits["objects"]
     assert f"Deployment default/{web['name']} is not ready: {web['message']}. Held back" in message

@@ -115,8 +115,8 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         assert len(f"{build.text}\n{command.text}".splitlines()) == 2  # the guide needs only two commands
         databases = "--databases-in shop --databases-in default"  # lets the operator read Secrets there
         output = await env.sh(f"{command.text} {databases} --values settings.yaml {API_KEY_FLAGS}")
-        check_output(command, output)
-        await env.sh("aruba-hooks install --restrict-to default")
+        check_output(command, output)  # the output has each line that the guide shows
+        await env.sh("aruba-hooks install --restrict-to default")  # Components may run only in this Namespace
         assert "aruba-local-secret" not in output + await env.sh("helm get all aruba -n aruba-system")  # the API key
         await env.sh(f"kubectl apply -f objects.yaml && {WAIT_UNTIL_READY}")
         can_create_roles = "kubectl auth can-i create clusterroles --as=system:serviceaccount:"
@@ -206,7 +206,7 @@ async def test_install_explains_each_failure_and_succeeds_when_it_is_run_again(t
         assert "too old" in await env.sh(INSTALL, fails=True)
         await env.sh(f"{image.format('4.17.2')} && {rollout}")
 
-        helm_pids = "$(cat /proc/$!/task/*/children)"
+        helm_pids = "$(cat /proc/$!/task/*/children)"  # the child processes of the background `install`
         for signal, operation, other_pids in (("INT", "install", ""), ("KILL", "upgrade", helm_pids)):
             await env.sh(f"""
                 set -m

@@ -33,7 +33,7 @@ from tests.e2e.rendering.compare import (
     BOTH_REFUSE,
     DIFFERENT,
     EQUAL,
-    EQUAL_BUT_RANDOM,
+    EQUAL_BUT_RANDOM,  # equal except for fields that also differ between two runs of Helm
     WorkerRenderer,
     compare,
     running_renderer,
@@ -46,7 +46,7 @@ from tests.support.yaml_forms import BODIES
 
 
 @pytest.fixture(scope="module")
-def operator() -> Iterator[WorkerRenderer]:
+def operator() -> Iterator[WorkerRenderer]:  # only the operator's renderer, with its workers
     with running_renderer() as running:
         yield running
 
@@ -142,7 +142,7 @@ def check_archive(operator: WorkerRenderer, helm: Path, archive: Path, path: str
     source = {"httpRepository": {"url": "https://example.com/shop-1.0.0.tgz"}}
     downloaded = operator.render(unpack(archive.read_bytes()), path=path, sourceRef=source)
     for ours in (downloaded, operator.render(pack_files(archive, None).files)):
-        assert (ours.fault, sorted(ours.objects, key=str), len(theirs)) == ("", theirs, count)
+        assert (ours.fault, sorted(ours.objects, key=str), len(theirs)) == ("", theirs, count)  # "" is no error
 
 
 def test_a_packaged_chart_has_the_objects_of_helm_template(operator, helm, tmp_path):

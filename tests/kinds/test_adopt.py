@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import kind_data
+from tests.kinds.data import kind_data  # returns a kind's test data from tests/kinds/data
 from tests.kinds.test_drift import nulls_in
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, set_tunnel_key, with_resource_id
@@ -56,7 +56,7 @@ def stored_resource(system: System, resource_id: str) -> Object:
         {
             "tags": stored.tags,
             "state": stored.state,
-            "links": sorted(stored.links),
+            "links": sorted(stored.links),  # the resources that it is linked to
             **stored.overrides,
             **stored.properties,
         }
@@ -156,7 +156,7 @@ async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(k
 
 
 async def test_after_adoption_a_schema_default_is_sent_only_once_the_spec_had_another_value() -> None:
-    """An adopted address is paid by the month. The manifest gets `Month`, and later `Hour`, which is then an edit."""
+    """The cloud has `Month`, and the CRD's default is `Hour`. Only a spec edit from `Month` to `Hour` sends a PUT."""
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await adopt_without_field(system, "ElasticIP", "billingPeriod")
         message = (await live_subject(system, "ElasticIP"))["status"]["message"]

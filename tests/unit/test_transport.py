@@ -139,7 +139,7 @@ async def test_a_post_avoids_a_connection_that_the_server_has_just_closed() -> N
     with socket.create_server(("127.0.0.1", 0)) as listener:
         listener.setblocking(False)
         url = URL(f"http://127.0.0.1:{listener.getsockname()[1]}")
-        with closing(ConnectionPool(url, tls=None, idle=60, connections=1)) as connections:
+        with closing(ConnectionPool(url, tls=None, idle=60, connections=1)) as connections:  # `idle`: seconds
             for method in ("GET", "POST"):
                 responding = asyncio.ensure_future(respond(listener))
                 assert (await connections.exchange(method, "/", {}, None, RequestLimits())).status == 200
@@ -163,7 +163,7 @@ async def test_a_create_counts_as_not_sent_only_without_a_connection() -> None:
     async with answering(CLOSE, PLAIN[:-1] + CLOSE) as (client, ports):
         assert (await create_at(client.base_url)).sent
         assert ports.qsize() == 1
-        cut = await create_at(client.base_url)
+        cut = await create_at(client.base_url)  # a response whose body breaks off is not `complete`
         assert (cut.status, cut.body, cut.complete) == (200, b"", False)
 
 

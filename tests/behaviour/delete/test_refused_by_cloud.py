@@ -82,7 +82,7 @@ async def test_at_most_five_resources_are_named() -> None:
         foreign = [await create_foreign_child(system, "VPC", "SecurityGroup", f"left-{number}") for number in range(7)]
         since = await last_call_number(system)
         await system.delete("VPC", "shop")
-        message = await until_reason_message(system, "VPC", "DeletionBlocked")
+        message = await until_reason_message(system, "VPC", "DeletionBlocked")  # the operator has sent no DELETE
         assert (sum(resource in message for resource in foreign), await system.writes(since)) == (5, [])
         await system.annotate("VPC", "shop", allow_delete="shop")
         await until_subject_has_reason(system, "VPC", "DeleteRefused", within=30)
@@ -136,7 +136,7 @@ FIELD_ERRORS = {
     "traceId": "00-aa-bb-00",
     "errors": [{"fieldName": "Default", "errorMessage": "must indicate a new default vpc"}],
 }
-GO_OPERATOR_MESSAGE = (
+GO_OPERATOR_MESSAGE = (  # the condition Deleting uses the wording of Aruba's Go operator
     "Deleting ShallSynchronize - ERROR [semantic]: "
     "Bad Request (status: 400, detail: Validation: Default: must indicate a new default vpc)"
 )

@@ -69,7 +69,7 @@ async def ready_reason(system: System, name: str) -> str:
 
 
 async def assert_waits_for_first_server(system: System, field: str, holder_id: str) -> None:
-    """Checks that the second server shows `DependencyInUse`, names the first server, and is not Stalled."""
+    """Checks that the second server has the reason `DependencyInUse`, names the first one, and is not Stalled."""
     await system.until_reason("CloudServer", SECOND_SERVER, "DependencyInUse", within=20)
     await asyncio.sleep(40)
     item = await system.get("CloudServer", SECOND_SERVER) or {}
@@ -122,7 +122,7 @@ async def test_a_server_waits_for_a_resource_that_another_server_uses(field: str
 
 
 async def test_a_new_server_waits_for_a_data_volume_that_another_server_uses() -> None:
-    """The server is created and shows `WaitingCondition` until the volume is free."""
+    """The server is created and has the phase `WaitingCondition` until the volume is free."""
     field = "dataVolumeReferences"
     async with running_system() as system:
         second, holder_id = await create_first_server(system, field)

@@ -54,6 +54,6 @@ async def test_calls_of_hook_version_v1_are_rejected(kind: str) -> None:
             assert "4.17.2" in body["hint"]  # the oldest supported Metacontroller
         assert await system.writes(since) == []
         lines = parse_log(system.log)
-        (line,) = {line["error"] for line in lines if line["message"] == "refused"}
+        (line,) = {line["error"] for line in lines if line["message"] == "refused"}  # logged for each rejected call
         assert line == body["error"]
         assert (await call_hook(system, kind, "customize", composite_controller(kind)))[0] == 200

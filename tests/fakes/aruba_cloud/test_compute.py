@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from tests.fakes.aruba_cloud.harness import (
-    BOOT_VOLUME,
-    LOCATION,
+    BOOT_VOLUME,  # the properties of a bootable volume
+    LOCATION,  # the region, for the metadata of a request
     VOLUME,
     CloudClient,
     Project,
@@ -42,7 +42,7 @@ async def test_a_new_server_uses_its_boot_volume_and_address_at_once() -> None:
     for name in ("boot", "ip"):
         resource = await cloud.get(project[name])  # `project[name]` is the URI of a resource in the project
         assert (state(resource), linked_uris(resource)) == ("Used", [uri])
-    await cloud.finish_transitions()
+    await cloud.finish_transitions()  # waits until the creation has finished
     server = await cloud.get(uri)
     assert state(server) == "Active"
     assert linked_uris(server) == [project["group"], project["ip"], project["boot"]]

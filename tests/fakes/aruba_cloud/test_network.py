@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from tests.fakes.aruba_cloud.harness import (
-    LOCATION,
+    LOCATION,  # the region, for the metadata of a request
     CloudClient,
     empty_project,
-    project_with_prerequisites,
+    project_with_prerequisites,  # has all that a server needs; `project["vpc"]` is the URI of its VPC
     project_with_server,
 )
 

@@ -8,7 +8,7 @@ import pytest
 
 from tests.manifests.chart.rendering import (
     MINIMAL_VALUES,
-    PEM,
+    PEM,  # a placeholder certificate
     merged,
     nested,
     of_kind,
@@ -51,7 +51,7 @@ ALL_OPTIONS = merged(
 def test_both_workloads_get_registry_pull_secrets_and_pod_values(kind, image):
     item = only(kind, render(ALL_OPTIONS))
     pod = item["spec"]["template"]
-    assert schema_errors(json.dumps(item)) == ()
+    assert schema_errors(json.dumps(item)) == ()  # valid for each tested Kubernetes version
     assert POD_SPEC_VALUES.items() <= pod["spec"].items()
     assert pod["spec"]["imagePullSecrets"] == [{"name": "a"}, {"name": "b"}]
     assert pod["spec"]["containers"][0]["image"] == f"mirror.example/{image}"

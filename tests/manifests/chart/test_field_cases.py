@@ -16,13 +16,13 @@ from tests.manifests.chart.rendering import (
     MINIMAL_VALUES,
     merged,
     minimal_values_with,
-    notes,
+    notes,  # renders the chart's NOTES.txt
     of_kind,
     only,
     pod_spec,
     render,
     render_error,
-    vault,
+    vault,  # returns the chart's values for Vault mode, with further Vault settings
 )
 from tests.support import kinds
 from tools.charts import CHART, REPO_ROOT, load_chart

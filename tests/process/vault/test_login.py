@@ -16,7 +16,7 @@ from hooks.aruba.credentials.vault_reader import LookupOutcome
 from hooks.aruba.credentials.vault_types import VaultConfig
 from hooks.aruba.settings import Settings
 from tests.process.vault.bao import OpenBao
-from tests.process.vault.mounts import CREDENTIAL, VaultMounts, reader_for
+from tests.process.vault.mounts import CREDENTIAL, VaultMounts, reader_for  # CREDENTIAL is the API key of t-100
 from tests.process.vault.proxy import Proxy
 from tests.process.vault.token_review import token_review_server
 
@@ -30,10 +30,10 @@ def test_login_and_read_work_with_every_mount_path_and_namespace(
     bao: OpenBao, mount_numbers: Iterator[int], mount: str, path: str, namespace: str, prefix: str
 ) -> None:
     number = next(mount_numbers)  # makes the names unique on the shared server
-    mounts = VaultMounts(
+    mounts = VaultMounts(  # the settings kv-mount, role-path, kv-prefix and role-namespace
         bao, f"{mount}{number}", f"{path}{number}", prefix, namespace and f"{namespace}{number}"
     ).create()
-    with Proxy(bao.url).running() as proxy:
+    with Proxy(bao.url).running() as proxy:  # records the requests to the OpenBao server `bao`
         lookup = mounts.reader(proxy.url).look_up("t-100")
         assert lookup == (LookupOutcome.OK, CREDENTIAL, "")  # outcome, credential and message
         folder = f"{prefix}/" if prefix else ""

@@ -91,9 +91,9 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
         async def page_state(wanted):
             """Returns the shown names, the number of matches, and the number of all rows in each style."""
             state = (await browser.get("/state", params={"filter": wanted})).json()
-            return [obj["name"] for obj in state["objects"]], state["found"], state["tones"]
+            return [obj["name"] for obj in state["objects"]], state["found"], state["tones"]  # a tone is a style
 
-        assert await page_state("") == (["shop-0", "shop-1", "shop-2"], 5, {"idle": 5})
+        assert await page_state("") == (["shop-0", "shop-1", "shop-2"], 5, {"idle": 5})  # idle is the style of Pending
         assert await page_state("PENDING -4") == (["shop-4"], 1, {"idle": 5})  # two search words: phase and name
         await user.delete(f"{PROJECTS}/shop-4")
         await asyncio.sleep(5)
@@ -193,7 +193,7 @@ async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a
     for _ in range(2 * MAX_EVENTS):
         record_call("GET", 200)
     await calls.fetch_newest()
-    assert (await calls.fetch_newest())[MAX_EVENTS:] == [  # the newest MAX_EVENTS reads come first
+    assert (await calls.fetch_newest())[MAX_EVENTS:] == [  # MAX_EVENTS also limits the reads, which come first
         {"n": 1, "time": "", "method": "POST", "path": "/", "status": 201}
     ]
     logged.clear()

@@ -106,7 +106,7 @@ def test_all_conditions_of_the_hint_are_needed() -> None:
     "text", ["", OBSERVED_GENERATION, "hasObservedGeneration", "HasReadyCondition, Conditions=A;B", "conditions=A; B,"]
 )
 def test_valid_hints(text: str) -> None:
-    assert check_hints(text) is None
+    assert check_hints(text) is None  # it returns an error text for an invalid hint
 
 
 @pytest.mark.parametrize(
@@ -125,7 +125,7 @@ def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
 
 
 # Paths into the conditions of the ready objects. Pod: PodScheduled, Ready. Deployment: Available, Progressing.
-# Job: Failed, Complete. CRD: NamesAccepted, Established. The generation and the number of replicas are 3.
+# Job: Failed, Complete. CRD: NamesAccepted, Established. Generation and replicas are 3; a StatefulSet partition is 2.
 STATUS_0, STATUS_1 = "status.conditions.0.status", "status.conditions.1.status"
 REASON_0, REASON_1 = "status.conditions.0.reason", "status.conditions.1.reason"
 PHASE = "status.phase"

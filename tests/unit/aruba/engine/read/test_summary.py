@@ -21,7 +21,7 @@ def test_a_large_object_becomes_a_small_one():
     item["status"] = {"projectReference": {"name": "x" * 10**5}}
     summary = summarize(discover(), "cloudservers", item)
     assert len(json.dumps(summary)) < 24 * 2**10  # 24 KiB, from megabytes
-    assert summary["metadata"]["annotations"][PROTECTION] == "true"
+    assert summary["metadata"]["annotations"][PROTECTION] == "true"  # the annotation deletion-protection
     assert summary["metadata"]["finalizers"] == [go_finalizer("cloudserver")]
     assert summary["spec"]["subnetReferences"] == item["spec"]["subnetReferences"]
 
