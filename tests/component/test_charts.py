@@ -110,7 +110,7 @@ async def test_an_installation_leaves_out_test_hooks_rollback_hooks_and_unknown_
 async def test_a_pre_upgrade_hook_runs_before_each_upgrade(user) -> None:
     files = chart(
         hook=with_helm_annotations(job("hook", ready_after="5s"), hook="pre-upgrade"),
-        a=config_map_template(".Release.Revision"),  # renders the ConfigMap `shown` with this expression as its text
+        a=config_map_template(".Release.Revision"),
     )
     await user.install_files(files)
     assert await user.get("Job", "hook") is None
@@ -154,7 +154,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
     }
 
     def alternate_between(*replicas) -> None:
-        turn = cycle(replicas)
+        turn = cycle(replicas)  # each webhook call goes to the next replica
         cluster.net.hosts[HOOKS] = lambda *call: next(turn).app(*call)
 
     async def verified_secret_data() -> dict:
@@ -183,7 +183,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
         "one render, and one with another seed that shows which fields are generated"
     )
     _is_ready, health = second.health.report(draining=False)
-    assert health["peers"]["render"]["workers"] == 1  # the health report shows the render pool of `start_hooks`
+    assert health["peers"]["render"]["workers"] == 1  # `/readyz` lists the pool of render workers as a peer
 
     await user.install_files(files, as_revision=2, **spec)
     assert await verified_secret_data() == first

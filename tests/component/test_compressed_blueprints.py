@@ -19,7 +19,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.common.deadline import Deadline
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources import blueprints
-from hooks.component.sources.blueprint_archive import GUARD_PATH, STILL_UNPACKING
+from hooks.component.sources.blueprint_archive import GUARD_PATH, STILL_UNPACKING  # the latter asks for a retry
 from hooks.component.sources.unpacker import Unpacker
 from tests.support.artifacts import pack
 from tests.support.component.commands import Commands
@@ -105,7 +105,7 @@ async def test_a_secret_file_is_not_in_the_archive(user):
 
 async def test_nothing_is_pruned_if_an_older_crd_has_dropped_the_archive(user):
     await deploy(user, bundle("large"))
-    await user.patch("Component", "app", {"spec": {"digest": None}})  # `deploy` has pinned the files
+    await user.patch("Component", "app", {"spec": {"digest": None}})  # `deploy` has pinned the files' digest
     await user.patch("Blueprint", "app", {"spec": {"archive": None}})
     await user.until_status("Error", "spec.archive is missing")
     assert await user.get("ConfigMap", "a")

@@ -25,8 +25,7 @@ async def test_a_foreign_instance_of_a_crd_blocks_the_deletion(user) -> None:
 
 @pytest.mark.component_scenario(74)
 async def test_a_crd_that_is_left_behind_can_be_deleted_by_hand(user) -> None:
-    # A finalizer keeps the deleted CRD until its Component is deleted.
-    await crd_is_kept_until_component_is_deleted(user)
+    await crd_is_kept_until_component_is_deleted(user)  # a finalizer keeps the deleted CRD until then
 
 
 async def existing_config_maps(user: User, *names: str) -> list[str]:
@@ -83,7 +82,8 @@ async def test_a_foreign_instance_of_a_crd_does_not_block_an_orphaning_deletion(
 async def test_an_instance_of_an_additional_managed_type_blocks_the_deletion(user) -> None:
     await user.apply(crd_manifest("a.b.x.io", "Deep"), crd_manifest("x.io", "Flat"))
     await user.apply(custom_object("a.b.x.io", "deep", "Deep"), custom_object("x.io", "flat", "Flat"))
-    await user.install(config_map("one"), additionalManagedTypes=[{"group": "*.x.io", "kind": "*"}])  # not `x.io`
+    # Objects of these types block the deletion unless the Component owns them. `*.x.io` does not match `x.io`.
+    await user.install(config_map("one"), additionalManagedTypes=[{"group": "*.x.io", "kind": "*"}])
     await user.delete("Component", "app")
     message = await user.until_state("Deleting/DeletionBlocked", "app", "Deep default/deep")
     assert "spec.additionalManagedTypes" in message
@@ -94,7 +94,7 @@ async def test_an_instance_of_an_additional_managed_type_blocks_the_deletion(use
 
 
 async def test_a_wildcard_in_additional_managed_types_does_not_select_the_component_itself(user) -> None:
-    await user.install(additionalManagedTypes=[{"group": "*.sap.com", "kind": "*"}])
+    await user.install(additionalManagedTypes=[{"group": "*.sap.com", "kind": "*"}])  # matches the Component's group
     await user.delete_and_wait("Component", "app")
 
 

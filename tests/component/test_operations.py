@@ -14,7 +14,6 @@ from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template, in_folder
 
 RELEASE_INFO = config_map_template("cat .Release.Revision .Release.IsInstall .Release.IsUpgrade")
-"""The ConfigMap `shown`, whose text is "REVISION IS_INSTALL IS_UPGRADE"."""
 DATABASE_SECRET = """
 {{- if and .Release.IsUpgrade (not (lookup "v1" "Secret" .Release.Namespace "db")) }}{{ fail "no password" }}{{ end }}
 apiVersion: v1
@@ -30,7 +29,7 @@ async def test_each_operation_is_an_installation_until_one_has_succeeded(user) -
     await user.deploy_files(files)
     await user.until_status("Error", "size is needed")
     await user.deploy_files(files, values={"size": 1, "takes": "never"})
-    await until_rendered_text(user, "1 true false")
+    await until_rendered_text(user, "1 true false")  # the text of RELEASE_INFO
     await user.install_files(files, as_revision=3, values={"size": 1, "takes": "0s"})
     await until_rendered_text(user, "1 true false", within=0)
     await user.install_files(files, as_revision=4, values={"size": 2, "takes": "0s"})

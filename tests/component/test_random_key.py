@@ -7,8 +7,8 @@ from base64 import b64encode
 import pytest
 
 from hooks.component.model.names import CONFIRM  # the annotation with which a user confirms a step
-from hooks.component.names import KEY_SECRET, NAMESPACE
-from tests.support.component.app import AppUser, confirm_as_advised
+from hooks.component.names import KEY_SECRET, NAMESPACE  # the Secret with the random key, and its Namespace
+from tests.support.component.app import AppUser, confirm_as_advised  # sets CONFIRM as a message advises
 from tests.support.component.cluster import KUBE
 from tests.support.component.faults import refuse
 from tests.support.component.plans import plan
@@ -38,7 +38,7 @@ async def swap_random_key(user: AppUser, key: str | None) -> str | None:
 
 
 async def forget_fingerprint(user: AppUser) -> None:
-    """Removes the fingerprint of the key from the status, because older releases did not store one."""
+    """Removes `keyFingerprint`, which identifies the key and UID behind the passwords. Older operators stored none."""
     await user.set_status("Component", "app", keyFingerprint=None)
 
 
@@ -116,7 +116,7 @@ async def test_a_new_component_does_not_overwrite_a_password_that_it_finds(user)
 
 async def test_a_copied_fingerprint_does_not_reveal_the_password_of_another_component(user) -> None:
     before = await deploy_password(user)
-    other = component("other")
+    other = component("other")  # it claims to be `app`, restored from a backup
     other["metadata"]["annotations"] = {CONFIRM: f"restored:{(await user.status())['keyFingerprint']}"}
     await user.apply(blueprint("other", PASSWORD_TEMPLATE.replace("db", "copy")), other)
     message = await user.until_state("Error", "other", "does not contain the random key")
@@ -128,7 +128,7 @@ async def test_a_copied_fingerprint_does_not_reveal_the_password_of_another_comp
 async def test_a_plan_needs_no_permission_to_read_the_key(cluster, user) -> None:
     await deploy_password(user)
 
-    refuse(cluster, method="", path=f"{KEY_SECRET}$", host=KUBE)  # any method
+    refuse(cluster, method="", path=f"{KEY_SECRET}$", host=KUBE)  # responds with 403 to any method
     output = await plan(user, component("app"))
     assert (output.code, output.says("may wrongly appear as changed")) == (0, True)
 

@@ -89,7 +89,7 @@ WRONG_ORDER = {
 async def test_an_order_that_contradicts_a_prerequisite_is_an_error(user, case) -> None:
     manifests, object_in_message = WRONG_ORDER[case]
     await user.deploy(config_map("innocent"), *manifests)  # a valid object, which must not be applied either
-    await user.until_status("Error/Error")  # state/reason
+    await user.until_status("Error/Error")
     message = await user.message()
     assert message.startswith(f"{object_in_message} cannot exist without ")
     assert "-order=" in message, "it says which order would be right"

@@ -28,7 +28,7 @@ def flux_crds() -> list[str]:
     """Returns the CRDs that `flux install --export` prints, unless SOURCE_CONTROLLER_CRDS names a manifest."""
     if manifest := os.environ.get("SOURCE_CONTROLLER_CRDS"):
         return [yaml.safe_dump(crd) for crd in documents(Path(manifest).read_text())]
-    return flux_definitions(*KINDS)
+    return flux_definitions(*KINDS)  # Flux's source kinds, such as GitRepository
 
 
 @pytest.mark.component_scenario(10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21)
@@ -54,4 +54,4 @@ async def test_components_follow_flux_and_http_sources(
         deleted = await user.client.delete("/apis/core.cs.sap.com/v1alpha1/namespaces/default/components")
         for item in deleted.json()["items"]:
             await user.until_gone("Component", item["metadata"]["name"])
-        assert await user.get("ConfigMap", "cs17") is None  # an object of one of the scenarios
+        assert await user.get("ConfigMap", "cs17") is None  # one of the scenarios has deployed it

@@ -28,10 +28,10 @@ async def test_a_removed_api_version_blocks_nothing(cluster: ControlPlane, tmp_p
         await shell.sh(f"helm install {name} ./{name} -f {name}.yaml {flags}")
 
     async def take_over_release(flags: str, user: AppUser, name: str) -> None:
-        await check_takeover(Gadgets(user, name), partial(helm_install, name, CHART, flags))
+        await check_takeover(Gadgets(user, name), partial(helm_install, name, CHART, flags))  # CHART renders its values
 
     async def take_over_with_new_api_version(user: AppUser, name: str) -> None:
-        gadgets = Gadgets(user, name)  # a CRD of this scenario, with the API versions OLD and NEW
+        gadgets = Gadgets(user, name)  # a CRD of this scenario, with the versions OLD (v1beta1) and NEW (v1)
         await gadgets.install()
         await helm_install(name, chart(old=gadgets.manifest(OLD, "a")), flags="", values={})
         await gadgets.remove_old_version()

@@ -1,6 +1,6 @@
 """Only one cluster manages a resource after a restore or a copy of its objects (create-protocol.md §10).
 
-Every test has two clusters that use one cloud account.
+Each test has two clusters with one cloud account. `ManagedElsewhere` means that the other one manages the object.
 """
 
 from __future__ import annotations
@@ -110,7 +110,7 @@ async def test_a_backup_of_manifests_adopts_all_resources_after_one_annotation_o
             assert "annotate namespace/default" in (await second.list("Project"))[0]["status"]["message"]
             await second.annotate("Namespace", "default", adoption_policy="always")
             await second.until(second.all_active, within=200)
-            assert {item["status"]["origin"] for item in await second.objects()} == {"Created"}
+            assert {item["status"]["origin"] for item in await second.objects()} == {"Created"}  # not "Adopted"
             assert await first.writes(since) == []
             await second.annotate("Namespace", "default", adoption_policy=None)
             await second.delete("Project", "shop")

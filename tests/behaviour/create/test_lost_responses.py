@@ -39,7 +39,7 @@ pytestmark = pytest.mark.every_kind
 @pytest.mark.field_case(41)
 async def test_the_resource_is_found_by_its_tag_if_the_response_to_the_post_is_lost(kind: str) -> None:
     async with running_system() as system:
-        await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "after"})  # the response is lost
+        await apply_with_create_fault(system, kind, {"delay": 0.5, "drop": "after"})
         await system.until(system.all_active, within=20)
         await assert_created_once(system, kind)
 
@@ -82,7 +82,7 @@ async def test_a_post_that_never_arrives_is_repeated_after_the_propagation_windo
         await system.until(system.all_active, within=120)
         first, second = (datetime.fromisoformat(row["time"]) for row in await kinds.create_requests(system, kind))
         assert 60 <= (second - first).total_seconds() < (100 if with_crash else 80)  # the window is 60 s
-        # "n" is the number of a call.
+        # The GETs since the first POST, whose sequence number is "n".
         lookups = await system.calls((await kinds.create_requests(system, kind))[0]["n"], method="GET")
         assert len([row for row in lookups if datetime.fromisoformat(row["time"]) < second]) >= 3  # several searches
         assert len(await kinds.resources_ever_created(system, kind)) == 1
@@ -116,7 +116,7 @@ async def test_a_refused_connection_is_retried_without_the_propagation_window(ki
         await system.apply(item)
         await system.until(lambda: refusals.remaining == 1, within=30)
         await asyncio.sleep(0.5)
-        # "none": no POST counts as sent.
+        # The annotation create-pending begins with "none" while no POST counts as sent.
         assert HookCaller.create_pending(await live_subject(system, kind)).startswith("none ")
         subject = await until_subject_has_reason(system, kind, "ApiUnreachable", within=0)
         assert subject["status"]["phase"] == "Creating"
@@ -189,7 +189,7 @@ async def test_wrong_values_in_the_response_to_the_post_never_reach_the_status(k
     """
     late = {operation: AfterSeconds(8) for operation in ("create", "createBootable")}
     slow = FAST if kind in READY_AT_ONCE else Timings({**FAST.durations, kind: {**FAST.durations[kind], **late}})
-    history = SubjectRecorder(kind)
+    history = SubjectRecorder(kind)  # keeps a `Sample` of the subject at every write
     async with running_system(delivery=history, timings=slow) as system:
         item = await kinds.create_prerequisites(system, kind)
         history.system = system  # starts the recording
@@ -222,7 +222,6 @@ async def test_an_older_create_pending_annotation_causes_no_second_create(kind: 
         await system.until(lambda: kinds.was_create_sent(system, kind), within=60)
         await until_subject_has_reason(system, kind, "CreateOutcomeUnknown", within=60)
         uid = (await live_subject(system, kind))["metadata"]["uid"]
-        # The operator's records end with the object's UID.
-        await annotate_subject(system, kind, create_pending=f"none {uid}")  # "none": no POST was sent yet
+        await annotate_subject(system, kind, create_pending=f"none {uid}")  # no POST was sent for this UID
         await system.until(system.all_active, within=200)
         assert len(await kinds.resources_ever_created(system, kind)) == 1

@@ -1,4 +1,7 @@
-"""The cloud chooses the name of a database backup, and the operator protects the backup like that of a volume."""
+"""The cloud chooses the name of a database backup, and the operator protects the backup like that of a volume.
+
+An object is `Ambiguous` if a cloud resource may belong to it, but the operator cannot be sure.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +87,7 @@ async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_cause
         await system.apply(backup())
         message = await until_reason_message(system, BACKUP, "AdoptionNotAllowed")
         assert "without tags may belong to this object" in message
-        await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
+        await allow_any_adoption(system)  # lets the Namespace adopt resources in any project
         message = await until_reason_message(system, BACKUP, "Ambiguous")
         await asyncio.sleep(120)
         *_, resource = await system.resources(BACKUP)
@@ -108,7 +111,7 @@ async def test_without_tags_a_refused_request_that_had_an_effect_makes_the_objec
 async def test_a_lost_reply_is_resolved_if_only_a_get_shows_the_tags() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
-        await system.set_quirks(listsOmitTags=True)
+        await system.set_quirks(listsOmitTags=True)  # so a listing does not show the owner tag
         await system.inject_faults(LOST_RESPONSE)
         await system.apply(backup())
         await system.until(lambda: all_active_and_ready(system), within=200)
@@ -167,7 +170,7 @@ async def test_a_restored_cluster_finds_its_backup_and_makes_no_other(reason: st
     async with running_system() as system:
         await create_dbaas(system, database(), backup())
         if replaced:
-            assert await system.replace(backup()) == 200  # kubectl replace
+            assert await system.replace(backup()) == 200
             await asyncio.sleep(5)
         saved = await system.objects()
         if reason != "Available":

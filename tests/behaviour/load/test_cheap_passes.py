@@ -20,8 +20,7 @@ from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.watch_events import watching
 
-DELETION_DELAY = 5
-"""Seconds of the setting deletion-delay."""
+DELETION_DELAY = 5  # seconds, the default of the setting deletion-delay
 
 
 def count_kubernetes_reads(system: System) -> float:
@@ -35,9 +34,9 @@ def count_kubernetes_reads(system: System) -> float:
 
 
 async def test_a_stack_in_a_fast_cloud_needs_few_seconds_passes_and_kubernetes_reads() -> None:
-    rng, items = seeded_rng(1), stack_of("full")
+    rng, items = seeded_rng(1), stack_of("full")  # a server with its network, volumes, address and key pair
     async with running_system() as system:
-        assert await apply_all(system, items, rng) <= 3.5  # seconds
+        assert await apply_all(system, items, rng) <= 3.5  # seconds until all are Ready; `rng` shuffles the objects
         assert await delete_all(system, rng) <= DELETION_DELAY + 3.25
         passes = sum(count for (_, hook), count in system.metacontroller.calls.items() if hook != "customize")
         assert passes <= 22 * len(items)  # a budget, like the other limits of this test
@@ -61,7 +60,7 @@ async def test_a_waiting_status_is_written_once_and_a_phase_keeps_its_start_time
 
 async def test_a_waiting_object_names_only_unready_references_and_does_not_read_kubernetes() -> None:
     async with running_system() as system:
-        await system.set_quirks(neverSettle="Subnet")  # its operations never finish
+        await system.set_quirks(neverSettle="Subnet")  # the cloud never finishes creating a Subnet
         await system.apply(*stack_of("full"))
         await asyncio.sleep(MESSAGE_HOLD_TIME.total_seconds() + 35)  # a waiting object gets a pass every 30 s
         message = (await system.status("CloudServer", "shop"))["message"]

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.errors.test_recovery import phase_reason_and_stalled
+from tests.behaviour.errors.test_recovery import phase_reason_and_stalled  # Stalled is a condition
 from tests.support import kinds
 from tests.support.checks import is_active_and_ready
 from tests.support.system import System, running_system
@@ -50,7 +50,7 @@ async def test_objects_that_refer_to_a_vpc_with_an_invalid_spec_keep_working(rea
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_STATE if kind != "SecurityRule"])  # has a cloud state
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_STATE if kind != "SecurityRule"])  # kinds with a state
 async def test_the_phase_follows_the_resource_while_the_spec_is_refused(kind: str) -> None:
     """The cloud reports a failure, the provider repairs it, and later somebody deletes the resource."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud

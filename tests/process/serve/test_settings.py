@@ -16,19 +16,19 @@ from tests.support.waiting import REAL_TIMEOUT
 def test_serve_waits_until_wrong_settings_are_corrected(start_serve):
     """The log and `/readyz` name every wrong setting. After the correction `serve` starts to work without a restart."""
     wrong = {"phase-timeout": "banana", "listing-age": "-5s", "api-gateway": "no-scheme", "mode": "watch"}
-    serve = start_serve(config=wrong, secret={"client-id": "only-half"})  # the files of its two mounted folders
+    serve = start_serve(config=wrong, secret={"client-id": "only-half"})  # mounted ConfigMap and Secret
     lines = serve.until(lambda: [line for line in serve.lines if line.startswith("serve: waiting")] and serve.lines)
     named = [line.partition(":")[0] for line in lines if not line.startswith("serve:")]
     assert named == ["api-gateway", "mode", "phase-timeout", "listing-age", "client-secret"]
     for key in wrong:
         (serve.config / key).unlink()
-    for key, text in API_KEY.items():
+    for key, text in API_KEY.items():  # client-id and client-secret
         (serve.secret / key).write_text(text)
     serve.wait_until_serving()
     assert serve.readiness().status == 200  # requests /readyz
     (serve.config / "listing-age").write_text("soon")
     assert serve.readiness().status == 200
-    (note,) = serve.readiness().json["notes"]
+    (note,) = serve.readiness().json["notes"]  # problems that do not make the process unready
     assert note.startswith("listing-age: 'soon' (file listing-age): ")
 
 

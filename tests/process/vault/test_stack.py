@@ -50,7 +50,7 @@ async def read_ready_reason(system: System, kind: str, name: str) -> str:
 
 
 async def read_vault_health(system: System) -> dict[str, Any]:
-    """Returns what `/readyz` says about Vault. The operator must be alive and ready in any case."""
+    """Returns Vault's entry in `peers` of `/readyz`. The operator must be alive and ready in any case."""
     async with AsyncClient(transport=system.net, base_url=f"http://{HOOKS}") as client:
         assert (await client.get("/healthz")).status_code == 200
         response = await client.get("/readyz")
@@ -104,7 +104,8 @@ async def test_the_operator_starts_while_vault_is_sealed(unshared_bao: OpenBao) 
 @pytest.mark.field_case(75)
 async def test_cached_credentials_are_used_for_a_limited_time_while_vault_is_sealed(unshared_bao: OpenBao) -> None:
     mounts = VaultMounts(unshared_bao, "kv", "approle").create()
-    # Credentials are read again after CREDENTIALS_AGE. With the short LISTING_AGE, idle objects need them often.
+    # Keys are read again after CREDENTIALS_AGE, and used for CREDENTIALS_KEPT while Vault does not respond.
+    # With the short LISTING_AGE, idle objects need them often.
     ages = {"CREDENTIALS_AGE": "1m", "CREDENTIALS_KEPT": "20m", "LISTING_AGE": "30s"}
     async with system_with_vault(mounts, **ages) as system:
         await register_credentials(system)
@@ -126,7 +127,7 @@ async def test_cached_credentials_are_used_for_a_limited_time_while_vault_is_sea
 
 @pytest.mark.field_case(75)
 async def test_a_tenant_without_permission_does_not_delay_others(mounts: VaultMounts) -> None:
-    mounts.allow("t-200")  # and no longer t-100
+    mounts.allow("t-200")  # the operator may now read only this tenant's key
     async with system_with_vault(mounts) as system:
         await register_credentials(system)
         await system.apply(*(project(f"bad-{n}", tenant="t-100") for n in range(20)))
@@ -149,7 +150,7 @@ async def test_rotated_credentials_are_read_once(mounts: VaultMounts) -> None:
         owned = cloud_object("Project", "prj-a", {"tenant": "t-100"}, resource_id=existing["id"])
         await system.apply_until_active(owned, vpc_in_project("net-a", "prj-a", "t-100"))
         await system.clock.sleep(30)
-        mounts.put("t-100", "id-101", "secret-101")
+        mounts.put("t-100", "id-101", "secret-101")  # stores a new client ID and secret in Vault
         await register_credentials(system, id_100="another", id_101="secret-101")
         await system.admin("POST", "tokens", {"revoke": "id-100"})
         since, lookups = (await system.admin("GET", "calls"))[-1]["n"], await count_key_lookups(system, "found")

@@ -1,4 +1,4 @@
-"""The admission policy warns of *impossible* spec values, in agreement with the operator's own checks.
+"""The admission policy warns of *impossible* spec values, which the operator's own checks would refuse.
 
 tests/e2e gives the same cases to a real API server.
 """
@@ -13,7 +13,7 @@ RULES = warning_rules(CATALOG)
 
 
 def sample_with_defaults(kind, change):
-    item = changed_sample(kind, change)
+    item = changed_sample(kind, change)  # the kind's sample object, with these spec fields replaced
     return item | {"spec": CATALOG[kind].spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)}
 
 
@@ -47,5 +47,5 @@ def test_only_the_write_that_introduces_an_impossible_value_gets_a_warning_and_n
     assert list(admission_warnings(RULES, wrong, old=right))
     still_wrong = sample_with_defaults("BlockStorage", {"bootable": True, "sizeGB": 99})
     assert not list(admission_warnings(RULES, still_wrong, old=wrong))
-    wrong["metadata"]["annotations"] = {RESOURCE_ID: "1"}
+    wrong["metadata"]["annotations"] = {RESOURCE_ID: "1"}  # asks for the adoption of this cloud resource
     assert not list(admission_warnings(RULES, wrong, old=None))

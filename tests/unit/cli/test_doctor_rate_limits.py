@@ -9,9 +9,9 @@ from hooks.cli.doctor.rate_limits import KindLoad, check_limits, parse_flags
 from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
-from tests.unit.cli import installed
-from tests.unit.cli.installed import InstalledCluster
-from tests.unit.cli.test_doctor import problems
+from tests.unit.cli import installed  # objects and API paths of an installed operator
+from tests.unit.cli.installed import InstalledCluster  # a Kubernetes API with scripted responses
+from tests.unit.cli.test_doctor import problems  # the findings whose level is not OK
 
 WORKERS = ("--workers=20",)
 
@@ -73,7 +73,7 @@ def test_flags_are_compared_with_the_number_of_objects(
 ) -> None:
     (found,) = check(args, objects)
     assert found.level is level, found
-    assert message in found.what
+    assert message in found.what  # `what` is the finding's text, and `fix` is its advice
 
 
 @pytest.mark.parametrize(
@@ -136,9 +136,7 @@ async def test_without_metacontroller_nothing_is_reported_about_its_speed() -> N
     assert not [f for f in await installation.run_doctor() if "requests per second" in f.what]
 
 
-# the address for the readiness check
-
-METRICS_SERVICE = f"{installed.SERVICE}-metrics"
+METRICS_SERVICE = f"{installed.SERVICE}-metrics"  # an API path; READYZ is `/readyz` through the Service proxy
 METRICS_READYZ = installed.READYZ.replace(f"{installed.NAME}:8080", f"{installed.NAME}-metrics:8081")
 
 

@@ -1,4 +1,4 @@
-"""Lists of large objects, over the transport that the webhooks use in a cluster."""
+"""Lists of large objects, over the webhooks' real transport. The client keeps only what `summarize` returns."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.http.clients import ApiServerClient
 from hooks.kube import KubeClient
-from hooks.kube.lists import MAX_PAGE_BYTES, PAGE, SMALL_PAGE
+from hooks.kube.lists import MAX_PAGE_BYTES, PAGE, SMALL_PAGE  # the last two are 100 and 10 objects
 
 pytestmark = pytest.mark.real_time
 

@@ -73,7 +73,7 @@ async def test_a_vpc_is_created_read_and_deleted():
     assert (created.name, created.state, created.tags) == ("main-net", "InCreation", ("demo-tag",))
     await asyncio.sleep(2)  # until the VPC is Active
     reading = await project.get_with_proof(project.vpcs, created.id)
-    assert reading.live.state == "Active"
+    assert reading.live.state == "Active"  # `live` is None if the resource was not found
     assert [live.id for live in (await project.list()).rows] == [created.id]
     assert isinstance(await project.send("DELETE", f"{project.vpcs}/{created.id}"), Live)
     await asyncio.sleep(2)
@@ -83,7 +83,7 @@ async def test_a_vpc_is_created_read_and_deleted():
     assert (await project.get_with_proof("/projects", project.id)).live is None
 
 
-@pytest.mark.parametrize("shape", [1, 2, 3, 4])  # the recorded forms of the member `errors`
+@pytest.mark.parametrize("shape", [1, 2, 3, 4])  # the forms of `errors` in the cloud's response
 @pytest.mark.field_case(35)
 async def test_validation_errors_in_every_shape(shape):
     project = await create_project()
@@ -109,7 +109,7 @@ async def test_a_404_for_an_empty_list_counts_as_empty():
     project = await create_project()
     await project.admin("POST", "quirks", {"emptyListIs404": True})
     listing = await project.list()
-    assert (listing.rows, listing.complete) == ((), True)
+    assert (listing.rows, listing.complete) == ((), True)  # only a `complete` listing proves absence
 
 
 @pytest.mark.field_case(39)

@@ -33,7 +33,7 @@ async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
     async with aclosing(WorkerProcess()) as worker:
         assert (await send_job(worker)).objects == [RENDERED_OBJECT]
         first, scratch = worker._process.pid, Path(worker._scratch)  # the worker's temporary folder
-        refused = await send_job(worker, build_render_job({"a.yaml": "- 1"}))
+        refused = await send_job(worker, build_render_job({"a.yaml": "- 1"}))  # `fault` is the error message
         assert refused.fault == "a.yaml, document 1: this is a list, but an object is needed"
         assert worker._process.pid == first
     assert not await asyncio.to_thread(scratch.exists)
@@ -66,7 +66,7 @@ async def test_the_process_has_limits_and_inherits_no_secret_variable_or_open_fi
 
 async def test_a_killed_process_is_replaced_and_its_job_is_finished():
     async with aclosing(WorkerProcess()) as worker:
-        pool = WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT)  # time limits of a render and of its trace
+        pool = WorkerPool([worker], seconds=TIMEOUT, trace=TIMEOUT)  # `trace` limits the search for a hang
         await send_job(worker)
         os.kill(worker._process.pid, signal.SIGSTOP)
         running = asyncio.create_task(pool.run(JOB))
