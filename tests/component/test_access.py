@@ -34,7 +34,7 @@ async def two_clusters() -> AsyncIterator[tuple[AuditedUser, User]]:
         async def send_and_log(request: Request) -> Response:
             response = await send_request(request)
             if request.url.host == KUBE_FOR_HOOKS and (address := parse_path(request.url.path)):
-                verb, _, resource, name, namespace = action_of(request.method, address, watch=False)
+                verb, _, resource, name, namespace = action_of(request.method, address, watch=False)  # as in RBAC
                 name = json.loads(request.content)["metadata"]["name"] if verb == "create" else name
                 user = request.headers.get("Impersonate-User", "")
                 log.append(AuditEntry(user, verb, resource, namespace, name, response.status_code))

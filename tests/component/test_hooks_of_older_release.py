@@ -119,7 +119,7 @@ async def test_an_edit_during_the_suspension_is_an_upgrade(user, runs) -> None:
 async def test_a_recorded_component_is_deleted_without_running_hooks(user, runs, state) -> None:
     restore_objects(runs, recorded_objects(state))
     if state == "deleting":
-        await user.patch("Deployment", "web", {"metadata": {"finalizers": None}})
+        await user.patch("Deployment", "web", {"metadata": {"finalizers": None}})  # a finalizer delays the deletion
     else:
         await user.until_live("Lease", f"component-{(await user.live('Component', 'app'))['metadata']['uid']}")
         await user.delete("Component", "app")

@@ -1,4 +1,4 @@
-"""The comparison of a command's output with the output that a page shows."""
+"""The comparison of a command's output with the output that a page shows, in which `…` stands for omitted text."""
 
 from __future__ import annotations
 

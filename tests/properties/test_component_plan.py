@@ -63,7 +63,7 @@ def dependent_sets(draw: st.DrawFn) -> tuple[Dependent, ...]:
 
 @st.composite
 def inventories_with_snapshots(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snapshot]:
-    """Returns an inventory from earlier manifests, and the desired and live objects, which anybody may have changed."""
+    """Returns an inventory from earlier manifests, and a `Snapshot` of the desired objects and arbitrary live ones."""
     before = {item.key: item for item in draw(dependent_sets())}
     wanted = {item.key: item for item in draw(st.one_of(dependent_sets(), st.just(())))}
     inventory, live = [], {}
@@ -94,7 +94,7 @@ def test_planning_ends_and_writes_only_recorded_objects_and_deletes_only_owned_o
     inventory, view = situation
     for _ in range(MAX_PASSES):
         planned = _run_pass(inventory, view)
-        if planned.faults or (planned.done and planned.inventory == inventory):  # invalid, or nothing left to do
+        if planned.faults or (planned.done and planned.inventory == inventory):  # blocked, or finished
             break
         inventory, view = planned.inventory, view._replace(now=view.now + SETTLE_TIME)
     else:

@@ -54,7 +54,7 @@ def test_the_search_finds_a_violation_if_a_safeguard_outside_of_plan_waves_is_di
 
 def test_an_object_is_not_settled_after_another_with_its_name_has_replaced_it() -> None:
     """The search needs very many states to find this case."""
-    assert find_settled(Existing(names=("a",)), owned=("a",))  # `Existing` is status.existingObjects
+    assert find_settled(Existing(names=("a",)), owned=("a",))  # `Existing` models status.existingObjects
     assert not find_settled(Existing(names=("a",), replaced=True), owned=("a",))
 
 

@@ -77,6 +77,7 @@ async def write_random_texts(system: System, rng: Random, keys: list[str]) -> No
     uids = [item["metadata"]["uid"] for item in await system.objects()]
     for item in await system.objects():
         meta = item["metadata"]
+        # The operator's labels that name an object's owner, or an object that it refers to.
         label = rng.choice([f"{annotations.OWNER_LABEL}vpc", annotations.user_label(rng.choice(uids))])
         # A new reconcile-at starts a pass.
         written = {annotations.RECONCILE_AT: str(rng.random())} | {key: text(meta["uid"]) for key in keys}

@@ -45,7 +45,7 @@ def test_the_bom_has_exactly_the_packages_of_the_image(document):
     pins = {
         pin.name: pin
         for pin in read_pins(ROOT / "requirements" / "runtime.txt").pins
-        if pin.applies_to(IMAGE_ENVIRONMENT)
+        if pin.applies_to(IMAGE_ENVIRONMENT)  # evaluates the pin's environment marker for the image
     }
     parts = {part["name"]: part for part in document["components"]}
     assert parts.keys() == pins.keys()
@@ -103,7 +103,7 @@ def test_the_component_image_names_the_lgpl_part_of_pysequoia():
 
 
 def test_the_known_copyleft_parts_are_those_that_the_wheels_list():
-    """Many compiled wheels have a bill of materials of their own. `applies_to({})` checks the current environment."""
+    """Many compiled wheels have their own bill of materials. `applies_to({})` evaluates markers for this Python."""
     found = set()
     for pin in read_pins(ROOT / "requirements" / "runtime-component.txt").pins:
         bills = [file for file in files(pin.name) if file.parent.name == "sboms"] if pin.applies_to({}) else []

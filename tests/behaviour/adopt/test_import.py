@@ -13,9 +13,9 @@ from tests.support.system import CLOUD, CLOUD_FOR_TESTS, SERVER_KINDS, running_s
 @pytest.mark.kinds(*SERVER_KINDS, "Snapshot", "Backup")
 async def test_an_imported_project_is_adopted_without_a_write() -> None:
     async with running_system() as system:
-        foreign = await make_foreign_project(system.cloud)  # created in the cloud, without the operator
+        foreign = await make_foreign_project(system.cloud)  # a project with resources, made without the operator
         result, items = await run_import(system, foreign.project)
-        assert result.skipped == ()
+        assert result.skipped == ()  # the resources for which `import` wrote no manifest
         assert {item["kind"] for item in items} == set(system.plurals)
         assert len(items) == len(await system.resources())
         await check_adoption(system, items)  # applies and deletes them; the cloud must not change

@@ -93,7 +93,7 @@ async def test_nothing_is_created_while_the_collection_cannot_be_listed_after_a_
     async with running_system() as system:
         await apply_with_create_fault(system, kind, {"delay": 3})
         await system.until(lambda: was_create_sent(system, kind))
-        kill_operator(system)
+        kill_operator(system)  # the cloud still performs the POST
         await system.inject_faults({"match": {"method": "GET", "path": path}, "then": {"status": 500, "body": {}}})
         await asyncio.sleep(5)
         restart_operator(system)
@@ -101,7 +101,7 @@ async def test_nothing_is_created_while_the_collection_cannot_be_listed_after_a_
         assert len(await kinds.create_requests(system, kind)) == 1
         live = await live_subject(system, kind)
         ready = condition(live, "Ready")
-        assert (ready["status"], ready["reason"]) == ("False", "CreateOutcomeUnknown")
+        assert (ready["status"], ready["reason"]) == ("False", "CreateOutcomeUnknown")  # the POST may have worked
         assert live["status"]["phase"] == "Creating"
         await system.admin("DELETE", "faults")
         await system.until(system.all_active)

@@ -75,7 +75,7 @@ async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_req
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, "ElasticIP")
         await asyncio.sleep(20)  # what the object needs is visible by now
-        await system.set_quirks(readLag=12, listLag=12)
+        await system.set_quirks(readLag=12, listLag=12)  # seconds until GETs and lists show a new resource
         await inject_create_fault(system, "ElasticIP", REFUSALS[refusal] | {"work": True}, times=1)
         await system.apply(item)
         await system.until(lambda: kinds.resources_ever_created(system, "ElasticIP"), within=20, every=0.05)
@@ -98,7 +98,6 @@ async def test_a_resource_of_somebody_else_in_the_response_is_not_taken(kind: st
     """The response has neither the object's name nor its owner tag, so the operator searches for the real resource."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        # The ID of somebody else's resource.
         foreign = {"metadata": {"id": "f" * 24, "name": "made-by-hand", "tags": []}, "status": {"state": "Active"}}
         await inject_create_fault(system, kind, {"status": 200, "body": foreign, "work": True}, times=1)
         since = await last_call_number(system)
@@ -133,13 +132,13 @@ async def test_the_operator_waits_for_a_new_resource_that_is_invisible_for_80_se
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.sample(1)
 async def test_the_object_is_ambiguous_if_the_response_and_the_tags_are_lost(kind: str) -> None:
-    """The untagged resource may be the object's, so the operator asks the user and sends no second request."""
+    """The untagged resource may be the object's, so the operator sends no second request and asks for its ID."""
     async with running_system() as system:
         await apply_with_create_fault(system, kind, {"drop": "after"}, times=1)  # the response is lost
         await system.until(lambda: kinds.resources_ever_created(system, kind), within=20, every=0.1)
         [resource] = await kinds.resources_ever_created(system, kind)
         await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": []}})
-        await until_subject_has_reason(system, kind, "Ambiguous", within=150)
+        await until_subject_has_reason(system, kind, "Ambiguous", within=150)  # the owner of the resource is unclear
         assert f"arubacloud.com/resource-id={resource['id']}" in await subject_message(system, kind)
         await annotate_subject(system, kind, resource_id=resource["id"])
         await system.until(system.all_active, within=60)

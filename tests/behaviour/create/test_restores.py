@@ -1,6 +1,8 @@
 """A VolumeRestore overwrites a volume only with the volume's consent, and at most once (create-protocol.md §18).
 
 The consent is the annotation allow-restore on the volume. The cloud keeps a record of each restore for some time.
+If a request's result is unclear, the reason is `CreateOutcomeUnknown` while the operator looks for the record, and
+`MayHaveRun` after it has given up.
 """
 
 from __future__ import annotations
@@ -10,7 +12,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.apply_and_delete import until_all_deleted  # also checks the cloud for leftovers and duplicates
+from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
 from tests.support.faults import DelayedEvents
 from tests.support.manifests import cloud_object, ref
@@ -198,7 +200,7 @@ async def test_a_copy_of_a_finished_restore_does_not_run_on_a_new_volume():
         copy = await system.get(KIND, "undo")
         copy["metadata"]["name"], copy["spec"]["volumeReference"] = "again", ref("second")
         await system.apply(cloud_object(VOLUME, "second", {"projectReference": ref("shop")}, allow_restore="again"))
-        await apply_saved_objects([copy], system)
+        await apply_saved_objects([copy], system)  # keeps the annotations, but not the UID and the status
         await until_restore_has_reason(system, "ConsentMissing", name="again")
         assert len(await restore_requests(system)) == 1
 
@@ -261,7 +263,7 @@ async def test_a_plan_marks_the_overwrite_and_predicts_a_missing_consent():
     async with running_system() as system:
         await create_backup_and_target(system)
         report = await plan_report(system, restore())
-        assert exit_codes(report)[0] == 1  # without --detailed-exitcode
+        assert exit_codes(report)[0] == 1  # a failure; index 0 is the code without --detailed-exitcode
         assert "does not allow this restore" in " ".join(map(str, report.lines))
         report = await plan_report(system, *backup_and_target(allow_restore="undo"), restore())
         assert report.lines[:2] == [

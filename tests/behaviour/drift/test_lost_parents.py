@@ -50,6 +50,7 @@ async def delete_in_console(system: System, kind: str, noticed_by: str) -> None:
 async def until_recreated(system: System, child: str, old_id: str, within: float) -> None:
     async def is_recreated() -> bool:
         objects = await system.objects()
+        # `ChangeRefused` reports a difference from the spec that the cloud cannot change.
         assert [name_of(item) for item in objects if condition(item, "ChangeRefused")] == []
         return (
             all(map(is_active_and_ready, objects))

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from tests.behaviour.errors.test_every_refusal import NAME_ERROR, field_errors
+from tests.behaviour.errors.test_every_refusal import NAME_ERROR, field_errors  # (field, message); a body of such pairs
 from tests.support import kinds
 from tests.support.backoff import assert_invalid_request_backoff
 from tests.support.checks import condition
@@ -69,7 +69,7 @@ UNUSUAL_BODIES: dict[str, tuple[int, str, bytes, str]] = {
     "503 with field errors": (503, "application/json", problem_body([ERROR_ENTRY]), TRACE_ID),
     "truncated page": (404, "text/html", b"<h1>404", "404"),
 }
-"""Unusual bodies, with the text that the message must contain."""
+"""HTTP status, media type, body, and the text that the object's message must contain."""
 MAX_MESSAGE_LENGTH = 1024 + 400
 """The cloud's text has at most 1024 characters. The operator's own text and advice come on top."""
 
@@ -184,7 +184,7 @@ async def test_a_create_waits_while_the_account_has_a_billing_problem(kind: str)
             condition(await objects.live_object("billing and spec"), "Stalled"),
         )
         assert [conditions[0]["reason"], conditions[1]["status"]] == ["ValidationFailed", "True"]
-        assert_invalid_request_backoff(await objects.attempt_times("billing and spec"), attempts=9)  # in 500 s
+        assert_invalid_request_backoff(await objects.attempt_times("billing and spec"), attempts=9)  # by 310 s
         assert (await objects.ready("billing"))["reason"] == "AccountOrBilling"
         assert (await objects.live_object("billing"))["status"]["phase"] == "Creating"
         await assert_billing_error_without_stall(objects)

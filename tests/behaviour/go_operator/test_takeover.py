@@ -1,6 +1,7 @@
 """Tests objects that the Go operator left behind, in every phase (go-operator.md §2.2).
 
 The webhooks take them over without a write to the cloud. They remove its finalizer together with Metacontroller's.
+An object's `status.origin` is then `TakenOver`, as opposed to `Created` or `Adopted`.
 """
 
 from __future__ import annotations
@@ -54,7 +55,7 @@ STATES_WITH_ID = {
     "timed out while updating": GoState(
         (*CREATED_PHASES, ("Active", "Synchronized"), ("Updating", "Failed"), ("Failed", "Failed"))
     ),
-    # The Go operator fails a child without a tenant after its create, if the parent has one (scenarios.md, W16).
+    # The Go operator fails a child without a tenant after its create, if the parent has one (W16 in ./scenarios.md).
     "failed for an empty tenant": GoState((*CREATED_PHASES, ("Failed", "PostValidationFailed"))),
     "refused an update": GoState((*CREATED_PHASES, ("Active", "Synchronized"), ("Failed", "ValidationFailed"))),
 }
@@ -120,7 +121,7 @@ async def left_by_go(kind: str, go_state: GoState, **spec: Any) -> AsyncIterator
         ids = await create_orphaned_resources(system, *items)
         if not go_state.has_resource:
             await system.admin("DELETE", f"resources/{ids[kind, kinds.name(kind)]}")
-        system.net.cut(HOOKS)
+        system.net.cut(HOOKS)  # until `start_webhooks`
         for item in kinds.prerequisites(kind):
             await apply_go_object(system, ACTIVE, item, ids)
         await apply_go_object(system, go_state, kinds.subject(kind, **spec), ids)

@@ -101,7 +101,10 @@ async def test_an_elastic_ip_shows_its_address_and_its_server(tmp_path: Path, re
 
 @pytest.mark.real_time
 async def test_the_stack_of_the_demo_fits_120_columns_while_it_waits(tmp_path: Path) -> None:
-    """Each object has the longest phase of its kind, the longest reason for waiting, and the longest address."""
+    """Each object has the longest phase of its kind, the longest reason for waiting, and the longest address.
+
+    A server has the phase `WaitingCondition` if it exists but still lacks something, such as a data volume.
+    """
     ready = {"type": "Ready", "status": "False", "reason": "WaitingForReferences", "message": ""}
     status = {"message": "x" * 200, "resourceID": "0" * 24, "address": "203.100.113.100", "publicIP": "203.100.113.100"}
     conditions = [{**ready, "lastTransitionTime": "2026-01-01T00:00:00Z"}]

@@ -43,7 +43,7 @@ FIELDS_OF_KINDS_WITH_STATE = [(kind, field) for kind, field in EDITABLE_FIELDS i
 
 
 async def is_applied(system: System, kind: str, resource_id: str, field: str, value: Any) -> bool:
-    """Checks that the object is up to date, and that the cloud has the value."""
+    """Returns whether the object is up to date. If so, the cloud must have the value (for a reference, its URI)."""
     if not await is_up_to_date(system, kind):
         return False
     assert cloud_value(system, kind, resource_id, field) == await as_cloud_value(system, field, value)
@@ -118,7 +118,7 @@ async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: st
 
 def edit_series(kind: str, field: str) -> list[list[Any]]:
     """Returns series of values to set quickly one after the other. A size can only grow."""
-    if kinds.KINDS[kind].by_name[field].grows:
+    if kinds.KINDS[kind].by_name[field].grows:  # the field's value may only increase
         return [list(edit_values(kind, field)) if field == "kubernetesVersion" else [50, 55, 60, 65]]
     first_value, second_value = edit_values(kind, field)[:2]
     start = "On" if field == "powerState" else initial_value(kind, field)
@@ -201,11 +201,11 @@ async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
         item = await live_subject(system, kind)
         assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Active", "True")
         assert "Name: is not liked today" in item["status"]["message"]
-        await asyncio.sleep(400)  # the ninth attempt is due after 310 s
+        await asyncio.sleep(400)  # attempts are due at 0, 15, 30 and 60 s, then every 50 s; the ninth at 310 s
         calls = await system.writes(since)
         assert [call["status"] // 100 for call in calls] == [5, 5, 2, *[4] * 9]
         assert_invalid_request_backoff(times_of(calls[3:]), attempts=9)
-        grows = kinds.KINDS[kind].by_name[field].grows  # whether the value may only increase
+        grows = kinds.KINDS[kind].by_name[field].grows
         if field == "kubernetesVersion":
             return  # the simulator has no third version to go up to
         for value in (70,) if grows else (first_value, second_value):  # 70: larger than both sizes

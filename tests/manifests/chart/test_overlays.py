@@ -24,7 +24,7 @@ GUIDE = "docs/operate/install-without-helm.md"
 PAGES_TEXT = "".join((REPO_ROOT / page).read_text() for page in (GUIDE, "docs/reference/installation.md"))
 PAGE_KUSTOMIZATIONS = dict(re.findall(r"```yaml\n# (\S+/kustomization\.yaml)\n(.*?)```", PAGES_TEXT, re.DOTALL))
 HELM_LABELS = {"app.kubernetes.io/managed-by", "helm.sh/chart"}
-FOR_EACH_OVERLAY = pytest.mark.parametrize("overlay", overlays.OVERLAYS)
+FOR_EACH_OVERLAY = pytest.mark.parametrize("overlay", overlays.OVERLAYS)  # `OVERLAYS` has the chart's values by name
 
 
 @pytest.fixture
@@ -47,9 +47,6 @@ def strings_in(item: Any) -> list[str]:
     if isinstance(item, list):
         return [text for value in item for text in strings_in(value)]
     return [item] if isinstance(item, str) else []
-
-
-# the committed files
 
 
 def test_the_committed_files_are_current():
@@ -122,9 +119,6 @@ def test_the_command_generate_neither_deletes_nor_reports_files_in_the_overlays_
     assert list(generate.find_outdated(tmp_path, files)) == []
 
 
-# customized overlays
-
-
 @pytest.mark.sweep
 @pytest.mark.parametrize("folder", [*(f"{overlays.FOLDER}/{name}" for name in overlays.OVERLAYS), "aruba", "elsewhere"])
 def test_kubernetes_accepts_every_object(workspace, folder):
@@ -167,9 +161,6 @@ def test_another_namespace_gives_the_same_result_as_the_chart(workspace):
         if kind == "ClusterRoleBinding"
     }
     assert {item["metadata"]["name"]: item["subjects"] for item in of_kind("ClusterRoleBinding", found)} == bindings
-
-
-# the page
 
 
 def secret_names(item: Any) -> set[str]:

@@ -12,8 +12,8 @@ import yaml
 
 from tests.manifests.chart.rendering import (
     INSTALLATIONS,  # the chart's values for each tested installation, by name
-    MINIMAL_VALUES,
-    OPTIONS_OFF,
+    MINIMAL_VALUES,  # the smallest set of values that the chart accepts
+    OPTIONS_OFF,  # values that disable the optional parts
     PEM,  # a dummy certificate
     merged,
     minimal_values_with,
@@ -27,7 +27,7 @@ from tools.charts import CHART, NAMESPACE, load_chart, render_chart
 
 VERSIONS = ("1.30", "1.33", "1.37")  # of Kubernetes
 KINDS_WITHOUT_SCHEMA = {"CompositeController", "DecoratorController", "ServiceMonitor"}
-"""Kinds of other projects, without a schema in Kubernetes."""
+"""Kinds of Metacontroller and the Prometheus operator, without a schema in Kubernetes."""
 CLUSTER_WIDE = {
     "ClusterRole",
     "ClusterRoleBinding",

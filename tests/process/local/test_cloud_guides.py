@@ -31,7 +31,7 @@ TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "
 
 
 def with_kubectl_and_in_component(sampled: int = 0) -> pytest.MarkDecorator:
-    """Also runs a test inside a Component. The CI runs only `sampled` of those cases."""
+    """Runs a test again with a `reader` that puts the objects in a Component. The CI runs `sampled` such cases."""
     in_component = pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(sampled))
     return pytest.mark.parametrize("reader_type", [pytest.param(GuideReader, id="kubectl"), in_component])
 
@@ -65,14 +65,14 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
 
 @pytest.mark.sample(0)
 def test_the_tutorial_works_with_all_plausible_quirks(reader: GuideReader) -> None:
-    reader.simulator("POST", "quirks", plausible_quirks(lag=2.0))  # seconds until a new resource shows
+    reader.simulator("POST", "quirks", plausible_quirks(lag=2.0))  # the cloud lags by 2 s
     follow_tutorial(reader, "")
     assert reader.resource_ids() == set()
 
 
 @pytest.mark.sample(0)
 def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader) -> None:
-    reader.follow_page("docs/reference/manifests.md", "Samples")
+    reader.follow_page("docs/reference/manifests.md", "Samples")  # only this section
     warned = reader.run(f"! kubectl apply --dry-run=server --warnings-as-errors -f - 2>&1 <<<'{TOO_SHORT_NAME}'")
     assert "Warning: Project db: the name 'db' is invalid in the cloud" in warned
 

@@ -40,7 +40,7 @@ def test_tls_certificates_rotate_without_a_restart(tmp_path, start_serve):
     serve = start_serve("--tls-dir", str(tmp_path / "tls"))
     assert serve.wait_until_serving()["url"].startswith("https://")
     assert serve.request("/healthz", tls=trusting(first_ca)).status == 0  # 0: the TLS handshake failed
-    assert serve.readiness().status == 503
+    assert serve.readiness().status == 503  # /readyz, which the metrics server answers
     assert serve.readiness().json["reasons"][0].startswith("TLS files missing: tls.crt, tls.key")
     assert serve.request("/healthz", METRICS_SERVER).status == 200
     write_certificate(first_ca, serve.tls)
@@ -102,7 +102,7 @@ def test_the_component_operator_has_its_own_settings_and_needs_no_api_key(start_
         "--operator", "component", config={"in-flight": "0"}, secret={}, COMPONENT_HOOK_TOKEN=FIRST_TOKEN
     )
     serve.until(lambda: any(line.startswith("in-flight: '0' (file in-flight)") for line in serve.lines))
-    (serve.config / "in-flight").write_text("10")  # corrects the invalid 0
+    (serve.config / "in-flight").write_text("10")  # the limit of concurrent reconciliations; 0 was invalid
     serve.wait_until_serving()
     assert serve.readiness().status == 200
     assert [serve.request(path, token=token).status for token in ("", SECOND_TOKEN)] == [401, 401]

@@ -31,7 +31,7 @@ def printed(text, stream):
 
 
 def table(rows, stream):
-    """Formats a table whose last two columns may move below their row. The first row omits them instead (`brief`)."""
+    """Formats a table whose last two columns may move below their row. Rows in `brief` omit them instead."""
     with redirect_stdout(stream):
         return list(format_table([HEADER, *rows], gap=2, movable=2, brief={1}))  # 1 is the index of the first row
 
