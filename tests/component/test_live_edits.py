@@ -98,7 +98,8 @@ async def test_why_predicts_which_edits_the_next_reapply_reverts(user, policy) -
     for name in ("changed", "added", "other-tool", "ignored", "once", "same"):
         change = {"data": {"more" if name in added_by else "text": "edited"}}
         await as_manager(user, added_by.get(name, "kubectl-patch")).patch("ConfigMap", name, change)
-    await as_manager(user, "kubectl-patch").patch("ConfigMap", "same", {"data": {"text": "hello"}})
+    await as_manager(user, "kubectl-patch").patch("ConfigMap", "same", {"data": {"text": "hello"}})  # as it was
+    # The name of this field manager marks it as a controller, so its change is not reported as an edit.
     await as_manager(user, "ca-injector").patch("ConfigMap", "controlled", {"data": {"text": "filled in"}})
     predicted = await will_be_reverted(kubectl)
     assert sorted(name.split()[0] for name in predicted) == ["added", "changed", "ignored", "once", "other-tool"]
@@ -190,5 +191,5 @@ async def test_a_proposed_change_that_would_not_be_applied_is_not_reported_as_an
         await as_manager(user, "flux-controller").patch("StatefulSet", "db", pause)
     # The proposal adds a label to the immutable selector. "too small" also shrinks the volume.
     proposed = changed_database(database_stateful_set("1Mi" if cause == "too small" else "1Gi"), {"tier": "data"})
-    output = await plan(user, blueprint("app", proposed))
+    output = await plan(user, blueprint("app", proposed))  # `code` is the command's exit code
     assert (output.code, output.says("was edited")) == (int(cause != "paused"), False), output.text

@@ -140,7 +140,7 @@ async def test_the_samples_become_active_once_the_chart_allows_the_secret(
     ]
     assert [(rule["verbs"], rule["resourceNames"]) for rule in only("Role", chart)["rules"]] == [(["get"], ["init"])]
     async with real_system(cluster, tmp_path) as system:
-        for item in (
+        for item in (  # each sets both or neither of two alternative fields
             kinds.subject("CloudServer", userData=text, userDataFrom=source),
             kinds.subject("SecurityRule", target={"type": "Ip"}),
             kinds.subject("SecurityRule", target={"type": "Ip", "securityGroupReference": {"name": "shop"}}),

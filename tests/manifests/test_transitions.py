@@ -91,7 +91,7 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
             end = "cannot be added" if CATALOG[kind].by_name[name].seed else "cannot be added or removed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
         assert ("Do not use --force" in rule["message"]) == (kind != "DBaaSGrant")
-        assert ("and its data" in rule["message"]) == (not CATALOG[kind].recreate)  # kinds with data
+        assert ("and its data" in rule["message"]) == (not CATALOG[kind].recreate)  # not recreated: it has data
         assert ("create another" in rule["message"]) == (kind != "DBaaSGrant"), "two grants cannot have one user"
         assert rule["reason"] == "FieldValueForbidden"
 
@@ -123,7 +123,7 @@ def check_immutable_once_created(crd, kind, name):
         assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == []
     old = active_object(kind, resourceID="abc")
     assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == [f".spec.{name}"]
-    # The spec may follow the cloud in a field that the status lists as differing.
+    # A field may be edited if `status.differingFields` says that its value differs from the cloud's.
     for differing, refused in (([name], []), (["another"], [f".spec.{name}"])):
         old = active_object(kind, resourceID="abc", differingFields=differing)
         assert rejected_fields(crd, old, with_field(old, name, other_value(crd, old, name))) == refused

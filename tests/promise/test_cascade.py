@@ -30,7 +30,7 @@ PARENTS_WITH_CHILDREN = [
 
 
 def deletion_time(lifecycle: History, kind: str, name: str) -> datetime:
-    """Returns the time at which the object got its deletionTimestamp."""
+    """Returns when the object got its deletionTimestamp. `of` returns its recorded versions, each with a time `at`."""
     return next(version.at for version in lifecycle.of(kind, name) if "deletionTimestamp" in version.meta)
 
 
@@ -60,7 +60,7 @@ def test_the_parent_waits_for_its_children_to_be_deleted(lifecycle: History) -> 
             first_in_phase(lifecycle.of(kind, name), "Deleted").at for kind, name in objects_of_kinds(lifecycle, kinds)
         ]
         assert max(deleted_times) < delete_request_time(lifecycle, parent)
-        after_delay = [  # without the first wait, in which a renamed object could take over the resource
+        after_delay = [  # skips the deletion-delay, in which a renamed object could take over the resource
             each for each in lifecycle.of(parent) if "may still take over" not in each.status.get("message", "")
         ]
         waiting = first_in_phase(after_delay, "Deleting", "ShallSynchronize")  # this reason: no request was sent yet
@@ -124,7 +124,7 @@ async def test_a_deep_hierarchy_may_take_minutes_and_still_ends(tmp_path: Path) 
     file = tmp_path / "slow.yaml"
     file.write_text(yaml.safe_dump({kind: {"create": "1s", "update": "1s", "delete": "240s"} for kind in kinds}))
     async with running_system(timings=load_timings(str(file))) as system:
-        await system.apply_until_active(*stack_of("rules"))
+        await system.apply_until_active(*stack_of("rules"))  # includes the three nested kinds above
         await system.delete("Project", "shop")
         seen: set[str] = set()
         took = await system.seconds_until(lambda: _record_phases_until_gone(system, seen), within=840, every=5)
@@ -149,10 +149,10 @@ async def test_deleting_the_project_empties_the_namespace() -> None:
             "SecurityGroup", "sg-pending", {**spec, "vpcReference": ref("net-refused", "shop")}, namespace="shop"
         )
         await system.apply(
-            project(namespace="shop"),
+            project(namespace="shop"),  # the Project prj-a, of the tenant t-100
             vpc("net-active", namespace="shop", **spec),
             vpc("net-refused", namespace="shop", **spec, tags=["abc"]),  # a tag that is too short
-            vpc("net-conflict", namespace="shop", **{**spec, "tenant": "t-200"}),
+            vpc("net-conflict", namespace="shop", **{**spec, "tenant": "t-200"}),  # not its Project's tenant
             group,
         )
         for name, phase in {"active": "Active", "refused": "Failed", "conflict": "Failed"}.items():

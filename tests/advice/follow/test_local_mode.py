@@ -1,4 +1,4 @@
-"""Follows the advice about local mode, with its real process."""
+"""Follows the advice about local mode (`aruba-hooks local`, a simulated cluster and cloud), with its real process."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ async def delete_with_cascade_orphan(_tool: Tool) -> AsyncIterator[ScriptedProbl
             await home_folder.sh(f"kubectl annotate project shop {DELETE_POLICY}=orphan && kubectl delete project shop")
 
         async def data() -> set[str]:
-            state = await home_folder.sh('curl -s "$SIMULATOR_ADMIN/state"')
+            state = await home_folder.sh('curl -s "$SIMULATOR_ADMIN/state"')  # local mode's file `env` sets this URL
             return {item["id"] for item in json.loads(state)["resources"] if item.get("state") != "Deleted"}
 
         try:
@@ -111,7 +111,7 @@ CASES = [
         RESTART_LOCAL,
         "no CRD",
         partial(problem_found_by_doctor, RESTART_LOCAL, "kubectl delete crd vpcs.arubacloud.com"),
-        all_advice_destroys_data=True,  # the remedy has no alternative that keeps the data
+        all_advice_destroys_data=True,  # a restart discards local mode's data, and there is no alternative
     ),
     Case(ORPHAN_BY_POLICY, "project", delete_with_cascade_orphan),
 ]

@@ -29,7 +29,7 @@ pytestmark = pytest.mark.every_kind("VPC")
 
 
 async def is_stalled(system: System, kind: str, reason: str) -> bool:
-    """Whether the subject is Stalled, with this reason in its condition Ready."""
+    """Whether the subject has the condition Stalled, and this reason in its condition Ready."""
     item = await live_subject(system, kind)
     return condition(item, "Ready").get("reason") == reason and condition(item, "Stalled").get("status") == "True"
 
@@ -158,7 +158,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
     """Even with the policy `always`, the operator adopts neither of them. The message names both; an ID decides."""
     async with running_system() as system:
         ids = await create_resource_and_adopt_prerequisites(system, kind)
-        duplicate = await create_foreign_resource(system, kind, tags=[])
+        duplicate = await create_foreign_resource(system, kind, tags=[])  # a second resource with the subject's name
         since = await last_call_number(system)
         await system.apply(with_annotations(kinds.subject(kind), adoption_policy="always"))
         await system.until(lambda: is_stalled(system, kind, "Ambiguous"))
@@ -175,10 +175,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
 @pytest.mark.not_for_restore_kinds  # a restore is sent a second time only with a new consent
 @pytest.mark.sample(1)
 async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_their_own_resources(kind: str) -> None:
-    """Two objects in different Namespaces may both create a resource. Each keeps its own and names the other.
-
-    Deleting one object deletes only its own resource.
-    """
+    """Objects in two Namespaces may both create a resource. Each names the other, and deletes only its own."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         item = await kinds.create_prerequisites(system, kind)
         other = kinds.subject(kind)
@@ -224,7 +221,7 @@ async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it
         await annotate_subject(system, kind, on_external_delete="recreate")
         await system.until(lambda: has_another_resource(system, kind, resource), within=120)
         item = await live_subject(system, kind)
-        assert item["status"]["origin"] == "Created"
+        assert item["status"]["origin"] == "Created"  # no longer adopted
         assert "arubacloud.com/resource-id" not in item["metadata"]["annotations"]
         await delete_subject(system, kind)
         assert item["status"]["resourceID"] not in await resource_ids(system)

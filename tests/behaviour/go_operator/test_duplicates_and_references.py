@@ -1,6 +1,6 @@
 """Tests the scenarios of scenarios.md about duplicate resources, boot volumes and owner metadata.
 
-W and a number names a fault of the Go operator on that page, which this operator does not copy.
+An ID such as W10 names a defect of Aruba's Go operator on that page, which this operator does not copy.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str
     """A name proves no ownership (W10). The operator reports an ID, changes neither and creates no third."""
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        ids = [await create_foreign_resource(system, kind, tags=[]) for _ in range(2)]
+        ids = [await create_foreign_resource(system, kind, tags=[]) for _ in range(2)]  # with the object's name
         since = await last_call_number(system)
         await system.apply(item)
         await until_phase(system, kind, "Failed/IntentionValidationFailed")  # the phase and its reason
@@ -46,7 +46,7 @@ async def test_two_resources_with_the_name_of_an_object_are_left_alone(kind: str
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.go_scenario(22)
 async def test_two_resources_with_the_owner_tag_of_an_object_are_ambiguous(kind: str) -> None:
-    """The operator reports `Ambiguous` and chooses neither. When one of them is gone, the object gets the other."""
+    """The operator reports the reason `Ambiguous` and chooses neither. When one is gone, the object gets the other."""
     async with running_system() as system:
         await kinds.apply_with_create_fault(system, kind, {"drop": "before"}, times=1)  # the request is lost
         await system.until(lambda: kinds.create_requests(system, kind))
@@ -78,7 +78,7 @@ async def test_a_server_waits_until_its_boot_volume_is_ready() -> None:
         await system.set_quirks(neverSettle="BlockStorage")  # its operations never finish
         await system.apply(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
         await asyncio.sleep(90)
-        assert await phase_and_reason(system, "CloudServer") == "Pending/Synchronized"
+        assert await phase_and_reason(system, "CloudServer") == "Pending/Synchronized"  # the phase and its reason
         message = await subject_message(system, "CloudServer")
         assert message == "Waiting until BlockStorage default/shop is Active"
         assert await kinds.create_requests(system, "CloudServer") == []
@@ -103,7 +103,7 @@ async def test_a_server_is_created_after_its_boot_volume_was_busy_again() -> Non
             await asyncio.sleep(20)
             reasons = ("DependencyNotReady", "WaitingForReferences")  # the cloud's response, or the volume's new status
             assert condition(await live_subject(system, "CloudServer"), "Ready")["reason"] in reasons
-            await system.admin("POST", f"resources/{volume}", {"state": "NotUsed"})
+            await system.admin("POST", f"resources/{volume}", {"state": "NotUsed"})  # ready and unattached
             await system.until(system.all_active, within=60)
         assert "Failed" not in {version.phase for version in history.of("CloudServer")}
         assert len(await kinds.resources_ever_created(system, "CloudServer")) == 1

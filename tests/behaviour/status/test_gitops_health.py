@@ -1,4 +1,4 @@
-"""GitOps tools judge objects correctly, with kstatus and with the health check for Argo CD."""
+"""GitOps tools judge objects correctly, with kstatus (which Flux uses) and with our health check for Argo CD."""
 
 from __future__ import annotations
 
@@ -46,8 +46,8 @@ def assert_tools_agree(history: History, kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_new_object_is_healthy_only_when_the_cloud_is_ready(kind: str) -> None:
     """The object is Progressing from its first write. Argo CD's sync waves rely on this."""
-    samples = await record_creation(kind)
-    found = [(health(sample.item).status, sample.settled) for sample in samples]  # settled: in the cloud
+    samples = await record_creation(kind)  # one sample for each write of the object
+    found = [(health(sample.item).status, sample.settled) for sample in samples]  # settled: the resource is ready
     assert {status for status, settled in found if not settled} == {"Progressing"}
     assert found[0][0] == "Progressing"  # the health after the first write
     assert found[-1] == ("Healthy", True)
@@ -142,7 +142,7 @@ async def attach_extra_group(system: System) -> None:
     await kinds.create_subject(system, "CloudServer")
     await system.apply_until_active(*objects_for_edits("CloudServer", "securityGroupReferences"))
     await change_attachments(system, "securityGroupReferences", add=("next",))  # attaches the new group `next`
-    await until_message(system, "CloudServer", "The cloud also has", within=30)
+    await until_message(system, "CloudServer", "The cloud also has", within=30)  # the status reports the extra group
 
 
 STATES = [

@@ -1,4 +1,4 @@
-"""Tests a server with its attachments on a cloud that shows less than the simulator does by default."""
+"""Tests a server's attachments (subnets, groups, address, volumes) on a cloud whose responses omit some of them."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.support.types import Object
 
 SERVER, SHORT_LISTING_AGE = "CloudServer", {"ARUBA_LISTING_AGE": "20s"}  # frequent reads of the cloud
 HIDDEN_LINKS = {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null"}
-"""Quirks with which neither a server nor its attachments show each other."""
+"""Quirks with which a server names no attachments, and they do not name the server (`backLinks`)."""
 SERVER_QUIRKS: list[Object] = [
     {},
     # The content of `networkInterfaces`, which by default has none.
@@ -128,7 +128,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         assert sorted(await writes_since(system, since)) == sorted(
             [f"PUT {volume}", *(f"POST {action.name}" for action in ACTION_BY_REFERENCE_FIELD.values())]
         )
-        await assert_no_rejected_writes(system)  # the cloud has rejected none
+        await assert_no_rejected_writes(system)
         await system.delete("Project", "shop")
         await until_all_deleted(system, within=400)  # also checks the cloud for leftovers and duplicates
 
@@ -145,7 +145,7 @@ async def test_import_finds_what_the_server_does_not_show(quirks: Object) -> Non
         [spec] = [item["spec"] for item in items if item["kind"] == SERVER]
         names = [item["name"] for field in REPLACE_ALL for item in (spec[field] if field[-1] == "s" else [spec[field]])]
         assert names == ["shop", "shop", "shop", "shop-data"]  # subnet, group, address and data volume
-        await check_adoption(system, items)  # applies and deletes them; the cloud must not change
+        await check_adoption(system, items)  # applies and deletes the objects; the cloud must not change
 
 
 async def test_a_server_with_hidden_links_is_imported_if_its_vpc_has_one_subnet_and_group() -> None:
@@ -195,11 +195,11 @@ async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost()
 async def test_without_a_valid_attachments_annotation_a_server_stays_ready_and_gets_no_write(
     record: str | None,
 ) -> None:
-    """An annotation records the attachments. Servers of earlier releases lack it, and `kubectl replace` removes it."""
+    """An annotation records the attachments. Older operators did not write it, and `kubectl replace` removes it."""
     async with running_system() as system:
         await create_stack(system, HIDDEN_LINKS)
         since, uid = await last_call_number(system), (await live_subject(system, SERVER))["metadata"]["uid"]
-        # The operator's records end with the object's UID.
+        # The operator ends the value of this annotation with the object's UID.
         await system.patch(SERVER, "shop", {"metadata": {"annotations": {ATTACHMENTS: record and f"{record} {uid}"}}})
         await asyncio.sleep(60)
         assert is_active_and_ready(await live_subject(system, SERVER))
@@ -227,7 +227,7 @@ async def test_subnet_and_group_changes_that_never_succeed_block_no_other_attach
         await asyncio.sleep(900)
         assert attached(system) == EDITED_ATTACHMENTS | {"Subnet": {"shop"}, "SecurityGroup": {"shop"}}
         assert condition(await live_subject(system, SERVER), "Ready")["status"] == "False"
-        # Retries in 15 minutes.
+        # The backoff limits the number of attempts in these 15 minutes.
         assert len(await system.calls(path=GROUP_ACTION)) <= (45 if fault["status"] == 503 else 10)
         await system.admin("DELETE", "faults")
         await system.until(lambda: all_active_and_ready(system), within=7500, every=10)  # pauses last up to an hour
@@ -263,7 +263,7 @@ async def test_an_edit_of_a_value_that_the_cloud_does_not_show_is_sent_once(
         await system.until(lambda: all_active_and_ready(system))
         resource = system.simulator.world.store.find((await system.status(kind, "shop"))["resourceID"])
         assert resource is not None
-        resource.masks = {member: hidden}
+        resource.masks = {member: hidden}  # changes only the responses, not the stored value
         await asyncio.sleep(60)
         since = await last_call_number(system)
         await system.patch(kind, "shop", {"spec": spec})

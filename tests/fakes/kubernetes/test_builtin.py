@@ -1,4 +1,4 @@
-"""Built-in kinds, such as Event and Secret, in the fake Kubernetes API."""
+"""Built-in kinds, such as Event and Secret, in the fake Kubernetes API. `client` is an HTTP client of that API."""
 
 from __future__ import annotations
 
@@ -120,7 +120,7 @@ async def test_a_protobuf_body_is_accepted_for_a_config_map(client):
     data = protobuf_field(2, protobuf_field(1, b"k") + protobuf_field(2, b"v"))  # an entry of `data`: key, value
     config_map = protobuf_field(1, meta) + data + bytes([4 << 3, 1])  # field 4 is `immutable`
     body = (
-        b"k8s\x00"
+        b"k8s\x00"  # the prefix of Kubernetes' protobuf encoding
         + protobuf_field(1, protobuf_field(1, b"v1") + protobuf_field(2, b"ConfigMap"))  # apiVersion and kind
         + protobuf_field(2, config_map)
     )

@@ -1,4 +1,4 @@
-"""Create, read, update and delete custom resources. WIDGET_PATH is the path of the Widget `one`, of region `it`."""
+"""CRUD of Widgets, a custom resource for tests. WIDGET_PATH is the path of the Widget `one`, of region `it`."""
 
 from __future__ import annotations
 

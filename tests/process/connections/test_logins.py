@@ -30,8 +30,8 @@ from tests.process.connections.workstation import V1, Workstation, kubeconfig, p
 pytestmark = pytest.mark.real_time
 
 COUNT_RUNS = "echo >>$DIR/runs; n=$(($(wc -l <$DIR/runs))); test ! -e $DIR/fail || exit 3"
-"""A script that sets `n` to the number of its run. It fails while the file `fail` exists."""
-POD_VARIABLES = {"KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": "$PORT"}
+"""A script that sets `n` to the number of its run. It fails while `fail` exists in $DIR, the test's folder."""
+POD_VARIABLES = {"KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": "$PORT"}  # $PORT: the API server's
 START = datetime(2020, 1, 1, tzinfo=UTC)
 
 
@@ -83,7 +83,7 @@ async def test_a_plugin_that_fails_or_gives_rejected_tokens_runs_again_only_afte
         async with station.access(clock).client("test") as client:
             assert [(await client.get("/version")).status_code for _ in range(3)] == [401] * 3
             (tmp_path / "fail").touch()
-            clock.seconds += RETRY_DELAY
+            clock.seconds += RETRY_DELAY  # the time until the plugin may run again
             for _ in range(2):
                 with pytest.raises(ConnectError, match="exit code 3: log in again"):
                     await client.get("/version")
@@ -97,7 +97,7 @@ async def test_a_plugin_that_fails_or_gives_rejected_tokens_runs_again_only_afte
 async def test_a_new_certificate_gets_a_new_connection(tmp_path) -> None:
     files = {"config": kubeconfig(user=plugin())}  # the user has an exec plugin, the file `login`
     for name in ("login", "next"):
-        issued = issue(name, CLIENT_CA)
+        issued = issue(name, CLIENT_CA)  # a client certificate with this name
         files[name] = plugin_script(clientCertificateData=issued.pem, clientKeyData=issued.key())
     with workstation(tmp_path, files) as station:
         station.api.accepts = lambda caller: caller.certificate == "next"
@@ -124,7 +124,7 @@ async def test_helm_renews_an_expired_token_before_it_is_rejected(tmp_path, monk
     monkeypatch.setattr(tempfile, "tempdir", str(too_long_for_a_socket))
     with with_counting_plugin(tmp_path, expirationTimestamp="2020-01-01T00:00:00Z") as station:
         station.api.accepts = lambda _: len(set(tokens(station))) == len(tokens(station))  # each token only once
-        assert await Helm(station.access()).read("app", "default") is None
+        assert await Helm(station.access()).read("app", "default") is None  # no such Helm release exists
         assert len(tokens(station)) > 1
 
 
@@ -146,12 +146,12 @@ async def test_the_error_for_a_closed_port_says_that_the_connection_was_refused(
         closed.bind(("127.0.0.1", 0))
         config = kubeconfig({"server": f"https://127.0.0.1:{closed.getsockname()[1]}"})
         with workstation(tmp_path, {"config": config}) as station:
-            for lean in (False, True):  # both HTTP clients of the product
+            for lean in (False, True):  # the general HTTP client, and the cheaper `ApiServerClient`
                 assert (await station.call(lean=lean)).endswith("could not be reached: the connection was refused")
 
 
 async def test_a_service_account_and_a_kubeconfig_from_a_secret_both_connect_over_tls(tmp_path) -> None:
-    files = {"token": "\ufeffpod\r\n", "ca.crt": CA.pem, "namespace": "shop", "config": ""}
+    files = {"token": "\ufeffpod\r\n", "ca.crt": CA.pem, "namespace": "shop", "config": ""}  # the token has a BOM
     files["remote"] = kubeconfig({"tls-server-name": "kube.test"})
     with workstation(tmp_path, files, POD_VARIABLES) as station:
         command = resolve_access(None, "", station.environ, SystemClock(), tmp_path)  # no kubeconfig and no context
@@ -168,7 +168,7 @@ async def test_the_clients_for_vault_and_other_servers_trust_an_intermediate_ca(
         tmp_path, {"ca": intermediate.pem}, chain=(issue("server", intermediate, hosts=HOSTS),)
     ) as station:
         url = f"https://127.0.0.1:{station.api.port}"
-        with pytest.raises(VaultDownError, match="not from Vault"):
+        with pytest.raises(VaultDownError, match="not from Vault"):  # TLS has succeeded, but this server is no Vault
             vault.is_token_valid(VaultConfig(address=url, ca_file=str(tmp_path / "ca")), "t")
         monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "ca"))
         async with outbound_client(timeout=60) as http:

@@ -1,7 +1,7 @@
 """The contents, time limits, retries and cancellation of requests to the cloud.
 
 `harness.send()` sends a write, by default a create. `Failure.sent` means that the request may have had an effect.
-`since` is the time of the oldest cached read to accept. With `proof`, `get` reads by the ID, not from a listing.
+With `proof`, `get` reads by the ID, not from a listing. `harness.api` and `harness.login` are the scripted servers.
 """
 
 import asyncio
@@ -103,7 +103,7 @@ async def test_a_write_is_not_repeated_if_it_may_have_arrived():
     for reply in (Reply(cut="head"), Reply(delay=60), Reply(503), Reply(502), Reply(408)):  # cut: connection reset
         harness = CloudHarness(lambda request, reply=reply: reply)
         failure = await harness.send(seconds=3)  # `seconds` is the deadline
-        assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)
+        assert (failure.cause, failure.sent) == (Cause.TECHNICAL, True)  # TECHNICAL: a network or server error
         assert harness.api.count() == 1
 
 
@@ -138,7 +138,7 @@ async def test_a_second_failed_connection_is_final(scripted_harness, httpx2_mock
 async def test_a_full_connection_pool_is_reported_as_busy(scripted_harness, httpx2_mock):
     httpx2_mock.add_exception(PoolTimeout(""))
     failure = await scripted_harness.send()
-    assert (failure.cause, failure.sent) == (Cause.BUSY, False)
+    assert (failure.cause, failure.sent) == (Cause.BUSY, False)  # BUSY: one of the operator's own limits was reached
 
 
 @pytest.mark.parametrize("reply", [Reply(502), Reply(503), Reply(504), Reply(cut="head")])
@@ -230,7 +230,7 @@ async def test_requests_finish_after_their_pass_was_cancelled():
     await asyncio.gather(*passes, return_exceptions=True)
     await asyncio.sleep(3)  # longer than the delay of the responses
     assert harness.api.count() == 30
-    observed = [(method, collection, status) for method, collection, status, _ in harness.observed]
+    observed = [(method, collection, status) for method, collection, status, _ in harness.observed]  # all sent requests
     assert [request for request in observed if "token" not in request] == [("POST", "vpcs", 201)] * 30
     assert await harness.send() == Live({})
 

@@ -41,16 +41,16 @@ class FakeCloud:
 
 
 async def test_every_collection_is_read_once_and_all_resources_are_found():
-    cloud = FakeCloud(shop())
+    cloud = FakeCloud(shop())  # `shop()` returns the resources of a small project by ID; "p1" is the project
     contents = await cloud.read_project()
-    assert {item.live.id for item in contents.found} == set(shop())  # a small project: its resources by ID
+    assert {item.live.id for item in contents.found} == set(shop())
     assert sorted(cloud.listed) == sorted(path for kind, path in PATHS.items() if kind != "Project")
     assert cloud.fetched == []
     assert contents.warnings == ()
 
 
 async def test_the_children_of_each_owner_are_read():
-    second = found_resource("VPC", "v2")
+    second = found_resource("VPC", "v2")  # in addition to the VPC v1 with the subnet s1
     inside = found_resource(
         "Subnet", "s2", shop()["s1"].live.body["properties"], path=VPC.replace("v1", "v2") + "/subnets"
     )

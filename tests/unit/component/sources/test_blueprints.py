@@ -22,7 +22,7 @@ def spec(blueprint="web", **more):
 
 
 async def resolve_source(cluster, wanted=None, **more):
-    """Resolves the source of a spec. `keep=` is the status of a version that a running rollout still uses."""
+    """Returns a `FetchedSource` or a failure. `keep=` is the status of a version that a running rollout still uses."""
     return await cluster.sources.resolve("default", wanted or spec(), cluster.deadline(), **more)
 
 
@@ -53,7 +53,7 @@ async def test_the_same_content_again_has_a_new_revision_but_the_same_version():
         seen.append((await resolve_source(cluster)).status)
     assert [status.artifact.revision for status in seen] == ["generation:1", "generation:2", "generation:3"]
     assert seen[0].artifact.digest == seen[2].artifact.digest != seen[1].artifact.digest
-    assert len({status.digest for status in seen}) == 3  # this digest includes the revision
+    assert len({status.digest for status in seen}) == 3  # unlike the artifact's digest, this includes the revision
     assert await cluster.versions() == ["1", "2"]  # a.yaml of each BlueprintVersion
 
 
@@ -135,14 +135,14 @@ async def test_a_blueprint_in_another_namespace_is_resolved_stored_and_watched_t
     wanted = spec({"name": "web", "namespace": "kube-system"})
     assert (await resolve_source(cluster, wanted)).files == {"a.yaml": "1"}
     assert (await cluster.list(BLUEPRINT_VERSION))[0]["metadata"]["namespace"] == "kube-system"
-    (rule,) = await cluster.sources.watch_rules("default", wanted.sourceRef)
+    (rule,) = await cluster.sources.watch_rules("default", wanted.sourceRef)  # what Metacontroller must watch
     assert (rule.resource, rule.namespace, rule.names) == ("blueprints", "kube-system", ["web"])
 
 
 async def test_a_missing_blueprint_is_waited_for():
     cluster = await FakeCluster().prepare()
     missing = await resolve_source(cluster)
-    assert missing.cause is FaultCause.MISSING
+    assert missing.cause is FaultCause.MISSING  # the source, or the requested version of it, is not there yet
     assert "Blueprint default/web does not exist" in missing.text
     await cluster.blueprint("web", a="1")
     assert isinstance(await resolve_source(cluster), FetchedSource)
