@@ -23,7 +23,7 @@ from tests.support.component.user import User, blueprint, component, config_map,
 @asynccontextmanager
 async def live_page(user, namespace=""):
     """Serves the page, and yields a function that reads one of its JSON endpoints."""
-    board = Board(user.client, user.clock, namespace)
+    board = Board(user.client, user.clock, namespace)  # watches the objects and Events that the page shows
     browser = AsyncClient(transport=Loopback({"localhost": create_app(board, calls=None)}), base_url="http://localhost")
 
     async def read(path, name=""):

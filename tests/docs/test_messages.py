@@ -36,7 +36,7 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 @pytest.mark.sweep
 def test_the_page_is_up_to_date_and_each_message_has_a_next_step() -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
-    entries = [entry_for(chapter, situation) for chapter, situation in ALL_SITUATIONS]
+    entries = [entry_for(chapter, situation) for chapter, situation in ALL_SITUATIONS]  # each runs the operator
     for (_, situation), (_, report) in zip(ALL_SITUATIONS, entries, strict=True):
         assert situation.must_name in report.message, situation.title
         assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message

@@ -43,7 +43,7 @@ from tests.support.component.upgrades import (
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
 from tests.support.types import MERGE_PATCH_HEADERS
 
-Problem = ComponentProblem
+Problem = ComponentProblem  # holds the Component `app`; its `edit` changes the manifest that the tool applies
 SECRET_TEMPLATE = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
 RANDOM_SECRET = SECRET_TEMPLATE % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
 VOLUME = manifest(PVC, "files", spec=claim_spec())
@@ -67,7 +67,7 @@ def has_text(text: str):
     return solved
 
 
-def has_state(*states: str):
+def has_state(*states: str):  # each is "State/Reason"
     async def solved(problem: Problem) -> bool:
         status = await problem.user.status()
         return f"{status['state']}/{status['conditions'][0]['reason']}" in states
@@ -571,7 +571,7 @@ async def store_output(problem: Problem, line: str) -> None:  # the command prin
 
 async def dropped_volume(problem: Problem) -> None:
     await problem.install(OLD, VOLUME)
-    await problem.edit({"metadata": {"annotations": {PRUNE: "confirm-data"}}})
+    await problem.edit({"metadata": {"annotations": {PRUNE: "confirm-data"}}})  # pruning data needs consent
     await problem.set_manifests(OLD)
 
 
@@ -586,7 +586,7 @@ async def recreated_database(problem: Problem) -> None:
 
 async def dropped_crd_in_another_cluster(problem: Problem) -> None:
     await problem.install(OLD, crd_manifest(WIDGET_GROUP), **await problem.use_other_cluster())
-    await problem.target.apply(widget("w"))
+    await problem.target.apply(widget("w"))  # `target` is the user of the other cluster
     await problem.set_manifests(OLD)
 
 
@@ -621,8 +621,8 @@ async def lost_kubeconfig(problem: Problem) -> None:
     await problem.delete()
 
 
-# Each `Remedy` has its problem and its text where it is defined. Without a check, the Component must become Ready.
-CASES = as_cases(  # each row: remedy, what produces the problem, and perhaps a further step and a check
+# Each `Remedy` has its problem and its text where it is defined. Without `solved`, the Component must become Ready.
+CASES = as_cases(  # each row: remedy, what produces the problem, what the advice asks besides its command, `solved`
     [
         Row(remedies.SET_UPDATE_POLICY, changed_job),
         Row(remedies.SET_UPDATE_POLICY, changed_job_after_deploy, solved=is_deployed_again),

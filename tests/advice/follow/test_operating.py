@@ -23,8 +23,8 @@ from hooks.cli.install.helm import metacontroller_crds
 from hooks.cli.probe.remedies import CLEAN_UP
 from hooks.cli.release.remedies import STOP_CONTROLLERS
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.operators import ARUBA
-from hooks.cli.shared.remedies import EXPLAIN
+from hooks.cli.shared.operators import ARUBA  # describes the Aruba operator's chart
+from hooks.cli.shared.remedies import EXPLAIN  # the advice to run `why`
 from hooks.cli.usage import usage_of
 from hooks.common.advice import Message, Tool
 from hooks.component.manifests import crds
@@ -74,7 +74,7 @@ async def release_with_active_controllers(tool: Tool) -> AsyncIterator[ScriptedP
 @asynccontextmanager
 async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder:
-        cloud = ProbedCloud(Path(folder))
+        cloud = ProbedCloud(Path(folder))  # a simulated account, in which `probe` runs the command
         await cloud.set_quirks({"neverSettle": "Subnet"})  # operations on subnets never finish
         printed = [await output_of(cloud.probe("--network", "--timeout=2m"))]
         assert "time limit was reached" in printed[0]

@@ -193,7 +193,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
         await until_reason_message(system, "DBaaSUser", "Available", name="second")
         remove_rules = [{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/x-kubernetes-validations"}]
         crd = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/dbaasgrants.arubacloud.com"
-        # So that the API server accepts the edit below.
+        # Without the CRD's validation rules, the API server accepts the edit below.
         await system.kube.patch(crd, json=remove_rules, headers={"Content-Type": "application/json-patch+json"})
         await system.patch(GRANT, "shop", {"spec": {"userReference": ref("second")}})
         await asyncio.sleep(60)
@@ -204,7 +204,7 @@ async def test_a_reference_to_another_user_does_not_change_the_login() -> None:
 @pytest.mark.parametrize("form", [None, "plain"], ids=["base64", "plain"])
 async def test_the_kubeconfig_is_renewed_after_an_upgrade_and_survives_a_failed_download(form: str | None) -> None:
     async with running_system(environ=DEBUG_LOGGING) as system:
-        await system.set_quirks(kubeconfigForm=form)
+        await system.set_quirks(kubeconfigForm=form)  # how the cloud encodes the download
         cluster_id = await create_cluster(system, **WITH_SECRET)
         first = await kubeconfig(system, cluster_id)
         await asyncio.sleep(100)
@@ -252,7 +252,7 @@ async def test_the_kubeconfig_is_renewed_daily() -> None:
         await asyncio.sleep(60)
         assert await secret_values(system) != {"value": second}
         last_year = {"connection": {"time": f"{system.clock.now().year - 1}-01-01T00:00:00Z"}}
-        await restore_status(kinds.subject(KAAS) | {"status": last_year}, system)  # the last download is old
+        await restore_status(kinds.subject(KAAS) | {"status": last_year}, system)  # patches in an old download time
         await until_secret_value(system, "value", second)
 
 
@@ -270,8 +270,7 @@ async def test_an_observed_or_suspended_object_writes_no_secret(policy: dict[str
 async def test_without_the_permission_for_secrets_the_message_names_the_command() -> None:
     async with running_system() as system:
         await create_cluster(system)
-
-        forbid(system, matching(path="/secrets"))
+        forbid(system, matching(path="/secrets"))  # these requests to Kubernetes get a 403
         await system.patch(KAAS, "shop", {"spec": WITH_SECRET})
         assert "kubectl create rolebinding" in await until_reason_message(system, KAAS, "SecretUnavailable")
         await system.patch(KAAS, "shop", {"spec": {"connectionSecret": None}})
@@ -286,7 +285,7 @@ async def test_a_forged_webhook_call_gets_no_kubeconfig() -> None:
         parent = await caller.live_object()  # the stored object, which a webhook call names its parent
         parent["spec"] |= WITH_SECRET
         parent["status"]["connection"] = {"names": ["out"]}  # claims that the Secret "out" was written before
-        await caller.call("sync", parent, HOOKS)
+        await caller.call("sync", parent, HOOKS)  # sends the forged object in Metacontroller's place
         assert (await secret_values(system), await count_downloads(system)) == ({}, 0)
 
 
@@ -301,7 +300,7 @@ async def test_another_namespace_gets_no_kubeconfig_unless_it_may_adopt(may_refe
         await system.delete(KAAS, "shop")
         await asyncio.sleep(30)
         await system.annotate("Namespace", "default", allow_references_from="other" if may_refer else "")
-        named = {annotations.RESOURCE_NAME: "shop"}
+        named = {annotations.RESOURCE_NAME: "shop"}  # the name of the cluster in the cloud
         records = {  # the annotations of the deleted object
             key: text for key, text in old["metadata"]["annotations"].items() if key != annotations.DELETE_POLICY
         }

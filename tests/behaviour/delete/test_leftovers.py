@@ -1,7 +1,7 @@
 """Tests that what the cloud creates along with a resource is deleted with the object, or reported.
 
 A part is such a resource, for example the security group of a cluster. A mirror is the counterpart of a peering in the
-other VPC. A preset is the default network of a new project.
+other VPC. A preset is the default network of a new project. With `partsWithoutUri`, a resource hides its parts' URIs.
 """
 
 from __future__ import annotations
@@ -73,7 +73,7 @@ async def test_parts_are_kept_while_another_cluster_has_the_owner_tag() -> None:
 @pytest.mark.kinds("VPCPeering")
 async def test_the_mirror_in_another_project_is_deleted() -> None:
     async with running_system() as system:
-        await system.set_quirks(mirrorStays=True)
+        await system.set_quirks(mirrorStays=True)  # the cloud keeps a mirror when its original is deleted
         await system.apply_until_active(*stack_of("vpc"), *stack_of("vpc", "tools"), peering("there", "shop", "tools"))
         await delete(system, ("VPCPeering", "there"))
         await until_objects_are_gone(system, ("VPCPeering", "there"))

@@ -27,9 +27,9 @@ async def test_many_objects_in_one_namespace_or_project_do_not_delay_another(
     failing: bool, noisy_projects: int, namespace: str, project: str
 ) -> None:
     async with running_system(environ=LOW_RATE) as system:
-        neighbor = NoisyNeighbor(system, failing=failing)  # failing: the cloud refuses its creates
+        neighbor = NoisyNeighbor(system, failing=failing)  # failing: the creates of NOISY_NAMESPACE get a 503
         undisturbed_seconds = await neighbor.prepare(noisy_projects)  # creates prj-other, prj-0, prj-1, …
-        await neighbor.apply_elastic_ips(number=70)
+        await neighbor.apply_elastic_ips(number=70)  # in NOISY_NAMESPACE, spread over its projects
         for _ in range(2):
             assert await neighbor.time_to_active(namespace, project) <= 2 * undisturbed_seconds
             await asyncio.sleep(1)

@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 from itertools import product
 
-from hooks.aruba.engine.read.tenancy import MAX_NAMESPACES
-from hooks.aruba.model.long_form import MAX_LIST_LENGTH
+from hooks.aruba.engine.read.tenancy import MAX_NAMESPACES  # how many Namespaces one pass may read
+from hooks.aruba.model.long_form import MAX_LIST_LENGTH  # a longer list is cut to this length plus one, and refused
 from tests.behaviour.load.test_cheap_passes import count_kubernetes_reads
 from tests.support import kinds
 from tests.support.manifests import ref

@@ -73,7 +73,7 @@ async def test_a_group_stays_enabled_while_it_has_objects() -> None:
 async def test_a_plan_names_the_missing_group_and_lists_none_of_its_kinds() -> None:
     async with running_system() as system:
         forbid(system, lambda scope: scope["path"].rpartition("/")[2] in OPTIONAL_PLURALS)
-        assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()
+        assert (await ApiClient(system.kube, system.clock).served_kinds(discover())).groups == ()  # none has CRDs
         result = await plan_report(
             system, *kinds.prerequisites("KaaS"), kinds.subject("KaaS", connectionSecret={"name": "out"})
         )
@@ -95,7 +95,7 @@ async def test_an_import_continues_if_the_clouds_database_api_fails(status: int)
             )
             contents = await read_project(catalog, root, cloud.list_resources, cloud.get_resource)
         assert isinstance(contents, ProjectContents), contents
-        # That API has two collections. A 500 gives a warning for each, and a 401 or 403 a refusal.
+        # That API has two collections. A 500 gives a warning for each; a 401 or 403 means the account cannot use it.
         assert (len(contents.warnings), len(contents.refused)) == ((2, 0) if status == 500 else (0, 2))
         text = format_stream(
             build_import(catalog, contents.found, ImportTarget("shop", take_over=True)), contents, project["id"]

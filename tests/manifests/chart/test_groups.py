@@ -60,7 +60,7 @@ def test_without_groups_the_chart_has_the_objects_and_permissions_of_the_release
 @pytest.mark.parametrize("groups", GROUP_SELECTIONS)
 def test_a_group_selects_all_that_its_kinds_need(groups):
     found, catalog = render_groups(groups), discover(groups)
-    expected = operator_names(catalog)
+    expected = operator_names(catalog)  # the plurals and role names of an installation with these kinds
     for kind in ("CustomResourceDefinition", "CompositeController"):
         assert names(kind, found) == [f"{plural}.arubacloud.com" for plural in expected.plurals]
     assert permissions(found, HOOKS_NAME) == set(permissions_in(webhooks_rbac(expected)))
@@ -125,7 +125,7 @@ def test_the_command_manifests_prints_the_groups_on_request(capsysbinary):
         assert run(manifests, *words, "--operator", "aruba") == 0
         return list(filter(None, yaml.load_all(capsysbinary.readouterr().out, yaml.CSafeLoader)))
 
-    assert len(printed("crds")) == len(list(discover(())))
+    assert len(printed("crds")) == len(list(discover(())))  # core kinds only
     assert len(printed("crds", "--kind-groups", "databases")) == len(list(discover(["databases"])))
     found, expected = printed("controllers", "--kind-groups", ",".join(ALL_GROUPS)), operator_names(discover())
     assert len(of_kind("CompositeController", found)) == len(expected.plurals)

@@ -6,14 +6,14 @@ import pytest
 
 from tests.manifests.chart.rendering import (
     API_KEY,
-    CLIENT_CERT,
+    CLIENT_CERT,  # the constants are parts of the chart's values, except PEM, which is a certificate
     HOOK_TOKEN,
     IMAGE,
     MINIMAL_VALUES,
     PEM,
     TLS,
     merged,
-    minimal_values_with,
+    minimal_values_with,  # the smallest accepted values, and one more
     nested,  # nested("a.b", 1) is {"a": {"b": 1}}
     render_error,
     vault,  # returns the values for Vault mode, with these settings of Vault
@@ -120,7 +120,7 @@ INVALID_VALUES = [
     ("config.gateway", "api.arubacloud.com"),
     ("settings.mode", "watch"),
     ("hookAuth.mode", "off"),
-    ("hookAuth.edition", "2&x=1"),  # it becomes a part of the webhooks' URLs
+    ("hookAuth.edition", "2&x=1"),  # the string that makes Metacontroller reread its token; it is part of URLs
     ("tls.existingSecret", "Not A Name"),
     ("image.digest", "latest"),
     ("compositeControllers.resyncPeriodSeconds", 3600),  # longer than Metacontroller's cache flush interval

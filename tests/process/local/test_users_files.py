@@ -24,7 +24,7 @@ def run(local, monkeypatch, capsys):
     """A function that runs a command in this process, checks its exit code, and returns its output as one line."""
     for name in ("HTTP_PROXY", "http_proxy", "ALL_PROXY", "all_proxy"):
         monkeypatch.delenv(name, raising=False)
-    for name, value in re.findall(  # the variables that local mode exports in its state folder
+    for name, value in re.findall(  # local mode's variables; its state folder is beside its --ready-file
         r"(?m)^export (\w+)='?(.*?)'?$", local.ready.with_name("state").joinpath("env").read_text()
     ):
         monkeypatch.setenv(name, value)

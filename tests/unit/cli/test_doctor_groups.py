@@ -20,7 +20,7 @@ def installation_with(controllers: str, setting: str) -> InstalledCluster:
 
 async def test_permissions_and_crds_are_checked_for_the_kinds_of_an_enabled_group() -> None:
     installation = installation_with(controllers="containers", setting="containers")
-    assert problems(await installation.run_doctor()) == []
+    assert problems(await installation.run_doctor()) == []  # all findings are OK
     installation.is_allowed = lambda spec: (  # decides each access review
         "hooks" not in spec["user"] or spec["resourceAttributes"]["resource"] != "kaases"
     )

@@ -4,7 +4,7 @@ import pytest
 
 from hooks.cli.doctor.memory import SAMPLE_SIZE, check_memory
 from hooks.cli.shared.operators import ARUBA
-from hooks.cli.shared.setup import OperatorSetup
+from hooks.cli.shared.setup import OperatorSetup  # how an operator was installed
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure
 from tests.unit.cli.installed import metacontroller as metacontroller_workload

@@ -11,7 +11,7 @@ from hooks.common.webhook_api.requests import Parent
 CREATING_REPLY = SyncReply(status={"phase": "Creating"}, resyncAfterSeconds=1)
 
 
-def parent_in_call(version: str, phase: str) -> Parent:
+def parent_in_call(version: str, phase: str) -> Parent:  # the object, as Metacontroller sends it
     meta = {"name": "net", "namespace": "default", "uid": "u-1", "resourceVersion": version}
     return Parent.model_validate({"apiVersion": "a/v1", "kind": "VPC", "metadata": meta, "status": {"phase": phase}})
 
@@ -33,7 +33,7 @@ def test_after_a_lost_reply_at_most_one_call_counts_as_behind() -> None:
         CallFreshness.UNKNOWN,
     ]
     replies.record(parent_in_call(version="1", phase="Pending"), CREATING_REPLY)
-    now += MIN_LAG + 1  # by now, the reply may have been lost
+    now += MIN_LAG + 1  # MIN_LAG is the shortest time after which a reply may have been lost
     assert replies.classify(parent_in_call(version="1", phase="Pending")) is CallFreshness.UNKNOWN
 
 

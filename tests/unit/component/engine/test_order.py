@@ -29,8 +29,8 @@ FURTHER_KINDS = [
     ApiResource(RBAC, "v1", "RoleBinding", "rolebindings", namespaced=True),
 ]
 OBJECTS = (
-    widget(),
-    manifest("Gadget", "g", "y.io/v1"),
+    widget(),  # an instance of `crd()`
+    manifest("Gadget", "g", "y.io/v1"),  # an instance of the APIService below
     api_service(),
     manifest("Deployment", "d", "apps/v1"),
     manifest("Pod", "p"),
