@@ -1,4 +1,4 @@
-"""The examples with a managed database: the platform with its second cluster, and WordPress."""
+"""The WordPress example, and `MANIFESTS`: a Component with a database, a cluster (KaaS) and an application."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ async def test_a_new_password_reaches_the_application_which_is_deleted_before_it
         await user.apply(MANIFESTS.read_text())
         await platform.until_ready()
         assert await secret_value(remote, "database", "password") == await password_in_cloud(system)
-        assert await platform.change_password(remote, valid_password()) <= PROPAGATION_TIMEOUT
+        assert await platform.change_password(remote, valid_password()) <= PROPAGATION_TIMEOUT  # seconds it took
         reconcile_request = {"component-operator.cs.sap.com/reconcile-at": "now"}
         await user.annotate("Component", "shop", reconcile_request)
         await asyncio.sleep(PROPAGATION_TIMEOUT)
@@ -56,7 +56,7 @@ async def test_the_application_moves_to_the_cluster_that_replaces_a_deleted_one(
         await platform.until_ready()
         await user.delete("KaaS", "shop")
         cluster.net.cut("kaas.test")
-        successor = await platform.new_cluster("successor.test")
+        successor = await platform.new_cluster("successor.test")  # the kubeconfig of each KaaS now names this host
         await system.until(lambda: successor.get("Deployment", "web"), within=900, every=1)
         assert len(await system.resources("KaaS")) == 1
 
@@ -68,7 +68,7 @@ async def test_data_that_is_removed_from_the_chart_is_kept_and_a_rollback_shrink
         await platform.until_ready()
         await user.patch("Component", "shop", {"spec": {"values": {"databaseGB": 40, "kubernetesVersion": "1.34.1"}}})
         await user.until_state("Ready", "shop")
-        await user.annotate("Component", "shop", {ROLLBACK: "1"})
+        await user.annotate("Component", "shop", {ROLLBACK: "1"})  # goes back to revision 1
         await asyncio.sleep(10)
         assert (await user.live("DBaaS", "shop"))["spec"]["sizeGB"] == 40
         assert (await user.live("KaaS", "shop"))["spec"]["kubernetesVersion"] == "1.34.1"

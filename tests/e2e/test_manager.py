@@ -1,4 +1,4 @@
-"""Checks an installation under the Pod Security level `restricted`, like the Go operator's test 00-Manager."""
+"""Checks an installation under the Pod Security level `restricted`, like 00-Manager of Aruba's Go operator."""
 
 from __future__ import annotations
 
@@ -60,7 +60,7 @@ async def _check_aggregated_roles(env: InstallEnvironment) -> None:
 
 
 async def _collect_metrics(env: InstallEnvironment, families: set[str]) -> bool:
-    """Adds one replica's metric names to `families`. Returns whether it has those that every busy replica serves."""
+    """Adds one replica's metric names to `families`. Returns whether the set now has three expected metrics."""
     page = await env.sh(f"kubectl get --raw {METRICS}")
     families |= set(re.findall(r"^# TYPE (\w+?)(?:_total)? ", page, re.MULTILINE))
     return families >= {"aruba_hook_duration_seconds", "aruba_reconcile_step_duration_seconds", "process_cpu_seconds"}

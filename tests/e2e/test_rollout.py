@@ -28,7 +28,7 @@ class LoadGenerator:
 
     def __init__(self, proxy: str, token: str) -> None:
         self.results: Counter[str] = Counter()
-        self._proxy = proxy
+        self._proxy = proxy  # an HTTP proxy that reaches the Services of the cluster
         self._headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
         self._stopped = asyncio.Event()
 
@@ -41,7 +41,7 @@ class LoadGenerator:
 
     async def _run_caller(self, *, keep_alive: bool) -> None:
         while not self._stopped.is_set():
-            # Plain HTTP. Loading the CAs for each client would block the loop, which is also the cluster's network.
+            # No TLS is used. Loading CAs for each client would block the event loop, which also runs the proxy.
             async with AsyncClient(proxy=self._proxy, headers=self._headers, timeout=60, verify=False) as client:
                 await self._call_on_one_connection(client, keep_alive=keep_alive)
 
@@ -112,7 +112,7 @@ async def _assert_nothing_lost(env: InstallEnvironment, names: list[str]) -> Non
     failed = [
         f"{event['reason']}: {event['message']}"
         for event in events
-        if event["reason"] in ("SyncError", "CustomizeError")
+        if event["reason"] in ("SyncError", "CustomizeError")  # Metacontroller's Events for failed calls
     ]
     assert failed == []
     assert "Traceback" not in env.node.logs("aruba-cloud-operator-hooks")

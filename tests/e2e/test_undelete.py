@@ -1,4 +1,4 @@
-"""`undelete` with a real API server and the admission policies of the chart."""
+"""`undelete`, which takes back a pending deletion, with a real API server and the admission policies of the chart."""
 
 from __future__ import annotations
 
@@ -23,16 +23,15 @@ UNDELETE = "XDG_STATE_HOME=$PWD aruba-hooks undelete"
 
 async def test_an_undeleted_project_keeps_its_resources_and_can_be_deleted_later(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
-        await install_with_helm(env, skip=["doctor"])
+        await install_with_helm(env, skip=["doctor"])  # follows the installation guide, except that command
         await env.sh("kubectl create namespace shop")
-        tree = PROJECT_TREE.replace("namespace: default", "namespace: shop")
+        tree = PROJECT_TREE.replace("namespace: default", "namespace: shop")  # a Project, a VPC and an ElasticIP
         tree = tree.replace("spec: {", "spec: {tags: [first], ")
         env.write("tree.yaml", tree)
         await env.sh(f"kubectl apply --server-side -f tree.yaml && {WAIT_UNTIL_READY}")
         writes = await env.cloud_writes()
         await env.sh("aruba-hooks suspend --all -n shop && kubectl delete -f tree.yaml --wait=false")
         await env.sh("kubectl annotate -f tree.yaml arubacloud.com/deletion-protection=true arubacloud.com/suspend-")
-        # The Project and its two children.
         assert (await env.sh(f"{UNDELETE} project/shop -n shop && {WAIT_UNTIL_READY}")).count("Undeleted") == 3
         assert await env.cloud_writes() == writes
         env.write("edited.yaml", tree.replace("first", "second"))

@@ -28,7 +28,7 @@ def test_the_folder_of_the_component_operator_has_its_crds_controllers_and_rbac(
 
 def test_the_folder_metacontroller_has_the_crds_controllers_and_rbac_of_the_aruba_operator():
     assert count_kinds(REPO_ROOT / "metacontroller") == {
-        "CustomResourceDefinition": len(kinds.CORE_KINDS),
+        "CustomResourceDefinition": len(kinds.CORE_KINDS),  # the kinds that are in no optional group
         "CompositeController": len(kinds.CORE_KINDS),
         "ServiceAccount": 1,
         "ClusterRole": 2,

@@ -45,7 +45,7 @@ def test_no_name_hides_a_well_known_kind():
     taken = {name for names in WELL_KNOWN_NAMES.values() for name in names.split()}
     plurals = {form: name for name in taken for form in (name, f"{name}s", f"{name}es", f"{name[:-1]}ies")}
     clashes = {plurals[name.lower()] for kind in discover() for name in kind.names if name.lower() in plurals}
-    assert clashes == RELEASED_CLASHES
+    assert clashes == RELEASED_CLASHES  # `kind.names` has the kind, its plural and its short names
     optional = [kind for kind in discover() if kind.group]  # the kinds of the groups that a user must enable
     assert [kind for kind in optional if {name.lower() for name in kind.names} & plurals.keys()] == []
 

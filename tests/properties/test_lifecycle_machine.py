@@ -6,7 +6,7 @@ each object must match the cloud or have a true message why not. No resource may
 the operator must not make needless calls. `eip-a` is an ElasticIP and `net-a` a VPC: see lifecycle/choices.py.
 
 Every test run has the same few histories. `SEEDS=N` in the environment sets the number of seeds. A failing test
-shows its seed and the steps of the failed history.
+shows its seed and the steps of the failed history. Each step is a method of `LifecycleMachine`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""User data reaches the cloud and nothing else. Only Secrets of the type arubacloud.com/user-data can supply it."""
+"""A server's cloud-init data is sent only to the cloud. A Secret with it needs the type arubacloud.com/user-data."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from base64 import b64encode
 
 import pytest
 
-from hooks.aruba.model.marks import USER_DATA
+from hooks.aruba.model.marks import USER_DATA  # the type of such a Secret
 from hooks.common.http import Request, Response
 from tests.support import kinds
 from tests.support.system import CLOUD, System, running_system

@@ -35,7 +35,7 @@ async def test_any_value_of_an_annotation_leaves_the_object_manageable(name: str
         await system.patch("VPC", "shop", {"metadata": {"annotations": {f"arubacloud.com/{name}": value}}})
         await system.until(lambda: was_reconciled(system), within=60)
         await system.delete("Project", "shop")
-        # "this" hands the object to this installation.
+        # The annotation `installation` names the operator that manages the object; "this" means the running one.
         await system.annotate("VPC", "shop", installation="this", delete_policy="orphan")
         await system.annotate("Project", "shop", delete_policy="orphan")
         await system.until(lambda: is_subject_gone(system, "Project"), within=700, every=2)
@@ -51,7 +51,7 @@ async def was_reconciled(system: System) -> bool:
 async def test_a_pending_create_with_a_time_in_the_future_counts_as_lost() -> None:
     """The clock was an hour ahead and was corrected. The object waits for a minute, not for an hour."""
     async with running_system() as system:
-        await kinds.apply_with_create_fault(system, "VPC", {"drop": "before"}, times=1)  # the request is lost
+        await kinds.apply_with_create_fault(system, "VPC", {"drop": "before"}, times=1)  # the cloud never gets it
         await system.until(lambda: kinds.was_create_sent(system, "VPC"), within=20)
         uid = (await live_subject(system, "VPC"))["metadata"]["uid"]
         # The annotation holds the time of the create request and the object's UID.

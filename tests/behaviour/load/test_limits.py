@@ -34,10 +34,9 @@ from tests.support.vault import FakeVault, vault_options
 
 pytestmark = pytest.mark.every_kind("BlockStorage")
 
-RETRY_DATE = "Wed, 01 Jul 2026 08:01:00 GMT"
-"""One minute after the start of the virtual clock."""
-RETRY_AFTER_CASES = [(RETRY_DATE, 0, 60), (None, 1, 30), ("100000", 600, 600)]  # the operator waits 600 s at most
-"""`Retry-After` with the shortest and longest allowed pause in seconds."""
+RETRY_DATE = "Wed, 01 Jul 2026 08:01:00 GMT"  # one minute after the start of the virtual clock
+RETRY_AFTER_CASES = [(RETRY_DATE, 0, 60), (None, 1, 30), ("100000", 600, 600)]
+"""`Retry-After` with the shortest and longest allowed pause in seconds. The operator waits 600 s at most."""
 
 
 async def token_requests(system: System, since: int = 0) -> list[Object]:
@@ -86,7 +85,7 @@ async def test_a_429_pauses_only_the_requests_of_the_throttled_tenant() -> None:
         assert {row["clientId"] for row in await system.calls(since, path="/vpcs")} == {"two"}  # OTHER_TENANT's key
         assert len([row for row in await system.writes(since) if row["clientId"] == "two"]) == 1
         await asyncio.sleep(60)
-        assert len([row for row in await system.writes(since) if row["clientId"] == "one"]) == 1
+        assert len([row for row in await system.writes(since) if row["clientId"] == "one"]) == 1  # OWN_TENANT's key
         await system.until(system.all_active)
 
 
@@ -176,7 +175,7 @@ async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -
 @pytest.mark.sample(1)
 async def test_hundreds_of_cancelled_calls_create_one_resource(kind: str) -> None:
     """Calls of `sync` are cancelled at varying moments. The operator finishes its create and does not repeat it."""
-    async with manual_calls(kind) as caller:
+    async with manual_calls(kind) as caller:  # `caller` takes Metacontroller's place for the subject
         system = caller.system
         system.net.latency = 0.005
         for turn in range(500 if kind == "Project" else 60):
@@ -218,7 +217,7 @@ class BlockingVault(FakeVault):
 async def test_a_slow_vault_does_not_block_other_calls() -> None:
     """Fifty calls wait for Vault. Health checks and calls that need no Vault still take under 100 ms in the median."""
     names = [f"slow-{number}" for number in range(50)]
-    vault = BlockingVault(**dict.fromkeys(names, ("aruba-local", "aruba-local-secret")))
+    vault = BlockingVault(**dict.fromkeys(names, ("aruba-local", "aruba-local-secret")))  # an API key for each tenant
     system = System(**vault_options(vault))
     await system.prepare()
     system.clock = SystemClock()  # type: ignore[assignment]

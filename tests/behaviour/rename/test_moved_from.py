@@ -1,4 +1,8 @@
-"""A rename with the annotation moved-from keeps the resource, and one without it deletes no claimed resource."""
+"""A rename with the annotation moved-from keeps the resource. Without it, no claimed resource is deleted.
+
+`renamed` copies a manifest under a new name, and its keywords become annotations. With `resource_name` or
+`resource_id`, an object asks for a cloud resource. The reason `Moved` is that of the old object after the hand-over.
+"""
 
 from __future__ import annotations
 
@@ -15,8 +19,8 @@ from tests.support.console import last_call_number
 from tests.support.databases import database, until_reason_message
 from tests.support.samples import all_samples
 from tests.support.shop import (
-    ORPHAN,
-    PROTECTED,
+    ORPHAN,  # the annotation delete-policy=orphan
+    PROTECTED,  # the annotation deletion-protection=true
     SHOP_KINDS,
     apply_and_wait,
     connection_secret_is_valid,
@@ -95,7 +99,7 @@ async def test_children_and_references_follow_a_rename(kind, edit_references):
         assert await connection_secret_is_valid(system)
         assert (await system.kube.get(connection_secret)).json()["metadata"]["uid"] == secret_uid
         await system.delete("Project", "store" if kind == "Project" else "shop")
-        await until_all_deleted(system, within=600)  # also checks the cloud for leftovers
+        await until_all_deleted(system, within=600)
 
 
 @pytest.mark.quick
@@ -146,7 +150,7 @@ async def test_a_renamed_database_object_drops_neither_database_nor_grant():
 
 async def test_the_contents_of_a_dbaas_that_another_object_asks_for_are_kept_too():
     async with running_system() as system:
-        old = database_server()
+        old = database_server()  # a DBaaS with its database, user and grant
         await apply_and_wait(system, *network(), *old)
         since = await last_call_number(system)
         await system.apply(renamed(old[0], "store", resource_name="shop"))  # the DBaaS
@@ -164,7 +168,7 @@ async def test_replacing_a_volume_by_an_empty_volume_of_the_same_cloud_name_need
         await system.apply(renamed(VOLUME, "files", resource_name="shop"))
         await system.delete("BlockStorage", "shop")
         await until_reason_message(system, "BlockStorage", "DeletionBlocked")
-        await system.annotate("BlockStorage", "shop", allow_delete="shop")  # the consent
+        await system.annotate("BlockStorage", "shop", allow_delete="shop")  # allows the deletion despite the claim
         await until_all_ready(system)
         assert await resource_ids(system, "BlockStorage") not in (before, set())
 
@@ -210,7 +214,7 @@ async def test_kubectl_replace_of_the_old_object_does_not_give_it_the_resource_b
         await system.apply(renamed(VOLUME, "files", moved_from="shop"))
         await until_reason_message(system, "BlockStorage", "Available", name="files")
         await until_reason_message(system, "BlockStorage", "Moved")
-        assert await system.replace(VOLUME) == 200  # kubectl replace
+        assert await system.replace(VOLUME) == 200
         await asyncio.sleep(10)
         await system.delete("BlockStorage", "shop")
         await until_all_ready(system)

@@ -10,12 +10,12 @@ import pytest
 from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
 from tests.fakes.aruba_cloud.harness import (
     LOCATION,
-    VOLUME,
+    VOLUME,  # the properties of a BlockStorage
     CloudClient,
     empty_project,
     id_of,
     logged_in_client,
-    project_with_prerequisites,
+    project_with_prerequisites,  # all that a server needs; `project["vpc"]` is the URI of a resource
     project_with_server,
 )
 
@@ -73,9 +73,9 @@ async def test_secrets_in_a_query_or_an_unparsed_body_are_redacted(cloud: CloudC
 async def test_a_reset_restores_the_initial_state() -> None:
     cloud = await logged_in_client(seed=5)
     first = await cloud.create("/projects", "demo", {}, has_location=False)
-    await cloud.set_quirks(listLag=100)
+    await cloud.set_quirks(listLag=100)  # any quirk; its default is 0
     await cloud.admin("POST", "/faults", [{"then": {"status": 500}}])
-    await cloud.admin("POST", "/tokens", {"clients": {"late": "x"}})
+    await cloud.admin("POST", "/tokens", {"clients": {"late": "x"}})  # adds a client ID with its secret
     await cloud.admin("POST", "/reset", {"seed": 5})
     assert await cloud.admin("GET", "/state?all=1") == {"now": "2026-07-01T08:00:01.000000Z", "resources": []}
     assert await cloud.admin("GET", "/calls") == []
@@ -121,7 +121,7 @@ async def test_the_admin_api_deletes_a_resource_as_the_console_does() -> None:
     row = await cloud.admin("DELETE", f"/resources/{id_of(project['server'])}")
     assert (row["state"], row["deletedAt"] is not None) == ("Deleted", True)
     assert (await cloud.call("GET", project["server"])).status_code == 404
-    assert (await cloud.get(project["boot"]))["status"]["state"] == "NotUsed"
+    assert (await cloud.get(project["boot"]))["status"]["state"] == "NotUsed"  # the boot volume is detached
     await cloud.admin("DELETE", f"/resources/{id_of(project['vpc'])}")
     assert (await cloud.call("GET", project["subnet"])).status_code == 404
     kinds = {row["kind"] for row in await cloud.resources()}

@@ -7,9 +7,9 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.aruba.manifests.chart.settings import SETTINGS
-from hooks.aruba.manifests.chart.values import VALUES
-from hooks.aruba.model.groups import GROUPS
+from hooks.aruba.manifests.chart.settings import SETTINGS  # the schema of each key of the chart's value `settings`
+from hooks.aruba.manifests.chart.values import VALUES  # the declarations of all the chart's values
+from hooks.aruba.model.groups import GROUPS  # the names of the optional groups of kinds
 from hooks.aruba.settings import Settings
 from hooks.cli.usage import usage_of
 from tests.manifests.chart.rendering import (
@@ -211,13 +211,10 @@ def container(found):
 
 
 def process_inputs(found) -> tuple[dict, dict, dict]:
-    """Returns what the process reads: ConfigMap, files of its Secrets, and environment.
-
-    Secrets that exist already get invented values.
-    """
+    """Returns the process's ConfigMap, Secret files and environment. Existing Secrets get invented values."""
     config = next(
         (item["data"] for item in found if item["kind"] == "ConfigMap" and "config.yaml" not in item["data"]), {}
-    )
+    )  # the ConfigMap with config.yaml is for monitoring
     secret: dict[str, str] = {}
     created = {item["metadata"]["name"]: item["stringData"] for item in found if item["kind"] == "Secret"}
     volumes = {v["name"]: v for v in pod_spec(found)["volumes"]}
@@ -236,7 +233,7 @@ EXISTING_SECRET_DATA = dict.fromkeys(("client-id", "client-secret", "role-id", "
 def test_the_operator_accepts_the_charts_settings(installation):
     found = render(INSTALLATIONS[installation])
     loaded = Settings.load(*process_inputs(found))
-    assert loaded.faults == ()
+    assert loaded.faults == ()  # no error messages
     old_host = installation.startswith("go chart")  # those values name a login host that Aruba has left
     assert [warning.partition(":")[0] for warning in loaded.warnings] == (["keycloak-url"] if old_host else [])
 

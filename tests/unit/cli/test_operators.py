@@ -45,7 +45,7 @@ def test_the_other_operators_are_not_imported(operator):
 
 @pytest.mark.parametrize("command", ["serve", "local --state-dir unused", "demo"])
 def test_a_missing_package_is_named_in_one_line(command, monkeypatch, capsys):
-    monkeypatch.setitem(sys.modules, "helm_python", None)
+    monkeypatch.setitem(sys.modules, "helm_python", None)  # makes its import fail
     words = command.split()
     assert main([*words, "--operator", "component"]) == 2
     (line,) = capsys.readouterr().err.splitlines()
@@ -67,5 +67,5 @@ def test_the_command_controllers_prints_the_metacontroller_manifests_of_the_chos
 def test_no_command_branches_on_which_operator_is_chosen():
     """What differs between the operators belongs in `OPERATORS`, or in a module with the operator's name."""
     comparison = re.compile(r'[=!]= "(aruba|component)"|"(aruba|component)" (not )?in |is (not )?(ARUBA|COMPONENT)\b')
-    files = (PACKAGE / "cli").rglob("*.py")
+    files = (PACKAGE / "cli").rglob("*.py")  # hooks/cli
     assert [f"{file.name}: {found[0]}" for file in files if (found := comparison.search(file.read_text()))] == []

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from hooks.kube.clock import ServerClock
-from tests.support.time import EPOCH, LoopClock
+from tests.support.time import EPOCH, LoopClock  # the virtual clock, which starts at EPOCH: 08:00 on 1 July 2026
 from tests.unit.kube.server import VPC_PATH, KubeClientHarness, vpc
 
 

@@ -41,6 +41,7 @@ async def test_an_unchanged_list_is_not_sent_again():
     first = await harness.objects.resources(harness.deadline())
     again = await harness.objects.resources(harness.deadline(), fresh=True)
     assert [kind.plural for kind in again] == [kind.plural for kind in first]
+    # `observed` has the verb, resource, status and duration of each request.
     assert [status for _, what, status, _ in harness.observed if what == "discovery"] == [200, 200, 304, 304]
 
 
@@ -62,7 +63,7 @@ async def test_a_change_that_a_partly_failed_discovery_has_read_is_not_lost():
 
 async def test_groups_that_are_unavailable_are_named():
     harness = DynamicClientHarness()
-    versions = [{"version": "v1", "freshness": "Stale"}]
+    versions = [{"version": "v1", "freshness": "Stale"}]  # how Kubernetes marks a group whose discovery has failed
     items = [{"metadata": {"name": "metrics.k8s.io"}, "versions": versions}, {"metadata": {"name": "apps"}}]
     harness.script(JSONResponse({"items": []}), JSONResponse({"items": items}))
     assert (await harness.objects.resources(harness.deadline())).unavailable == {"metrics.k8s.io"}
@@ -77,7 +78,7 @@ async def test_groups_that_are_unavailable_are_named():
 )
 async def test_a_response_without_a_list_of_kinds_is_a_failure(result, text):
     harness = DynamicClientHarness()
-    harness.script(result)
+    harness.script(result)  # the response to /api
     failure = await harness.objects.resources(harness.deadline())
     assert text in failure.text
 
@@ -85,4 +86,4 @@ async def test_a_response_without_a_list_of_kinds_is_a_failure(result, text):
 async def test_no_request_is_sent_after_the_deadline():
     harness = DynamicClientHarness()
     assert isinstance(await harness.objects.resources(harness.deadline(seconds=0)), KubeFailure)
-    assert harness.observed == []  # the requests that the client has sent
+    assert harness.observed == []

@@ -1,7 +1,7 @@
 """Reads and writes of objects of any kind, with the Kubernetes API of local mode: each method and each refusal.
 
 `harness.objects` is the client under test, and `harness.client` is a plain HTTP client of the same API.
-`harness.script` replaces the responses to the next requests.
+`harness.script` replaces the next responses. A failure is `permanent` if repeating the same call cannot succeed.
 """
 
 from __future__ import annotations
@@ -53,12 +53,12 @@ class TestReading:
         harness = DynamicClientHarness()
         failure = await harness.objects.get(TOYS, "default", "one", harness.deadline())
         assert isinstance(failure, KubeFailure)
-        assert not failure.permanent  # the same call may succeed later
+        assert not failure.permanent
         assert isinstance(await harness.objects.list(TOYS, harness.deadline()), KubeFailure)
 
     async def test_lists_are_filtered_by_labels_and_read_page_by_page(self, monkeypatch):
         harness = DynamicClientHarness()
-        monkeypatch.setattr(dynamic, "PAGE", 2)
+        monkeypatch.setattr(dynamic, "PAGE", 2)  # objects in each page of a list
         for number in range(5):
             await create_config_map(harness, f"c{number}", labels={"side": "left"})
         await create_config_map(harness, "other")

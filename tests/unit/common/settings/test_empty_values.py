@@ -46,6 +46,6 @@ def test_a_file_that_becomes_empty_leaves_the_last_value_in_force(tmp_path):
 def test_serve_and_local_mode_do_not_start_with_an_empty_variable(monkeypatch, capsys):
     monkeypatch.setenv("COMPONENT_MODE", "")
     with pytest.raises(ValueError, match="mode: empty"):
-        load_settings(ComponentSettings, {"COMPONENT_MODE": ""}, {})
+        load_settings(ComponentSettings, {"COMPONENT_MODE": ""}, {})  # as local mode does
     assert main(["serve", "--operator", "component", "--port", "0"]) == 2
     assert capsys.readouterr().err.startswith("mode: empty (COMPONENT_MODE)")

@@ -1,4 +1,4 @@
-"""Settings in mounted files are read again when the files change."""
+"""Settings in mounted files are read again when the files change. `faults` are the error messages."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ def test_a_credential_that_vanishes_is_reported_and_kept(tmp_path):
 
 def test_after_a_start_with_errors_there_are_no_settings_until_a_fix(tmp_path):
     write_settings(tmp_path / "secret", client_id="id")
-    watcher = SettingsWatcher(Settings, None, tmp_path / "secret", {})
+    watcher = SettingsWatcher(Settings, None, tmp_path / "secret", {})  # no config folder
     assert watcher.current is None
     write_settings(tmp_path / "secret", client_secret="s")
     assert watcher.refresh() is True

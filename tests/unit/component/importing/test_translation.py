@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.component.importing.fields import FIELDS
+from hooks.component.importing.fields import FIELDS  # for each Flux kind, a row for each field
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.switch import import_flux, switch_order
 from hooks.component.model.spec import ComponentSpec
@@ -23,7 +23,7 @@ CHART = {  # the source of each HelmRelease of `flux_object`
 
 
 def import_results(*objects, only=None, parents=(), absent=()):
-    """Returns the results by the name of the Flux object (app by default). `only` has the names to import.
+    """Returns each Component and its notes by the Flux object's name (app by default). `only` has the names to import.
 
     `parents` pairs an object with the Kustomization that applies it. `absent` has the keys of missing optional Secrets.
     """
@@ -174,7 +174,7 @@ def test_a_helm_release_with_crds_gets_a_note_that_they_will_be_updated(kind):
 
 def test_the_translation_table_names_only_fields_that_a_component_has():
     names = {name.partition(".")[0] for rows in FIELDS.values() for row in rows for name in row.becomes.split()}
-    assert names <= ComponentSpec.model_fields.keys()
+    assert names <= ComponentSpec.model_fields.keys()  # `becomes` names the Component's fields
 
 
 def test_a_chart_template_becomes_the_helm_chart_that_flux_has_created():
@@ -289,7 +289,7 @@ def test_a_helm_release_with_the_name_of_a_kustomization_keeps_its_release_name(
     )
     assert results["b"].component["spec"]["dependencies"] == [{"name": "app-release"}]
     earlier = component("app", skipTemplates=True) | {"metadata": {"name": "app", "namespace": "default"}}
-    release = import_results(flux_object(HELM_RELEASE), earlier)["app"].component
+    release = import_results(flux_object(HELM_RELEASE), earlier)["app"].component  # skipTemplates: from a Kustomization
     assert (release["metadata"]["name"], release["spec"]["name"]) == ("app-release", "app")
 
 
@@ -297,7 +297,7 @@ def test_no_other_component_is_overwritten_or_suspended():
     applied = {"status": {"inventory": [{}]}}
     earlier = import_results(flux_object(KUSTOMIZATION))["app"].component | applied
     assert import_results(flux_object(KUSTOMIZATION), earlier)["app"].takes_over
-    assert import_results(flux_object(KUSTOMIZATION, path="other"), earlier)["app"].component is None
+    assert import_results(flux_object(KUSTOMIZATION, path="other"), earlier)["app"].component is None  # left out
     assert import_results(flux_object(KUSTOMIZATION, namePrefix="a-"), earlier)["app"].component is None
     clashing = flux_object(KUSTOMIZATION), flux_object(HELM_RELEASE), flux_object(KUSTOMIZATION, "app-release")
     assert import_results(*clashing)["app-release"].component is None

@@ -143,8 +143,8 @@ def test_a_file_encrypted_as_binary_is_decrypted_whatever_its_extension(envelope
     ("old", "new"),
     [
         (rb"eighty", b"ninety"),  # an unencrypted value
-        (rb"(?m)^\W*more\b.*\n", b""),
-        (rb"word", b"moved"),
+        (rb"(?m)^\W*more\b.*\n", b""),  # removes a value
+        (rb"word", b"moved"),  # renames a key
         (rb"type:str", b"type:int"),
         (rb"data:", b"data:A"),
         (rb"\d{4}(?=-\d\d-\d\dT)", b"1999"),  # the year in lastmodified
