@@ -1,4 +1,4 @@
-"""Components wait for their dependencies, and are deleted before them. A depender is a Component that has some."""
+"""Components wait for their dependencies, and are deleted before them. A depender is the Component that waits."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ async def test_a_dependency_with_the_same_source_is_upgraded_first(user) -> None
     await user.until_state("Ready", "b")
     await user.patch("Component", "a", {"spec": {"suspend": True}})
     await user.apply(source("new"))
-    await user.until_state("Pending/Retrying", "b", "default/a is not synced")
+    await user.until_state("Pending/Retrying", "b", "default/a is not synced")  # `a` must apply the new source first
     assert await config_map_text(user, "b") == "old"
     await user.patch("Component", "a", {"spec": {"suspend": False}})
     await user.until_live("ConfigMap", "b", lambda live: live["data"]["text"] == "new", within=1)
@@ -89,7 +89,7 @@ async def test_a_cycle_among_ready_components_is_found_and_can_be_broken(user, m
     await user.apply(*component_depending_on("a", "c"))
     for name in "abc":
         await user.until_state("Error", name, "cycle", within=1)
-    await asyncio.sleep(400)  # longer than `dependencies.ACYCLIC_TTL`
+    await asyncio.sleep(400)  # longer than the 300 s for which a replica remembers that a spec is in no cycle
     await user.apply(*component_depending_on("a"))
     await user.until_state("Ready", "c", within=1)
 
@@ -132,7 +132,7 @@ async def test_a_dependency_in_another_namespace_counts_only_if_the_setting_allo
 async def test_invalid_dependencies_are_an_error_and_do_not_block_the_deletion(user, names, text) -> None:
     await user.apply(*component_depending_on("app", *names))
     await user.until_status("Error", text)
-    await user.remove()
+    await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
 
 
 async def test_the_edit_that_closes_a_cycle_finds_it_while_the_others_are_still_ready(cluster, user) -> None:

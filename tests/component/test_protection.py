@@ -29,8 +29,8 @@ async def test_the_shared_protection_scenario_succeeds(user, name) -> None:
     "policies", [{}, {"update_policy": "replace"}, {"update_policy": "ssa-merge"}, {"drift": "correct"}], ids=str
 )
 async def test_an_orphan_or_keep_annotation_that_was_set_by_hand_survives_updates(user, policies) -> None:
-    await deploy(user, "app", config_map("data", **policies), config_map("other"))  # also waits until Ready
-    for annotation in ({DELETE_POLICY: "orphan"}, {RESOURCE_POLICY: "keep"}):
+    await deploy(user, "app", config_map("data", **policies), config_map("other"))
+    for annotation in ({DELETE_POLICY: "orphan"}, {RESOURCE_POLICY: "keep"}):  # our annotation, and that of Helm
         await user.annotate("ConfigMap", "data", annotation)
         edit = config_map("data", text=str(annotation), **policies)
         assert not (await plan(user, blueprint("app", edit, config_map("other")))).says(f"{DELETE_POLICY}: orphan")
@@ -94,7 +94,7 @@ async def test_a_namespace_that_is_older_than_the_component_is_kept_without_the_
     (item,) = (await user.status())["inventory"]
     del item["adopted"]
     await user.set_status("Component", "app", inventory=[item])
-    await delete_with_blueprint(user, "app")
+    await delete_with_blueprint(user, "app")  # deletes the Component first, and waits until both are gone
     assert await live_uid(user, "Namespace", "shop")
 
 
@@ -133,6 +133,7 @@ async def test_a_moved_object_is_kept_if_its_placeholder_is_removed_before_the_o
 
 
 async def test_confirm_data_guards_pruning_but_not_deletion_and_an_unknown_prune_value_is_an_error(user) -> None:
+    """With `confirm-data`, an object with data is pruned only after a confirmation, which the message advises."""
     await deploy(user, "app", claim("data"), claim("logs"), annotations={"prune": "confirm-data"})
     await change_manifests(user, "app", claim("data"), text="PersistentVolumeClaim/default/logs@")
     await user.annotate("Component", "app", {"component-operator.cs.sap.com/prune": "ask"})

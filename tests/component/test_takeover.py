@@ -58,12 +58,12 @@ async def test_the_first_operation_continues_the_release(
     user, runs, records, n, needs_confirmation, text, hooks
 ) -> None:
     await apply_as_helm(user, config_map("shown", text="before" if hooks else text), *records)
-    await user.deploy_files(HELM_CHART, values={"n": n})
+    await user.deploy_files(HELM_CHART, values={"n": n})  # has the ConfigMap `shown`, and two hook Jobs
     if needs_confirmation:
         message = await user.until_status("Error/TakeoverBlocked", "change ConfigMap default/shown in data.text")
         # The fixture `runs` records Jobs and Pods. take_started names those that have started since its last call.
         assert (runs.take_started(), (await user.live("ConfigMap", "shown"))["data"]) == ([], {"text": "before"})
-        await confirm_as_advised(user, message)
+        await confirm_as_advised(user, message)  # sets the annotation that the message names
     await user.until_ready(revision=2 if needs_confirmation else 1)  # a confirmation starts a new revision
     await until_rendered_text(user, text, within=0)
     assert runs.take_started() == hooks
@@ -83,12 +83,12 @@ async def test_install_hooks_run_despite_a_kept_object_and_another_namespaces_re
 async def test_a_component_that_is_created_again_over_its_objects_runs_no_install_hook(user, runs) -> None:
     for _ in range(2):
         await user.install_files(HELM_CHART | chart(web=deployment("web", ready_after="0s")), deletePolicy="Orphan")
-        await user.remove()
+        await user.remove()  # deletes the Component and its Blueprint
     assert runs.take_started() == ["install", "install", "upgrade"]
 
 
 async def install_password_with_helm(user, files: dict) -> dict:
-    """Creates revision 1 as Helm leaves it, and returns the Secret with its generated password."""
+    """Creates revision 1 as Helm leaves it, with the ConfigMap of HELM_CHART. Returns the Secret with the password."""
     generated = secret("db", password="example", url="db:example")
     await apply_as_helm(user, generated, INSTALLED_CONFIG_MAP, release_secret(1, "deployed", files))
     return generated
@@ -158,6 +158,6 @@ async def test_helms_release_secrets_are_found_in_the_storage_namespace_of_the_h
     stored = release_secret(revision=1, state="deployed")
     stored["metadata"]["namespace"] = "records"
     await apply_as_helm(user, INSTALLED_CONFIG_MAP, stored)
-    await installed_by_flux(user, "HelmRelease", storageNamespace="records")
+    await installed_by_flux(user, "HelmRelease", storageNamespace="records")  # creates a suspended HelmRelease
     await user.install_files(HELM_CHART, values={"n": 1})
     assert runs.take_started() == []

@@ -51,10 +51,7 @@ SHORT_TIMEOUT = "3s"
 
 
 class Release:
-    """The release `app` in one Namespace.
-
-    Helm deploys it if the Namespace starts with `helm-`, and else a Component.
-    """
+    """The release `app` in one Namespace, deployed by Helm if that starts with `helm-`, and else by a Component."""
 
     def __init__(self, user: AppUser, cluster: ControlPlane, folder: Path, namespace: str) -> None:
         self.user, self.namespace = user, namespace
@@ -102,6 +99,7 @@ class Release:
 
         async def result() -> list[str] | None:  # a list, because `until` would keep waiting on an empty text
             status = (await self.get("Component", "app")).get("status", {})
+            # The source revision of a Blueprint is its generation.
             if status.get("lastAttemptedRevision") != f"generation:{source['metadata']['generation']}":
                 return None
             return {"Ready": [""], "Error": [status["conditions"][0]["message"]]}.get(status["state"])
@@ -219,7 +217,7 @@ async def chart_tests(release: Release) -> object:
 async def _bind_claims(release: Release, count: int) -> set[str]:
     await release.until_pods(count)
     for ordinal in range(count):
-        await set_phase(release.user, f"data-db-{ordinal}", "Bound", release.namespace)
+        await set_phase(release.user, f"data-db-{ordinal}", "Bound", release.namespace)  # the status of this PVC
     return await release.uids("persistentvolumeclaims")
 
 
@@ -322,7 +320,7 @@ async def test_a_component_upgrades_as_helm_does_or_better(tmp_path: Path) -> No
     async with AsyncExitStack() as stack:
         cluster = stack.enter_context(temporary_control_plane(controllers=(*CONTROLLERS, "resourcequota-controller")))
         user = await stack.enter_async_context(real_components(cluster, tmp_path))
-        await stack.enter_async_context(kubelet(cluster))
+        await stack.enter_async_context(kubelet(cluster))  # a stand-in that runs no containers
         await user.apply(
             storage_class("expands", allowVolumeExpansion=True),
             storage_class("fixed"),

@@ -82,7 +82,7 @@ async def published_charts(client: ChartClient) -> AsyncIterator[None]:
     (charts / "web-2.0.0.tgz").write_bytes(chart("2.0.0", b"a line of text\n" * 200_000))
     (charts / "My.web-1.0.0.tgz").write_bytes(chart("1.0.0", name="My.web"))
     await client.helm("repo index charts")
-    async with serving_artifacts() as server:
+    async with serving_artifacts() as server:  # an HTTP server on loopback; `put` adds a file
         for file in charts.iterdir():
             server.put(f"/public/{file.name}", file.read_bytes())
 

@@ -27,7 +27,7 @@ def create_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
 
 
 def active_time(lifecycle: History, kind: str, name: str = "shop") -> datetime:
-    return first_in_phase(lifecycle.of(kind, name), "Active").at
+    return first_in_phase(lifecycle.of(kind, name), "Active").at  # `of` returns the recorded versions of an object
 
 
 def dependencies_of(item: Object) -> list[tuple[str, str]]:
@@ -45,7 +45,7 @@ def test_creation_follows_dependency_order(lifecycle: History) -> None:
     for (kind, name), versions in lifecycle.objects().items():
         for other in dependencies_of(versions[0].object):
             assert active_time(lifecycle, *other) < create_time(lifecycle, kind, name), f"{kind} {name} before {other}"
-    assert [c["status"] for c in lifecycle.sent("POST")] == [201] * 11 + [202]  # eleven creates and one attach
+    assert [c["status"] for c in lifecycle.sent("POST")] == [201] * 11 + [202]  # the cloud: 11 creates, 1 attach
 
 
 @pytest.mark.promise("EN-35")
@@ -64,7 +64,7 @@ def test_pending_until_all_references_are_active(lifecycle: History) -> None:
 @pytest.mark.promise("EN-36")
 async def test_the_project_comes_first(lifecycle: History) -> None:
     """While the Project is not Active, no other resource is requested."""
-    posts = lifecycle.sent("POST")  # the requests to the cloud
+    posts = lifecycle.sent("POST")
     assert posts[0]["path"] == "/projects"
     async with running_system() as system:
         await system.inject_faults(

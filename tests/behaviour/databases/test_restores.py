@@ -1,4 +1,4 @@
-"""A DBaaSRestore overwrites a database: only with its consent, and at most once, although the cloud keeps no record."""
+"""A DBaaSRestore overwrites a database at most once, and only with consent: the database's annotation allow-restore."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import pytest
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
-from tests.support.apply_and_delete import until_all_deleted  # also checks the cloud for leftovers
+from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
 from tests.support.databases import allow_any_adoption, create_in_console, delete_in_console
 from tests.support.manifests import cloud_object, ref
@@ -55,7 +55,7 @@ async def until_object_has_reason(system, reason, name="undo", kind=KIND):
 async def run_restore(system):
     await create_stack(system, allow_restore="undo")
     await system.apply(restore())
-    await until_object_has_reason(system, "Available")
+    await until_object_has_reason(system, "Available")  # the reason of a finished restore
 
 
 async def test_the_server_of_another_namespace_must_consent_for_its_databases_without_an_object():
@@ -80,7 +80,7 @@ async def test_the_server_of_another_namespace_must_consent_for_its_databases_wi
 @pytest.mark.quick
 async def test_a_restore_waits_for_the_consent_and_blocks_the_deletion_of_its_backup():
     async with running_system() as system:
-        await create_stack(system, allow_restore="other")  # the consent: it names the DBaaSRestore that may run
+        await create_stack(system, allow_restore="other")  # consents only to a DBaaSRestore named `other`
         await system.apply(restore())
         message = await until_object_has_reason(system, "ConsentMissing")
         assert message.endswith(
@@ -164,7 +164,7 @@ async def test_a_request_is_not_repeated_if_a_saved_manifest_says_that_it_was_ne
         await system.apply(restore())
         await until_object_has_reason(system, "MayHaveRun")
         meta = (await system.get(KIND, "undo"))["metadata"]
-        not_sent_yet = f"none {meta['creationTimestamp']} {meta['uid']}"  # a create mark of this object
+        not_sent_yet = f"none {meta['creationTimestamp']} {meta['uid']}"  # a create mark that says "not sent"
         await system.annotate(KIND, "undo", create_pending=not_sent_yet)
         await asyncio.sleep(LONG_WAIT)
         assert len(await restore_requests(system)) == 1
@@ -271,7 +271,7 @@ async def test_a_restored_cluster_does_not_repeat_the_restore(source):
         await asyncio.sleep(5)
         async with second_cluster(first, ARUBA_ADOPTION_POLICY="always") as second:
             await allow_any_adoption(second)  # sets allow-adoption-in to "*" on the Namespace
-            await apply_saved_objects(objects, second)
+            await apply_saved_objects(objects, second)  # with new UIDs, and without their status
             for item in objects if source == "backup with status" else ():
                 await restore_status(item, second)
             await until_object_has_reason(second, "ConsentMissing")
@@ -285,7 +285,7 @@ async def test_with_the_adoption_policy_restore_a_finished_restore_is_ready_in_a
         await run_restore(first)
         objects = await first.objects()
         await asyncio.sleep(5)
-        async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:  # the policy for a lost cluster
+        async with second_cluster(first, ARUBA_ADOPTION_POLICY="restore") as second:
             await allow_any_adoption(second)
             await apply_saved_objects(objects, second)
             await until_object_has_reason(second, "Available")
@@ -300,7 +300,7 @@ async def test_a_plan_marks_the_overwrite_and_predicts_a_missing_consent():
     async with running_system() as system:
         await create_stack(system)
         report = await plan_report(system, restore())
-        assert exit_codes(report)[0] == 1  # without --detailed-exitcode
+        assert exit_codes(report)[0] == 1  # a failure; [0] is the exit code without --detailed-exitcode
         assert "does not allow this restore" in " ".join(map(str, report.lines))
         report = await plan_report(system, *stack(allow_restore="undo"), restore())
         assert report.lines[:2] == [

@@ -30,7 +30,7 @@ async def create_volume_with_copies(system: System) -> None:
     copies = list(yaml.safe_load_all(text.replace("web-boot", VOLUME[1])))
     for copy in copies:
         copy["metadata"]["namespace"] = "default"
-    await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), *copies)
+    await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), *copies)  # includes the Project
     await system.until(lambda: all_active_and_ready(system))
 
 
@@ -124,7 +124,7 @@ async def test_the_message_says_that_an_adopted_copy_belongs_to_another_volume()
         await create_volume_with_copies(system)
         (volume,) = await system.resources("BlockStorage")
         older = await create_in_console(system, "Backup", "older", sourceVolume={"uri": volume["uri"]})
-        spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}
+        spec = sample("Backup")["spec"] | {"volumeReference": ref("other")}  # `sample` is the kind's minimal example
         await system.apply(
             sample("BlockStorage", name="other"), cloud_object("Backup", "older", spec, resource_id=older)
         )
@@ -162,7 +162,7 @@ async def test_a_cluster_restore_creates_no_new_copy_under_an_old_name() -> None
         async with second_cluster(first) as second:
             for key in (SNAPSHOT, BACKUP):
                 await delete_in_console(first, key)
-            await apply_saved_objects(saved, second)
+            await apply_saved_objects(saved, second)  # with new UIDs, and without their status
             await second.annotate("Namespace", "default", adoption_policy="always")
             for key in (SNAPSHOT, BACKUP):
                 message = await until_object_has_reason(second, key, "ExternallyDeleted")

@@ -42,7 +42,7 @@ async def assert_deletion_waits(system: System, kind: str, reason: str = "Tenant
 async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, body_type: str) -> None:
     """The object is kept for two propagation windows. If the tenant is visible again, the resource is deleted."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
-        await system.apply(another_project())
+        await system.apply(another_project())  # a second Project in the same tenant
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
         # Each 404 has a JSON problem document ("problem") or no body ("bare").
@@ -68,7 +68,7 @@ async def test_an_empty_tenant_is_believed_after_two_windows(kind: str) -> None:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)  # the kinds with an ID, except Project
 async def test_a_deletion_waits_two_windows_if_only_its_project_is_missing(kind: str) -> None:
     """Other projects are visible, as with the API key of another account."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:

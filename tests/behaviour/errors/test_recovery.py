@@ -48,7 +48,7 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["edited"]}})
         await system.until(system.all_active, within=12 if edited else 370, every=1)  # the backoff is up to 360 s
         assert len(await kinds.create_requests(system, kind)) == tries + 1
-        assert len(await kinds.resources_ever_created(system, kind)) == 1
+        assert len(await kinds.resources_ever_created(system, kind)) == 1  # includes deleted resources
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_STATE)  # the kinds whose resources report a state
@@ -71,7 +71,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
         item = await kinds.create_prerequisites(system, kind)
         await system.set_quirks(neverSettle=kind)  # its operations never finish
         await system.apply(item)
-        job_seconds = kinds.KINDS[kind].max_job_duration.total_seconds()  # some kinds get longer
+        job_seconds = kinds.KINDS[kind].max_job_duration.total_seconds()  # extra time for a running cloud job
         await asyncio.sleep(SECONDS_UNTIL_FAILED + job_seconds)
         assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
         await system.delete(kind, kinds.name(kind))
@@ -86,7 +86,7 @@ async def test_an_object_that_timed_out_is_deleted(kind: str) -> None:
 async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
     """The operator searches the cloud for the owner tag, finds nothing, and sends no DELETE."""
     async with running_system() as system:
-        await fail_creates_until_timeout(system, kind, {"drop": "before"})  # the request is lost
+        await fail_creates_until_timeout(system, kind, {"drop": "before"})  # the request never reaches the cloud
         since = await last_call_number(system)
         await delete_subject(system, kind, within=100)
         reads = await system.calls(since, method="GET")

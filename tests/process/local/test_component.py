@@ -23,7 +23,7 @@ def _is_running(pid: int) -> bool:
 def test_the_printed_commands_work_and_no_render_worker_survives_a_kill_of_local_mode(tmp_path: Path) -> None:
     local = LocalModeProcess(tmp_path, "--operator", "component")
     assert "operator is up" in local.welcome  # the first line of output
-    assert set(local.endpoints) == {"kubernetes", "hooks", "metrics", "kubeconfig", "pid"}
+    assert set(local.endpoints) == {"kubernetes", "hooks", "metrics", "kubeconfig", "pid"}  # from its JSON ready file
     assert local.process.stdout is not None
     lines = iter(local.process.stdout.readline, "")
     apply, wait, delete = [next(line for line in lines if line.startswith("  kubectl ")).split()[1:] for _ in range(3)]

@@ -17,7 +17,7 @@ from tests.unit.server.test_calls import INVALID_BODIES
 SUBNETS = f"Subnet.{API}"
 OWN_ANNOTATIONS = {"arubacloud.com/mode": "observe"}  # in the operator's own API group
 NAMESPACE = {"Namespace.v1": {"team-blue": {"metadata": {"annotations": OWN_ANNOTATIONS}}}}
-# A padded body is large enough for the streaming parser.
+# A body above SMALL_BODY bytes goes to the streaming parser, and a smaller body is parsed in one step.
 both_parsers = pytest.mark.parametrize("padding", [0, SMALL_BODY])
 
 
@@ -56,7 +56,7 @@ async def test_related_objects_lose_only_what_no_pass_reads(padding):
     parent = vpc(metadata=vpc()["metadata"] | metadata)
     related = {"Secret.v1": {"a/b": {"metadata": metadata, "data": {"k": "v"}}}, SUBNETS: {}}
     await harness.post("sync", encode(hook_call(parent, related=related), padding))
-    received = harness.engine.calls[0].request
+    received = harness.engine.calls[0].request  # what the server has passed to a fake engine
     kept = {"metadata": {"annotations": OWN_ANNOTATIONS, "labels": OWN_ANNOTATIONS}, "data": {"k": "v"}}
     assert received.related == {"Secret.v1": {"a/b": kept}, SUBNETS: {}}
     assert received.parent.metadata.annotations == metadata["annotations"]
@@ -209,7 +209,8 @@ async def test_objects_of_other_namespaces_cannot_use_up_the_memory_of_a_call():
     async def parts():
         yield encode(hook_call(related={SUBNETS: foreign_objects | {own_key: foreign_objects["a/s-0"]}}))
 
-    # For an `unmetered` kind, objects of other Namespaces are skipped beyond a budget, unless they are the parent's.
+    # `unmetered` kinds do not count towards the size limit (2**20). Their objects from other Namespaces are skipped
+    # beyond a separate budget, unless the function in `belongs` says that they belong to the parent.
     parser = streaming_json.StreamingParser(parts(), "arubacloud.com", 2**20, may_drop_related=False, unmetered=belongs)
     received = (await parser.read())["related"]
     assert {"a/s-0", "a/s-399", own_key} < received[SUBNETS].keys()

@@ -19,7 +19,6 @@ def _block_passes(harness):
 
 
 async def _assert_started(harness, count):
-    """Waits until the calls have reached the engine."""
     await asyncio.sleep(0.1)
     assert len(harness.engine.calls) == count
 
@@ -87,7 +86,7 @@ async def test_a_pass_continues_after_its_connection_was_cut():
     harness.engine.before_reply = slow
     caller = asyncio.ensure_future(harness.post("sync"))
     await _assert_started(harness, count=1)
-    harness.net.cut("hooks")
+    harness.net.cut("hooks")  # drops the running requests to the server
     await asyncio.gather(caller, return_exceptions=True)
     await asyncio.sleep(10)
     assert done
@@ -134,7 +133,7 @@ async def test_a_request_whose_body_never_arrives_is_rejected():
 async def test_while_draining_sync_gets_a_503_and_readiness_ends():
     harness = WebhookHarness()
     assert (await harness.client.get("/readyz")).status_code == 200
-    harness.limiter.stopping = harness.limiter.draining = True  # not ready, and no new pass starts
+    harness.limiter.stopping = harness.limiter.draining = True  # as in a shutdown: not ready, and no new pass starts
     for hook in ("sync", "finalize"):
         refused = await harness.post(hook)
         assert (refused.status_code, refused.headers["connection"]) == (503, "close")
@@ -149,7 +148,7 @@ async def test_draining_waits_for_running_passes():
     harness.engine.before_reply = lambda: asyncio.sleep(2)
     running = asyncio.ensure_future(harness.post("sync"))
     await _assert_started(harness, count=1)
-    await harness.limiter.drain(10)
+    await harness.limiter.drain(10)  # waits at most 10 s
     assert harness.clock.monotonic() == pytest.approx(2, abs=0.2)
     assert (await running).status_code == 200
 

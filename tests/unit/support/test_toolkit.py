@@ -21,7 +21,7 @@ async def test_a_wait_returns_the_first_true_result_or_fails_with_the_descriptio
 
 
 async def test_a_fault_applies_only_to_matching_requests_and_only_until_it_is_removed():
-    net = Loopback({"api": PlainTextResponse("")})
+    net = Loopback({"api": PlainTextResponse("")})  # an in-memory network with the host `api`
     async with AsyncClient(transport=net, base_url="http://api") as client:
         with inject(net, "api", respond_with_status(403, "Forbidden"), matching("POST", "/secrets$")) as injection:
             responses = [await client.post("/secrets"), await client.get("/secrets"), await client.post("/pods")]

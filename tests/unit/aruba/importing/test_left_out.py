@@ -21,8 +21,8 @@ from tests.unit.aruba.importing.shop import (
 
 
 def test_a_key_pair_without_a_value_is_left_out_with_the_server_that_uses_it():
-    result = import_shop_with(found_resource("KeyPair", "k1", {}, name="Ops"))
-    assert skip_reasons(result) == {
+    result = import_shop_with(found_resource("KeyPair", "k1", {}, name="Ops"))  # replaces the resource with the ID k1
+    assert skip_reasons(result) == {  # by resource ID
         "k1": "the cloud returns no value for spec.value",
         "c1": "it refers to KeyPair Ops (k1), which is left out",
     }

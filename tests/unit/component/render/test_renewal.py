@@ -1,4 +1,4 @@
-"""Which random values are renewed in an upgrade. Each case is rendered with the value `first`, and then `other`."""
+"""An upgrade renews a random value only if it is a trigger: it does nothing but start a rollout or a Job."""
 
 from __future__ import annotations
 

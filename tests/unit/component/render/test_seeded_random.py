@@ -36,7 +36,7 @@ def texts(files, seed=b"seed", **job_fields):
     job = build_render_job(files)._replace(**job_fields)
     job.answers["seed",] = (seed, "")  # answers the worker's query for the seed; "" means no error
     result = run_render_job(job)
-    assert not result.fault, result.fault
+    assert not result.fault, result.fault  # `fault` is the error of a failed render
     return [item["data"]["text"] for item in result.objects]
 
 
@@ -99,7 +99,7 @@ def test_a_certificate_is_renewed_in_time_and_the_old_ca_accepts_it():
     (old_ca, old), (_, new) = issued(days=0), issued(days=20)  # renewal is due after two thirds of the 30 days
     assert issued(days=19.9) == [old_ca, old]
     assert new["Key"] == old["Key"]
-    assert run_render_job(build_render_job(files)).expires == (EPOCH + timedelta(20)).timestamp()
+    assert run_render_job(build_render_job(files)).expires == (EPOCH + timedelta(20)).timestamp()  # when renewal is due
     ca, renewed = (x509.load_pem_x509_certificate(pair["Cert"].encode()) for pair in (old_ca, new))
     assert renewed.not_valid_after_utc == EPOCH + timedelta(50)  # 30 days from the renewal on day 20
     policy = PolicyBuilder().store(Store([ca])).time(EPOCH + timedelta(20))

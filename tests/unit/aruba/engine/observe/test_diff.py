@@ -32,7 +32,7 @@ STORAGE = "/projects/prj-a-id/providers/Aruba.Storage/blockStorages"
 
 
 def diff_of(item: ObjectUnderTest, resource: Live | None, path: str | None = None) -> Diff:
-    ctx = item.context()
+    ctx = item.context()  # the input of a pass
     return compute_diff(ctx if path is None else replace(ctx, path=path), resource)
 
 
@@ -107,7 +107,7 @@ def test_an_up_to_date_resource_needs_no_change() -> None:
 
 def test_one_put_covers_all_its_fields() -> None:
     found = diff_of(volume(size=30, tags=["shop"]), cloud_volume(billingPeriod="Month"))
-    (change,) = found.changes
+    (change,) = found.changes  # a change is one request to the cloud
     assert change.fields == ("tags", "sizeGB", "billingPeriod")
     assert found.kind is DiffKind.PENDING  # a request can resolve the difference
     desired_values = {"tags": frozenset({"shop"}), "sizeGB": 30, "billingPeriod": "Hour"}
@@ -156,7 +156,7 @@ def server(status: dict[str, Any] | None = None, others: tuple[Any, ...] = (), *
 
 
 def cloud_server(subnets: list[str], *uris: str) -> Live:
-    """Returns a live server that is in the security group of the kind's sample, and has the further links `uris`."""
+    """Returns a live server in the security group of the kind's sample spec. `uris` are further attached resources."""
     interfaces = [{"subnet": f"{NETWORK}/vpcs/net-a-id/subnets/{subnet}"} for subnet in subnets]
     group = f"{NETWORK}/vpcs/net-a-id/securityGroups/shop-web-id"
     links = [{"uri": uri} for uri in (group, *uris)]
@@ -190,6 +190,7 @@ def test_only_links_that_the_operator_made_are_removed() -> None:
     resource = cloud_server([SUBNET_ID], f"{STORAGE}/disk-a", f"{STORAGE}/disk-x")
     found = diff_of(server(status), resource)
     (change,) = found.changes
+    # `add` and `remove` are the IDs to attach and detach. The digest covers them and the name of the cloud's action.
     assert (change.fields, change.add, change.remove) == (("dataVolumeReferences",), frozenset(), {"disk-a"})
     assert change.digest == digest(["attachDetachDataVolumes", frozenset(), frozenset({"disk-a"})])
     assert found.unmanaged == (UnmanagedLink("dataVolumeReferences", frozenset({"disk-x"})),)
@@ -218,9 +219,7 @@ def test_only_active_resources_are_attached() -> None:
 
 
 def test_the_server_waits_for_resources_that_cannot_be_attached() -> None:
-    """Without such a volume or address the server is not as specified. The state of resources that are already attached
-    does not matter.
-    """
+    """`waits` says why referenced objects cannot be attached yet. The state of attached resources does not matter."""
     spec = {"dataVolumeReferences": [ref("disk-a"), ref("disk-b")]}
     broken = active_object("BlockStorage", "disk-b")
     broken["status"]["phase"] = "Failed"
@@ -290,7 +289,7 @@ def test_the_message_about_a_wrong_parent_names_both_parents_and_the_field() -> 
 
 
 def drifted_volume(policy: str | None, applied: str | None, **more: Any) -> Diff:
-    """Diffs a volume that was resized in the cloud. `applied` is `appliedSpec`; "current" means the spec's digest."""
+    """Diffs a volume that was resized in the cloud. `applied` is the digest of the last applied spec, or "current"."""
     item = volume(
         annotations={} if policy is None else {"drift_policy": policy}, status={"resourceID": "thing-id"}, **more
     )
