@@ -39,7 +39,7 @@ async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
     await user.delete("CustomResourceDefinition", "apps.app.example")
     with pytest.raises(CommandError, match=r"would fail: .*install its CRD again"):
         await Commands(user)("component rollback app")
-    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.annotate("Component", "app", {ROLLBACK: "1"})  # asks for a rollback to revision 1
     assert "apiVersion" not in await user.until_status("Error", "install its CRD again")
     await gadgets.install()
     await user.until_status("Pending/RolledBack", within=700)
@@ -48,7 +48,7 @@ async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
 def test_a_version_does_not_count_as_removed_while_the_discovery_of_its_group_is_unavailable() -> None:
     served = ApiResource("app.example", NEW, "App", "apps", namespaced=True)
     manifest = {"apiVersion": f"app.example/{OLD}", "kind": "App", "metadata": {"name": "a"}}
-    stored = component_defaults()._replace(stored=True)  # as for the manifests of an earlier revision
+    stored = component_defaults()._replace(stored=True)  # a stored revision, whose apiVersion nobody can correct
     (sent,) = read_dependents([manifest], stored, ApiResources([served]))
     assert sent.body["apiVersion"] == served.api_version
     unavailable_groups = frozenset({served.group})

@@ -48,7 +48,7 @@ async def test_an_ignored_field_is_set_once_and_is_no_drift(cluster, user) -> No
     rules = [{"name": "a", "paths": ["/data/text", "/metadata/annotations/example.com~1mark"]}]
     await user.set_manifests(config_map("a"), config_map("b"))
     await user.apply(component("app", ignoreFields=rules))
-    await user.annotate("Component", "app", {DRIFT: "correct"})
+    await user.annotate("Component", "app", {DRIFT: "correct"})  # the operator reverts changes by others
     await user.until_status("Ready")
     for name in "ab":
         await user.patch(
@@ -92,7 +92,7 @@ async def test_values_come_from_files_then_from_objects_then_from_the_spec(user,
     await until_rendered_text(user, "1 2 3 4 5")  # the text of the ConfigMap `shown`
     await user.deploy_files(files | {"env/live.yaml": "b: 9"}, **spec)
     await until_rendered_text(user, "1 9 3 4 5")
-    assert (await plan(user, config_map_with("same", values="c: 7"))).verbs == {"shown": "change"}  # planned actions
+    assert (await plan(user, config_map_with("same", values="c: 7"))).verbs == {"shown": "change"}  # action by name
     binary = {"data": None, "binaryData": {"values": b64encode("c: 8".encode("utf-16")).decode()}}
     await user.patch("ConfigMap", "same", binary)
     await until_rendered_text(user, "1 9 8 4 5", within=700)  # the next regular pass
@@ -233,7 +233,7 @@ def test_an_ignored_field_is_kept_in_an_atomic_list_and_in_a_map_of_two_field_ma
     entries = [entry(SAP_OPERATOR_NAME, {"f:spec": {"f:a": {}}}), entry("other", {"f:rules": {}, "f:spec": {}})]
     live = {"metadata": {"managedFields": entries}, "rules": [{"verbs": ["get"]}], "spec": {"a": 1}}
     wanted = dependent_ignoring({"rules": [{"verbs": []}], "spec": {"a": 2}}, ("rules", "0", "verbs"), ("spec",))
-    assert with_live_values(wanted, live).body == {"rules": live["rules"], "spec": live["spec"]}
+    assert with_live_values(wanted, live).body == {"rules": live["rules"], "spec": live["spec"]}  # what is applied
 
 
 @pytest.mark.parametrize("field", ["valuesFrom", "substituteFrom"])
@@ -259,7 +259,7 @@ async def test_a_health_expression_that_has_timed_out_does_not_run_again_at_once
 
     async def time_out(job: object) -> RenderResult:
         jobs.append(job)
-        return RenderResult([], "too slow", expires=1.0)  # a fault with `expires` counts as too costly
+        return RenderResult([], "too slow", expires=1.0)  # with `expires`, the error is reported as TOO_COSTLY
 
     health = HealthChecker(SimpleNamespace(run=time_out), LoopClock())
     parsed = read_component(

@@ -42,7 +42,7 @@ def test_generate_creates_all_files(generated_root, capsys):
     assert run(generate, "--check", "--root", str(generated_root)) == 0
     assert capsys.readouterr().out == ""
     core_kinds, all_kinds = len(kinds.CORE_KINDS), len(kinds.KINDS)
-    samples = sum(len(stack_samples(discover(), kind)) for kind in discover())
+    samples = sum(len(stack_samples(discover(), kind)) for kind in discover())  # objects of the sample stack
     # For each operator, in the order of its FOLDERS: CRDs, controllers, pages, samples and two folders of the chart.
     files_per_folder = [(core_kinds + 2, 5, all_kinds + 3, samples, 6, 14), (5, 5, 4, 4, 4, 14)]
     for operator, expected in zip(generate.MANIFEST_PACKAGES, files_per_folder, strict=True):

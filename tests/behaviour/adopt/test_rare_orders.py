@@ -177,7 +177,7 @@ async def test_an_object_that_was_refused_an_adoption_creates_a_resource_once_th
 
 async def test_a_renamed_resource_of_the_go_operator_is_found_after_the_status_is_lost() -> None:
     """The Go operator left its object Active. An annotation also has the ID, so no second resource is created."""
-    async with left_by_go("VPC", ACTIVE) as (system, resource, since):  # the webhooks are not running yet
+    async with left_by_go("VPC", ACTIVE) as (system, resource, since):  # `resource` is the ID; no webhooks run yet
         start_webhooks(system)
         await asyncio.sleep(30)
         await system.admin("POST", f"resources/{resource}", {"metadata": {"name": "renamed"}})
@@ -187,7 +187,7 @@ async def test_a_renamed_resource_of_the_go_operator_is_found_after_the_status_i
 
 
 async def test_kubectl_replace_does_not_start_drift_correction_after_a_takeover() -> None:
-    """The Go operator's finalizer is gone, but the recorded origin still prevents corrections."""
+    """The Go operator's finalizer is gone, but the object still records the takeover, which prevents corrections."""
     async with left_by_go("VPC", ACTIVE, tags=["left", "over"]) as (system, _, since):  # the cloud has other tags
         start_webhooks(system)
         await system.until(lambda: has_ready_reason(system, "VPC", "Drifted"))

@@ -15,7 +15,7 @@ from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.every_kind
 
-KINDS_WITH_STATE = [kind for kind in kinds.WITH_STATE if kind != "SecurityRule"]
+KINDS_WITH_STATE = [kind for kind in kinds.WITH_STATE if kind != "SecurityRule"]  # the cloud reports their state
 FAILURE_REASON = "the storage node does not respond"
 
 

@@ -86,7 +86,7 @@ async def keep_revoking(system: System) -> None:
 async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
-        await system.admin("POST", "tokens", {"clients": {CLIENT_ID: "another"}, "revoke": "all"})  # another secret
+        await system.admin("POST", "tokens", {"clients": {CLIENT_ID: "another"}, "revoke": "all"})  # changes the secret
         await system.apply(item)
         await until_subject_has_reason(system, kind, "CredentialsUnavailable", within=30)
         await asyncio.sleep(60)
@@ -115,7 +115,7 @@ async def test_a_create_waits_while_the_cloud_is_unreachable(kind: str) -> None:
 
 
 async def test_readyz_shows_rejected_credentials() -> None:
-    """`/readyz` still responds with 200, and gives the reason under `peers`."""
+    """`/readyz` still responds with 200, and gives the reason under `peers`, the servers that the operator calls."""
     async with running_system() as system:
         hooks = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}")
 
@@ -153,7 +153,7 @@ async def test_the_message_about_refused_tags_names_the_owner_tag(tags: list[str
     """A create request has one tag more than the spec. If the cloud refuses tags, the message says so."""
     async with running_system() as system:
         await kinds.create_prerequisites(system, "VPC")
-        await system.set_quirks(rejectTags=True)
+        await system.set_quirks(rejectTags=True)  # a POST with tags gets a 400
         await system.apply(kinds.subject("VPC", tags=tags))
         message = (await until_subject_has_reason(system, "VPC", "ValidationFailed"))["status"]["message"]
         assert "owner tag" in message

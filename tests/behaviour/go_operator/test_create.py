@@ -36,7 +36,7 @@ READY_AT_ONCE = ("Project", "KeyPair", "SecurityRule", "SecurityGroup")
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("kind", kinds.GO_OPERATOR_KINDS)
-@pytest.mark.go_scenario(1)
+@pytest.mark.go_scenario(1)  # the number in scenarios.md
 async def test_a_new_object_passes_the_phases_to_active(kind: str) -> None:
     """Each phase has the message OK. A Project waits for nothing and starts in Creating."""
     async with running_system(timings=REALISTIC) as system:
@@ -81,7 +81,7 @@ async def test_a_child_waits_until_its_parent_is_ready(kind: str) -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.go_scenario(3)
 async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind: str) -> None:
-    """The message is that of the Go operator. The request is repeated with pauses of up to an hour."""
+    """The message is that of the Go operator, with the class of the error in brackets. The request is repeated."""
     expected = (
         "One or more validation errors occurred. (status: 400, detail: Validation: Tag: length must be at least 4)"
     )
@@ -94,6 +94,7 @@ async def test_a_create_that_is_rejected_with_field_errors_fails_the_object(kind
         await asyncio.sleep(8000)  # long enough for the pause to reach an hour
         await system.admin("DELETE", "faults")
         await system.until(system.all_active, within=1000, every=5)
+        # The pauses double, with a limit of 50 s in the first five minutes. The 14th attempt is at 8560 s.
         assert_invalid_request_backoff(times_of(await kinds.create_requests(system, kind)), attempts=14)
 
 
@@ -109,7 +110,7 @@ async def test_a_corrected_spec_is_sent_at_once_after_a_rejected_create(kind: st
             await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["longer-tag"]}})
             seconds = await system.seconds_until(system.all_active, within=10)
         assert seconds < 8
-        assert "refusedSince" not in await kinds.subject_status(system, kind)
+        assert "refusedSince" not in await kinds.subject_status(system, kind)  # the start of the backoff
         *refused, accepted = await kinds.create_requests(system, kind)
         assert ([post["status"] for post in refused], accepted["status"]) == ([400] * 4, 201)
         assert "longer-tag" in name_and_tags(accepted["requestBody"])["tags"]
@@ -164,10 +165,7 @@ async def test_a_create_that_gets_a_503_is_retried_after_a_search(kind: str) -> 
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.go_scenario(7)
 async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
-    """The object fails with the Go operator's message, even if errors came in between (W5).
-
-    When the cloud responds again, it becomes Active (W6).
-    """
+    """The object fails with the Go operator's message despite errors in between (W5), and later recovers (W6)."""
     async with running_system() as system:
         await kinds.apply_with_create_fault(system, kind, {"status": 503})
         await until_phase(system, kind, "Creating/Synchronizing")  # the phase and its reason
@@ -191,7 +189,7 @@ async def test_a_create_times_out_after_ten_minutes(kind: str) -> None:
 @pytest.mark.go_scenario(8)
 async def test_an_object_fails_and_recovers_with_its_resource(kind: str) -> None:
     """The object shows the cloud's failure reason, also if it was Active (W4), and recovers with the resource (W6)."""
-    async with running_system(environ=SHORT_LISTING_AGE) as system:
+    async with running_system(environ=SHORT_LISTING_AGE) as system:  # the operator reads the cloud every 10 s
         resource_id = await kinds.create_subject(system, kind)
         since = await last_call_number(system)
         for state in ("Failed", "Error", "Faulted" if kind == "ScheduledJob" else "Disabled"):

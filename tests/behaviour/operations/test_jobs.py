@@ -150,7 +150,7 @@ async def test_import_omits_the_power_state_of_a_server_that_a_job_has_stopped()
     async with running_system() as system:
         ids = await create_orphaned_resources(system, *kinds.prerequisites(JOB), kinds.subject(JOB, cron="0 9 * * *"))
         assert await server_state_after(system, hours=2) == "Stopped"
-        result, items = await run_import(system, ids["Project", "shop"])
+        result, items = await run_import(system, ids["Project", "shop"])  # `items` are the generated manifests
         assert (result.skipped, [item for item in items if "powerState" in item["spec"]]) == ((), [])
         await check_adoption(system, items)  # applies and deletes them; the cloud must not change
 
@@ -171,7 +171,7 @@ async def test_the_requests_for_jobs_and_database_backups_fit_the_published_api(
         await system.until(lambda: all_active_and_ready(system))
         await edit(system, JOB, "enabled", False)
         await system.until(lambda: is_up_to_date(system, JOB))
-        for path_part, provider, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):
+        for path_part, provider, count in (("/jobs", "schedule", 3), ("/backups", "database", 1)):  # by OpenAPI file
             writes = [call for call in await system.writes() if path_part in call["path"]]
             assert [request_violations(call, f"{provider}-provider.json") for call in writes] == [[]] * count
 

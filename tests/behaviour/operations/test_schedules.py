@@ -2,9 +2,8 @@
 
 `copy_name` and `copy_names_of_days` take days of July 2026. `schedule()` is named `nightly`, copies the volume or
 database `shop` (its source) at 02:30, and keeps two copies. Within `RESYNC_SECONDS`, every object gets a pass.
-`copy_names` lists the copies in Kubernetes, and `cloud_names` those in the cloud.
-
-tests/properties/campaign/schedules.py adds random faults.
+`copy_names` lists the copies in Kubernetes, and `cloud_names` those in the cloud. `run_on_july_days` sets the clock to
+just before 02:30 of each day, and waits for that run. tests/properties/campaign/schedules.py adds random faults.
 """
 
 from __future__ import annotations
@@ -38,7 +37,7 @@ from tests.support.second_cluster import apply_saved_objects, restore_status
 from tests.support.system import HOOKS, KUBE, running_system
 from tests.unit.cli.test_plan_report import plan_report
 
-pytestmark = pytest.mark.kinds(*KINDS)
+pytestmark = pytest.mark.kinds(*KINDS)  # VolumeRestore and Snapshot, which bring BackupSchedule with them
 REFUSE_BACKUPS = {"match": {"method": "POST", "path": "/backups$"}, "then": {"status": 503}}
 
 
@@ -73,6 +72,7 @@ async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, ca
     async with running_system() as system:
         await create_schedule(system)
         await run_on_july_days(system, 2, 3)
+        # With `copyFails`, the cloud accepts a new backup, which then ends in the state Failed.
         await (system.inject_faults(REFUSE_BACKUPS) if fault == "refused" else system.set_quirks(copyFails=True))
         await run_on_july_days(system, 4, 5, 6)
         assert await copy_names(system) == copy_names_of_days(2, 3, 6)
@@ -121,7 +121,7 @@ async def test_nothing_is_deleted_while_the_users_of_a_copy_cannot_be_listed():
     async with running_system() as system:
         await create_schedule(system)
         await run_on_july_days(system, 2, 3)
-        forbid(system, lambda scope: scope["path"].endswith("/volumerestores"))
+        forbid(system, lambda scope: scope["path"].endswith("/volumerestores"))  # Kubernetes responds with 403
         await edit_and_wait(system, keep=1)
         assert not any("deletionTimestamp" in item["metadata"] for item in await system.list("Backup"))
         assert await copy_names(system) == copy_names_of_days(2, 3)
@@ -173,7 +173,7 @@ async def test_deleting_renaming_or_suspending_a_schedule_keeps_its_copies():
         await system.apply(schedule("daily"))
         await run_on_july_days(system, 6)
         assert await cloud_names(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(2, 3, 5)
-        await system.annotate(SCHEDULE, "daily", moved_from="nightly")
+        await system.annotate(SCHEDULE, "daily", moved_from="nightly")  # the old copies now count towards its `keep`
         await asyncio.sleep(60)
         assert await cloud_names(system) == copy_names_of_days(6, stem="daily") + copy_names_of_days(5)
 
@@ -216,7 +216,7 @@ async def test_after_a_restore_of_the_cluster_the_schedule_continues(with_status
         await allow_any_adoption(system)  # sets allow-adoption-in to "*" on the Namespace
         await system.annotate("Namespace", "default", adoption_policy="restore")  # adopts as after a lost cluster
         for item in reversed(saved):
-            await apply_saved_objects([item], system)
+            await apply_saved_objects([item], system)  # with a new UID and without a status
             if with_status:
                 await restore_status(item, system)
         await asyncio.sleep(RESYNC_SECONDS)
@@ -423,7 +423,7 @@ async def test_no_complete_copy_is_deleted_while_the_source_is_suspended():
 
 async def test_schedules_of_two_namespaces_can_have_the_same_name_in_one_project():
     async with running_system() as system:
-        await system.set_quirks(uniqueNames=True)
+        await system.set_quirks(uniqueNames=True)  # the cloud refuses a create with a name that is taken
         await create_schedule(system)
         volume, second = kinds.subject("BlockStorage"), schedule()
         volume["metadata"] |= {"namespace": "dev", "annotations": {"arubacloud.com/resource-name": "dev-data"}}

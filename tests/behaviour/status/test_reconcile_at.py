@@ -36,7 +36,7 @@ async def test_a_new_value_triggers_one_read(kind: str) -> None:
             await asyncio.sleep(1)
             reads = [row["method"] for row in await system.calls(since)]
             assert reads == ["GET"]
-            # The status keeps 128 characters of it.
+            # The status keeps the first 128 characters of the value.
             assert await subject_status(system, kind) == {**before, "lastHandledReconcileAt": text[:128]}
             await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {"other": text[:20]}}})
             await asyncio.sleep(30)
@@ -87,7 +87,7 @@ async def test_the_value_is_recorded_after_the_read(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:
         await kinds.create_subject(system, kind)
         await asyncio.sleep(60)
-        system.net.cut(CLOUD)
+        system.net.cut(CLOUD)  # makes the cloud unreachable
         await annotate_subject(system, kind, reconcile_at="incident-13")
         await asyncio.sleep(60)
         live = await live_subject(system, kind)

@@ -29,7 +29,7 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(64)]
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
 SERVER = "CloudServer"
-ATTACHMENT_FIELDS = sorted(ACTION_BY_REFERENCE_FIELD)
+ATTACHMENT_FIELDS = sorted(ACTION_BY_REFERENCE_FIELD)  # the fields of a server's spec that refer to attachments
 DRIFT_POLICY = "arubacloud.com/drift-policy"
 
 
@@ -74,7 +74,7 @@ async def test_a_detached_resource_is_attached_again(field: str) -> None:
         await system.until(lambda: is_up_to_date(system, SERVER), within=20)
         await asyncio.sleep(30)
         [call] = await system.writes(since)
-        action = ACTION_BY_REFERENCE_FIELD[field]  # the request for this field, and the two members of its body
+        action = ACTION_BY_REFERENCE_FIELD[field]  # `name` ends the path; `add` and `remove` are keys of the body
         assert (call["path"].rsplit("/", 2)[1:], call["status"]) == ([server, action.name], 202)
         assert call["requestBody"] == {action.add: [{"uri": uri}], action.remove: []}
         [event] = await system.events(kind=SERVER, reason="DriftCorrected")
@@ -134,7 +134,7 @@ ATTACHMENT_AND_EDIT = {
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("field", ATTACHMENT_FIELDS)
 async def test_an_additional_resource_is_reported_and_stays(field: str) -> None:
-    """The server stays Ready. The message and one Event name the resource. Edits of the spec do not detach it."""
+    """The server stays Ready. The message and one Event (`Noticed`) name the resource. Edits do not detach it."""
     extra, edited, value = ATTACHMENT_AND_EDIT[field]
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         group = kinds.subject("SecurityGroup")

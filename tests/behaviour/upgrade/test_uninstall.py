@@ -64,7 +64,7 @@ async def are_crds_gone(system: System) -> bool:
 
 
 @pytest.mark.sample(1)
-@pytest.mark.kinds(*SERVER_KINDS)
+@pytest.mark.kinds(*SERVER_KINDS)  # the kinds of a server and its network
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(107)
 async def test_the_deletion_of_one_crd_keeps_all_resources(kind: str) -> None:

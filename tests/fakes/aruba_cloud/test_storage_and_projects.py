@@ -39,10 +39,10 @@ async def test_a_volume_with_an_invalid_property_is_refused(changes: Any, field:
 
 
 async def test_an_update_can_grow_a_volume_but_not_change_its_type_zone_or_image() -> None:
-    cloud, project = await project_with_prerequisites()  # of a server; project["data"] is the URI of a data volume
+    cloud, project = await project_with_prerequisites()  # what a server needs; project["data"] is a volume's URI
 
     async def put(**properties: Any) -> Any:
-        await cloud.finish_transitions()
+        await cloud.finish_transitions()  # waits until states such as Updating have ended
         return await cloud.call("PUT", project["data"], {"metadata": {"name": "data"}, "properties": properties})
 
     assert (await put(sizeGb=40)).json()["errors"] == [{"field": "SizeGb", "message": "size cannot be decreased"}]

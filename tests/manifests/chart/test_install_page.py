@@ -29,7 +29,7 @@ VALUES_FILES = {
 def test_the_values_of_the_page_render(file):
     values = merged(VALUES_FILES["aruba-values.yaml"], VALUES_FILES[file])
     assert render_error(values) == ""
-    assert only("Deployment", render(values))["metadata"]["name"] == HOOKS_NAME
+    assert only("Deployment", render(values))["metadata"]["name"] == HOOKS_NAME  # aruba-cloud-operator-hooks
 
 
 def paths_of_set_flags(text: str) -> list[str]:
@@ -53,7 +53,7 @@ def test_the_command_of_the_readme_renders():
     text = (CHART / "README.md").read_text()
     values: dict = {}
     for path, value in re.findall(r"--set ([\w.]+)=(\S+)", text.partition("## Values")[0]):
-        values = merged(values, nested(path, value))
+        values = merged(values, nested(path, value))  # `nested` turns a dotted path into nested dicts
     assert render_error(values) == ""
 
 

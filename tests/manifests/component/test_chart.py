@@ -13,7 +13,7 @@ from pydantic.alias_generators import to_camel
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.manifests.values import VALUES  # the declarations of the chart's values
-from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names
+from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names  # ACCOUNT: our ServiceAccount
 from hooks.component.settings import Settings
 from hooks.manifests import all_controllers
 from tests.manifests.chart.rendering import (
@@ -34,7 +34,7 @@ from tests.support.pages import steps
 from tools.charts import COMPONENT_RELEASE, REPO_ROOT, render_chart
 
 CHART = COMPONENT_RELEASE[2]  # the tuple has the Namespace, the release name and the chart's folder
-REQUIRED_VALUES = IMAGE | HOOK_TOKEN
+REQUIRED_VALUES = IMAGE | HOOK_TOKEN  # the image, and the token with which Metacontroller calls the webhooks
 GUIDE_VALUES = {  # the values files in the guides, by name
     step.file: yaml.safe_load(step.text)
     for page in ("operate/install-with-helm", "operate/monitor", "reference/security")
@@ -123,7 +123,7 @@ def test_only_tmp_is_writable():
 
 
 def test_no_helm_release_can_replace_the_random_key_or_delete_the_crds():
-    """The operator creates the Secret with its random key itself."""
+    """The operator itself creates the Secret with the key from which templates derive their random values."""
     assert render_chart(VALUES_WITH_ALL_FEATURES, *COMPONENT_RELEASE) == render_chart(
         VALUES_WITH_ALL_FEATURES, *COMPONENT_RELEASE
     )

@@ -52,7 +52,7 @@ def test_graph_shows_the_objects(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["graph"]) == 0
     graph = capsys.readouterr().out
     assert '["default/shop<br/>Project - no status yet"]:::waiting' in graph
-    assert "  n0 --> n1\n" in graph
+    assert "  n0 --> n1\n" in graph  # Mermaid: the edge between the Project and the VPC
     assert main(["graph", "--format", "dot", "-n", "default"]) == 0
     assert "n0 -> n1;" in capsys.readouterr().out
 
@@ -89,7 +89,7 @@ def test_release_accepts_aliases_and_needs_yes(local: LocalModeProcess, capsys: 
         assert "Run the command again with --yes" in capsys.readouterr().out
     assert main(["release", "vpc", "default/net-a", "default/nope", "--force"]) == 1
     assert capsys.readouterr().out.endswith("\nNot released: VPC default/nope\n")
-    local.kubectl("apply", "-f", "-", text=METACONTROLLER_CRDS)
+    local.kubectl("apply", "-f", "-", text=METACONTROLLER_CRDS)  # local mode then creates its CompositeControllers
     local.kubectl("wait", "--for=create", f"{COMPOSITE_CONTROLLERS}/vpcs.arubacloud.com", "--timeout=90s")
     assert main(["release", "--all", "--yes"]) == 1
     output = capsys.readouterr().out

@@ -19,7 +19,7 @@ UNTRUSTED = "certificate is not signed by a trusted CA (vault-ca-file, vault-add
 
 class TlsVault(NamedTuple):
     bao: OpenBao
-    mounts: VaultMounts
+    mounts: VaultMounts  # the KV engine with the tenants' secrets, and the AppRole that may read them
     folder: Path
 
 
@@ -39,7 +39,7 @@ def tls_vault(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TlsVault]:
 
 
 def look_up(tls_vault: TlsVault, ca: str, address: str = "") -> VaultLookup:
-    """Reads a tenant's credentials with this file as `vault-ca-file`."""
+    """Reads the credentials of the tenant t-100, which are `CREDENTIAL`, with this file as `vault-ca-file`."""
     return tls_vault.mounts.reader(address, ca_file=str(tls_vault.folder / ca) if ca else "").look_up("t-100")
 
 

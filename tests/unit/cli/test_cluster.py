@@ -31,7 +31,7 @@ async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
 
 
 async def test_a_long_collection_is_read_page_by_page(httpx2_mock: HTTPXMock) -> None:
-    page = f"http://kube.test{ARUBA_API}/vpcs?limit=500"
+    page = f"http://kube.test{ARUBA_API}/vpcs?limit=500"  # ARUBA_API is the Kubernetes path of arubacloud.com
     httpx2_mock.add_response(url=page, json={"items": [vpc("net-0")], "metadata": {"continue": "next"}})
     httpx2_mock.add_response(url=f"{page}&continue=next", json={"items": [vpc("net-1")]})
     async with AsyncClient(base_url="http://kube.test") as client:

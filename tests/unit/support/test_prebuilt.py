@@ -81,7 +81,7 @@ def test_the_installer_says_in_one_line_what_to_do_about_a_missing_tool_or_unkno
 
 
 def test_a_complete_prebuilt_folder_needs_neither_micromamba_nor_go(tmp_path, monkeypatch):
-    for name in (*PACKAGES, *ORACLES):  # programs from conda-forge, and wrappers of libraries that Go builds
+    for name in (*PACKAGES, *ORACLES):  # programs from conda-forge, and Go programs that tests compare with
         (tmp_path / name).touch()
     monkeypatch.setenv("PREBUILT", str(tmp_path))
     assert run_installer().returncode == 0
