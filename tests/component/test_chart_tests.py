@@ -98,7 +98,7 @@ async def test_the_command_reads_the_log_of_a_test_pod_before_the_pod_is_deleted
         if not path.endswith("/log"):
             return await send(self, method, path, **options)
         await self.clock.sleep(30)
-        pod = await send(self, method, path.removesuffix("/log"))  # the log below has an escape sequence
+        pod = await send(self, method, path.removesuffix("/log"))  # the log has a terminal escape sequence
         return Response(200, text=f"{options['query']['container']}: ok\x1b[2J\n") if pod.is_success else pod
 
     monkeypatch.setattr(ApiClient, "request", with_logs)

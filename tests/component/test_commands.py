@@ -21,7 +21,7 @@ from tests.component.test_environment import both_operators
 from tests.component.test_incidents import add_pod
 from tests.support.component import pod_states
 from tests.support.component.app import deployment
-from tests.support.component.commands import Commands
+from tests.support.component.commands import Commands  # its `root_causes` returns those of `why -o json`, by Kind/name
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.rollbacks import config_map_text, deploy_versions, until_rolled_back, version_manifests
 from tests.support.component.running import HOOKS
@@ -30,7 +30,7 @@ from tests.support.component.user import blueprint, component, config_map, secre
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.rendering import chart
 
-CLOUD_MANIFESTS = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]  # the VPC has the wrong tenant
+CLOUD_MANIFESTS = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]  # not the Project's tenant
 
 
 @pytest.fixture(autouse=True)
@@ -49,7 +49,7 @@ async def test_reconcile_repairs_drift_and_runs_no_hook(user, runs) -> None:
         assert (await kubectl("component reconcile app")).startswith("Component default/app is Ready\n")
         assert await config_map_text(user, "a") == "hello"
     assert runs.take_started() == ["migrate"]  # the Jobs and Pods that have started since the last call
-    assert not any(item.get("due") for item in (await user.status())["inventory"])  # no reapply is outstanding
+    assert not any(item.get("due") for item in (await user.status())["inventory"])  # `due`: still to be reapplied
     await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
     await asyncio.sleep(700)  # longer than the default requeue interval
     assert await config_map_text(user, "a") == "edited"
@@ -77,7 +77,7 @@ async def test_why_finds_the_pod_of_a_failed_hook_and_reconcile_runs_it_again(us
     await user.deploy_files(chart(hook=hook_job("migrate", "pre-install", takes="failed"), a=config_map("a")))
     await user.until_status("Error", " failed")
     status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(code=3)))
-    await add_pod(user, await user.live("Job", "migrate"), status)
+    await add_pod(user, await user.live("Job", "migrate"), status)  # a Pod that the Job owns
     assert (
         "  because Job default/migrate is Failed (BackoffLimitExceeded)\n"
         "    because Pod default/pod-0 is Failed (Error)\n"
@@ -113,7 +113,7 @@ async def test_suspending_a_child_component_lasts_although_its_parent_applies_it
 async def test_reconcile_tries_a_failed_upgrade_again_and_resume_does_not(user) -> None:
     kubectl = Commands(user)
     await deploy_versions(user, count=1)  # installs version 1, with automatic rollbacks
-    await user.set_manifests(*version_manifests("2", takes="never"))
+    await user.set_manifests(*version_manifests("2", takes="never"))  # its Deployment never becomes ready
     await until_rolled_back(user)
     assert "reconcile" not in await kubectl("component why app")
     await kubectl("component suspend app")
@@ -275,7 +275,7 @@ async def test_why_searches_all_namespaces_for_dependents_or_says_what_it_cannot
 
 async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_path, monkeypatch) -> None:
     """Flux removes the fields of each manager that begins with `kubectl`, as the names of our plugins do."""
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))  # for the journal of `undelete`
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))  # `undelete` saves objects there
     async with both_operators() as (user, system):
         kubectl, managers = Commands(user), set()
 

@@ -46,7 +46,7 @@ async def test_only_explicit_options_change_the_rollback_settings_of_an_existing
 
 
 async def test_an_operator_that_may_not_store_the_history_still_deploys(cluster, user, capsys):
-    refuse(cluster, "POST", "/default/secrets$")  # the history is stored in Secrets
+    refuse(cluster, "POST", "/default/secrets$")  # returns 403 for the Secrets that store the history
     assert await deploy(user, ONE_CONFIG_MAP) == 0
     out, err = capsys.readouterr()
     assert ("cannot be stored for a rollback" in out, "add --history 0" in err) == (True, True)

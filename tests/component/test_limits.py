@@ -69,7 +69,7 @@ async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_dele
 
 
 async def test_an_inventory_entry_is_not_larger_than_its_estimate(user, monkeypatch) -> None:
-    estimates, record = list[Object](), limits._estimate_record
+    estimates, record = list[Object](), limits._estimate_record  # `record` predicts the inventory entry
     monkeypatch.setattr(
         limits, "_estimate_record", lambda dependent: estimates.append(record(dependent)) or estimates[-1]
     )
@@ -82,8 +82,7 @@ async def test_an_inventory_entry_is_not_larger_than_its_estimate(user, monkeypa
 async def test_a_webhook_call_with_deeply_nested_values_is_answered(cluster, user, levels, padding) -> None:
     await user.install(config_map("a"))
     parent = await user.live("Component", "app")
-    # "HERE" is a placeholder, replaced in the JSON text.
-    parent["spec"]["values"] = {"deep": "HERE", "padding": "x" * padding}
+    parent["spec"]["values"] = {"deep": "HERE", "padding": "x" * padding}  # "HERE" is replaced in the JSON text
     call = json.dumps({"parent": parent}).replace('"HERE"', "[" * levels + "]" * levels)
     for hook in ("sync", "customize"):
         response = await cluster.client.post(f"http://{HOOKS}/v2/components/{hook}", content=call)
@@ -111,7 +110,7 @@ async def test_a_webhook_call_about_an_earlier_component_of_the_same_name_change
     earlier = await user.live("Component", "app")
     earlier["metadata"]["uid"] = "earlier"
     response = await cluster.client.post(f"http://{HOOKS}/v2/components/sync", json={"parent": earlier})
-    assert (response.status_code, "does not exist any more" in response.text) == (429, True)  # 429: call again
+    assert (response.status_code, "does not exist any more" in response.text) == (429, True)  # 429: retry later
 
 
 @pytest.mark.quick
@@ -127,7 +126,7 @@ async def test_the_setting_http_sources_restricts_urls_and_their_redirects(clust
         await user.until_status(state, text, within=400)
 
     await deploy_url_and_wait(f"{server.url}/team/get", "Ready")
-    server.downloads.clear()
+    server.downloads.clear()  # the paths of the GET requests so far
     await user.restart_hooks(http_sources=(f"{server.url}/team",))
     await deploy_url_and_wait(other_url, "Error", f"http-sources: use a URL below {server.url}/team")
     for path in ("head", "get"):

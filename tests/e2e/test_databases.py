@@ -38,13 +38,12 @@ async def is_password_in_sync(env: InstallEnvironment) -> bool:
 
 
 async def test_single_groups_are_enabled_on_a_release_that_was_installed_with_kind_groups(tmp_path: Path) -> None:
-    """The old chart has only `kindGroups`, so the values that Helm reuses lack `enableGroups`."""
+    """The old chart has only the list `kindGroups`, so the reused values lack the switches in `enableGroups`."""
     folder = "helm/aruba-cloud-operator"
     async with install_environment(tmp_path) as env:
         values = tmp_path / "base.json"
         values.write_text(json.dumps(MINIMAL_VALUES | {"compositeControllers": {"enabled": False}}))
-        # A commit whose chart lacks `enableGroups`.
-        chart = extract_release("dc96a66", tmp_path / "released", folder) / folder
+        chart = extract_release("dc96a66", tmp_path / "released", folder) / folder  # the commit of the old chart
         await env.sh(
             f"helm install aruba {chart} -n aruba-system --create-namespace -f {values} --set 'kindGroups={{keys}}'"
         )

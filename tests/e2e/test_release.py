@@ -93,6 +93,7 @@ class Checkout:
 
         buildah runs as the user of the tests, because an ordinary user needs an entry in /etc/subuid for it.
         """
+        # `.test` is the target that installs the virtual environment, which make must not do again.
         argv = ["make", f"VENV={sys.prefix}", f"--assume-old={sys.prefix}/.test", "ENGINE=buildah"]
         registry = self.image_prefix.upper()  # the release must turn it into lower case
         argv += [f"BASE={debian.BASE}", f"TAG={TAG}", f"REGISTRY={registry}", *arguments]
@@ -114,7 +115,8 @@ async def test_a_published_release_has_images_that_serve_and_charts_that_name_th
     checkout.make("release-check", "release-images", f"ARCHIVES={built}")
     push_empty_arm64_image(f"{image_prefix}/aruba-cloud-operator:commit-{checkout.revision}-arm64", checkout.revision)
     assert f"left out {image_prefix}/component-operator for arm64: " in checkout.make("release-charts")
-    assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=published).count(": OK") == 7  # OCI-DIGESTS, no OCI archives
+    # The file OCI-DIGESTS, which lists what was pushed, replaces the four OCI archives.
+    assert run("sha256sum", "--check", CHECKSUM_FILE, cwd=published).count(": OK") == 7
     assert f"## {__version__} " in (published / "NOTES.md").read_text()
     # An attempt with another commit has left a chart with this version in the registry, and a draft release.
     earlier = f"oci-archive:{built}/component-operator-{__version__}.chart.oci.tar"
@@ -184,7 +186,7 @@ def check_publishing_again(checkout: Checkout, built: Path) -> None:
 
 async def check_image_serves(container: str, operator: str, mounts: Path) -> None:
     """Starts the image's entry point as the image's user, calls it, and stops it."""
-    options = [word.replace(str(mounts), "/pod") for word in write_mounted_files(mounts)]
+    options = [word.replace(str(mounts), "/pod") for word in write_mounted_files(mounts)]  # options of `serve`
     config = json.loads(run("buildah", "inspect", container))["OCIv1"]["config"]
     print_pid_and_user = ["sh", "-c", 'echo $$ $(id -u); exec "$@"', "-"]
     arguments = ["buildah", "run", f"--volume={mounts}:/pod:ro", container, *print_pid_and_user]

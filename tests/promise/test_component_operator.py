@@ -48,7 +48,7 @@ async def test_updates_follow_the_waves_too() -> None:
             await user.until_live("Deployment", name)
             await user.mark_deployment_ready(name)
         await user.until_ready()
-        await user.set_manifests(*(text.replace("app:1", "app:2") for text in manifests))
+        await user.set_manifests(*(text.replace("app:1", "app:2") for text in manifests))  # a new image
         await user.until_live("Deployment", "first", lambda live: live["metadata"]["generation"] == 2)
         await asyncio.sleep(5)
         assert (await user.live("Deployment", "second"))["metadata"]["generation"] == 1
@@ -122,7 +122,7 @@ async def test_the_default_timeout_is_the_requeue_interval() -> None:
         await user.deploy(deployment("web"), requeueInterval="30s")
         await user.until_status("Processing/Processing")
         await asyncio.sleep(25)
-        await user.until_status("Processing/Processing", within=0)  # `within=0` checks once
+        await user.until_status("Processing/Processing", within=0)
         await user.until_status("Error/Timeout", "Not finished within 30s", within=10)
 
 

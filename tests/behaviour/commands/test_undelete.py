@@ -47,12 +47,12 @@ async def assert_undeleted(system: System, writes: list) -> None:
     assert await system.all_active(), await system.describe()
     assert await system.writes() == writes
     for item in await system.objects():
-        assert item["status"]["origin"] == "Created"
+        assert item["status"]["origin"] == "Created"  # created by this operator, and not adopted
         temporary = {f"arubacloud.com/{key}" for key in ("mode", "suspend", "undelete")}  # set during `undelete`
         assert temporary.isdisjoint(item["metadata"]["annotations"])
         await system.annotate(item["kind"], item["metadata"]["name"], deletion_protection=None)
     await system.delete("Project", (await system.list("Project"))[0]["metadata"]["name"])
-    await until_all_deleted(system, within=300)  # also checks the cloud for leftovers and duplicates
+    await until_all_deleted(system, within=300)
 
 
 async def test_everything_that_a_running_server_uses_can_be_undeleted_twice():
@@ -88,7 +88,7 @@ async def test_the_status_is_copied_again_if_a_late_reply_has_replaced_it():
         writes = await system.writes()
         await start_blocked_deletion(system, "DBaaS", "shop")
 
-        async def lose_status(_method, request):
+        async def lose_status(_method, request):  # `run_command` calls it before each write
             if "managedFields" in str(request):  # the last write, which ends the suspension
                 live = await system.get("DBaaS", "shop")
                 await restore_status(live | {"status": {"resourceID": None, "origin": None}}, system)
@@ -97,7 +97,7 @@ async def test_the_status_is_copied_again_if_a_late_reply_has_replaced_it():
         await assert_undeleted(system, writes)
 
 
-@pytest.mark.parametrize("interrupted_write", range(12))  # counts the writes of `undelete`
+@pytest.mark.parametrize("interrupted_write", range(12))  # the index of the write at which `undelete` stops
 @pytest.mark.sample(4)
 async def test_a_second_run_finishes_an_interrupted_one(interrupted_write, tmp_path):
     async with running_with_vpc() as system:
@@ -105,7 +105,7 @@ async def test_a_second_run_finishes_an_interrupted_one(interrupted_write, tmp_p
         await start_blocked_deletion(system)
         await start_blocked_deletion(system, "Project", name="prj-a")
 
-        async def interrupt(_method, _request):  # `run_command` calls it before each write
+        async def interrupt(_method, _request):
             if next(counter) == interrupted_write:
                 raise InterruptedError
 
@@ -135,7 +135,7 @@ async def test_undelete_stops_a_pass_that_is_about_to_send_the_delete():
     async with running_with_vpc(ARUBA_DELETION_DELAY="0s") as system:  # the pass starts to delete at once
         writes = await system.writes()
         await asyncio.sleep(5)
-        await system.inject_faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})  # holds the pass
+        await system.inject_faults({"match": {"method": "GET"}, "times": 2, "then": {"delay": 3}})  # slows the pass
         await system.delete("VPC", "net-a")
         await asyncio.sleep(1)
         assert await run_command(system, "undelete net-a") == 0
@@ -163,7 +163,7 @@ async def test_undelete_fails_and_keeps_the_old_object_if_it_cannot_create_the_n
         await system.patch("VPC", "net-a", {"metadata": {"finalizers": [*finalizers, "example.com/keep"]}})
         await start_blocked_deletion(system)
 
-        async def refuse(method, _request):
+        async def refuse(method, _request):  # a returned response replaces that of the API server
             return Response(403, json={"kind": "Status", "message": "denied"}) if method == "POST" else None
 
         async def remove_observe_mode(method, _request):
@@ -237,7 +237,7 @@ async def test_a_user_who_may_not_write_the_status_cannot_get_around_the_adoptio
         assert await run_command(system, "undelete net-a", refuse) == 1
         assert "Needs attention: VPC default/net-a is Failed (AdoptionNotAllowed)" in capsys.readouterr().out
         project_id = (await system.status("Project", "prj-a"))["resourceID"]
-        await system.annotate("Namespace", "default", allow_adoption_in=project_id)
+        await system.annotate("Namespace", "default", allow_adoption_in=project_id)  # permits the adoption
         await assert_undeleted(system, writes)
 
 

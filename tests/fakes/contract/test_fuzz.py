@@ -112,7 +112,7 @@ def _ids(path: str, uris: Mapping[str, str]) -> dict[str, str]:
 
 
 async def _send(cloud: CloudClient, case: Any, ids: Mapping[str, str]) -> Response:
-    await cloud.finish_transitions()
+    await cloud.finish_transitions()  # waits until the resources have reached their next state
     case.path_parameters = {name: ids.get(name, value) for name, value in (case.path_parameters or {}).items()}
     body = None if case.body is NOT_SET else case.body
     content = {} if body is None else {"json": body}

@@ -14,7 +14,7 @@ from hooks.aruba.credentials.tenant_cache import CacheAges, TenantCredentialCach
 from hooks.aruba.credentials.vault_reader import DOWN_BACKOFF, LookupOutcome, VaultReader
 from hooks.aruba.model.failure import Failure
 from tests.process.vault.bao import OpenBao
-from tests.process.vault.clock import AdjustableClock
+from tests.process.vault.clock import AdjustableClock  # runs `offset` seconds ahead of the real clock
 from tests.process.vault.mounts import CREDENTIAL, OTHER_CREDENTIAL, VaultMounts, credential_cache, reader_for
 from tests.process.vault.proxy import FakeResponse, Proxy
 
@@ -136,7 +136,7 @@ async def test_cached_credentials_are_used_for_a_limited_time(unshared_bao: Open
         lambda: CacheAges(refresh_after=10, expire_after=100),
         clock,
         ThreadedRunner(),
-        lambda outcome, _: outcomes.append(outcome),
+        lambda outcome, _: outcomes.append(outcome),  # receives the outcome and error text of each lookup
     )
     assert await tenants.get_credential("t-100") == CREDENTIAL
     unshared_bao.seal()

@@ -231,7 +231,7 @@ async def test_another_program_at_the_address_of_the_webhooks_is_a_failure(insta
 
 
 async def test_a_server_that_the_webhooks_cannot_reach_is_reported(installation) -> None:
-    installation.paths[installed.READYZ] = installed.readiness(
+    installation.paths[installed.READYZ] = installed.readiness(  # keywords: the state of connections in /readyz
         cloud={"state": "failing", "detail": "answered 503", "for": 9.0}, kubernetes={"state": "unknown"}
     )
     kube, cloud = problems(await installation.run_doctor())
@@ -321,7 +321,7 @@ async def test_finalizers_of_a_stopped_go_operator_are_reported(installation) ->
 
 
 async def test_stalled_objects_and_rejected_credentials_are_reported(installation) -> None:
-    stalled = installed.custom_object("VPC", "a", Stalled={"status": "True"})
+    stalled = installed.custom_object("VPC", "a", Stalled={"status": "True"})  # keywords are conditions
     refused = installed.custom_object("VPC", "b", Ready={"status": "False", "reason": "CredentialsUnavailable"})
     installation.paths[f"{installed.ARUBA_API}/vpcs"] = {"items": [stalled, refused]}
     first, second = problems(await installation.run_doctor())
@@ -334,7 +334,7 @@ async def test_missing_and_invalid_settings_are_named_without_secrets(installati
     installation.paths[installed.SECRET] = installed.secret(**{"client-id": "me", "client-secert": "hush"})
     installation.paths[installed.CONFIG]["data"]["phase-timeout"] = "banana"
     del installation.paths[installed.CONFIG]["data"]["realm-api"]
-    installation.urls[installed.ISSUER.replace("cmp", "cmp-new-apikey")] = (200, {})  # the default realm
+    installation.urls[installed.ISSUER.replace("cmp", "cmp-new-apikey")] = (200, {})  # the realm's default name
     findings = problems(await installation.run_doctor())
     text = "\n".join(map(str, findings))
     assert [finding.level for finding in findings].count(Level.FAIL) == 2  # phase-timeout and client-secret

@@ -42,6 +42,7 @@ class ScriptedApi(AsyncBaseTransport):
                 {"namespace": "a", "name": "free"},
             ),
             CRDS: list_response(
+                # SAP_OPERATOR_NAME is also the finalizer on the CRDs that a Component manages.
                 {"name": "menus.example.org", "finalizers": [SAP_OPERATOR_NAME], "labels": owner_labels("here")},
                 {"name": "foreign.example.org", "finalizers": [SAP_OPERATOR_NAME], "labels": owner_labels("elsewhere")},
             ),

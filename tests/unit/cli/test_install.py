@@ -17,13 +17,13 @@ from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
 from hooks.cli.install import api_key, metacontroller, secret_access
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
 from hooks.cli.install.helm import Release, effective_values, render_chart
-from hooks.cli.install.installations import ChartInstallation, find_installation
+from hooks.cli.install.installations import ChartInstallation, find_installation  # the state of an operator
 from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
 from hooks.cli.install.values import Choices, choose_values, raise_memory
 from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.operators import ARUBA, COMPONENT
-from hooks.cli.shared.setup import OperatorSetup
+from hooks.cli.shared.operators import ARUBA, COMPONENT  # the Helm charts of the two operators
+from hooks.cli.shared.setup import OperatorSetup  # how an operator was installed
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure, Patched
 
@@ -198,7 +198,7 @@ TEAM_ISOLATION = {"crossNamespaceSources": False, "crossNamespaceDependencies": 
 async def plan_restricted_options(cluster, helm, **options):
     choices = Choices({"options": options}, registry="registry.example", restrict_to=("shop",))
     request = Request((COMPONENT,), choices, namespace="", api_key=None, timeout=0)
-    [target] = await Installer(cluster, helm, request, print)._plan()
+    [target] = await Installer(cluster, helm, request, print)._plan()  # one planned installation per operator
     return target.values["options"]
 
 
@@ -258,7 +258,7 @@ async def test_the_memory_of_metacontroller_grows_with_the_size_of_all_secrets(m
     assert limit == (None if "resources" in chosen else memory.get("memoryLimit", "2Gi"))
 
 
-def test_a_sufficient_memory_limit_is_kept():
+def test_a_sufficient_memory_limit_is_kept():  # `effective` values include the chart's defaults
     effective = {"metacontroller": {"memoryRequest": "64Mi", "memoryLimit": "512Mi"}}
     assert raise_memory(effective, chosen={}, estimate=MemoryEstimate({})) == {}
 
@@ -283,7 +283,7 @@ async def test_a_label_restricted_hidden_or_outdated_metacontroller_is_refused()
     with pytest.raises(CommandError, match="was not found"):  # hidden: only its controller objects are found
         await metacontroller.check_none_is_hidden(FakeCluster({"/decoratorcontrollers": [{"metadata": {"name": "a"}}]}))
     schema = {"properties": {"url": {}}}
-    for field in ("webhook", "sync", "hooks", "spec"):
+    for field in ("webhook", "sync", "hooks", "spec"):  # builds the schema of a webhook without `authorization`
         schema = {"properties": {field: schema}}
     crd = {"spec": {"versions": [{"schema": {"openAPIV3Schema": schema}}]}}
     with pytest.raises(CommandError, match="older than"):
@@ -298,7 +298,9 @@ async def test_a_stored_api_key_is_replaced_only_if_the_cloud_refuses_it(monkeyp
         return "refused" if key is stored and not stored_key_works else ""
 
     monkeypatch.setattr(api_key, "_find_refusal", find_refusal)
-    assert await api_key.choose_key(stored, offered, {}, None, print) == (offered if replaced else None)
+    assert await api_key.choose_key(stored, offered, {}, None, print) == (
+        offered if replaced else None
+    )  # None: no change
 
 
 def test_a_secret_that_was_passed_in_place_of_its_file_is_not_printed(capsys, tmp_path):
@@ -317,7 +319,7 @@ def test_a_pod_with_the_image_of_an_earlier_attempt_is_no_failure():
         }
 
     rolling = workload("new", status={"observedGeneration": 1, "replicas": 2, "updatedReplicas": 1})
-    assert describe_rollout(rolling, [pod("typo")])[0] == "Progressing"  # the reason
+    assert describe_rollout(rolling, [pod("typo")])[0] == "Progressing"  # item 0 is the reason
     assert describe_rollout(rolling, [pod("new")])[0] == "ImagePullBackOff"
 
 
@@ -381,7 +383,7 @@ async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installati
 
     [aruba, _] = await plan_installation(FakeCluster(NO_WORKLOADS), FakeHelm(), Choices({}))
     rendered = render_chart(ARUBA, ARUBA.release, ARUBA.namespace, aruba.values)
-    _, binding = secret_access.access_objects(["shop"], ARUBA.namespace, rendered)
+    _, binding = secret_access.access_objects(["shop"], ARUBA.namespace, rendered)  # skips the Namespace
     for is_added in (True, False):
         assert await secret_access.add_missing_subject(PatchableCluster({SECRETS_ROLE: live}), binding) == is_added
     assert live["subjects"] == [earlier, OPERATOR_SUBJECT]

@@ -27,8 +27,8 @@ async def test_waiting_calls_share_one_token_request(harness):
     harness.keycloak.delay = 0.5  # `keycloak` is the fake token endpoint
     responses = await asyncio.gather(*(harness.send() for _ in range(20)))
     assert responses == [Live({})] * 20  # `send` writes to the cloud, and `Live({})` means success
-    assert harness.login.count() == 1  # requests to the token endpoint
-    assert {request.bearer_token for request in harness.api.requests} == {"token-1"}
+    assert harness.login.count() == 1  # `login` records the requests to the token endpoint
+    assert {request.bearer_token for request in harness.api.requests} == {"token-1"}  # `api` is the fake cloud
 
 
 async def test_the_accepted_authentication_method_is_remembered(harness):
@@ -72,7 +72,7 @@ async def test_without_a_lifetime_a_token_is_used_for_a_short_time(harness, expi
     await asyncio.sleep(2)
     await harness.send()
     assert harness.login.count() == 1
-    await asyncio.sleep(300)  # the default lifetime
+    await asyncio.sleep(300)  # the lifetime that the client then assumes
     await harness.send()
     assert harness.login.count() == 2
 
@@ -116,7 +116,7 @@ async def test_a_permanent_401_ends_in_a_failure_without_more_tokens():
     harness = CloudHarness(accepting())
     responses = await asyncio.gather(*(harness.send() for _ in range(100)))
     assert {response.cause for response in responses} == {Cause.CREDENTIALS}
-    assert {response.sent for response in responses} == {False}  # they arrived, but were refused without effect
+    assert {response.sent for response in responses} == {False}  # `sent` is also False if the API has refused
     assert responses[0].text == "the access token was rejected: Unknown API error (HTTP 401)"
     assert harness.login.count() == 2
     assert harness.api.count() == 200  # each call is repeated once
@@ -197,7 +197,7 @@ async def test_a_rejected_credential_is_not_tried_again_for_a_few_seconds(harnes
 
 
 async def test_the_message_names_a_token_endpoint_that_cannot_be_reached(harness):
-    harness.net.cut("login")
+    harness.net.cut("login")  # makes the host of the token endpoint unreachable
     failure = await harness.send()
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
     assert "no access token: the request to login failed: nobody listens at login" in failure.text
@@ -237,7 +237,7 @@ async def test_a_token_endpoint_that_returns_429_is_not_called_until_retry_after
 async def test_a_caller_stops_waiting_at_its_deadline_but_the_token_is_kept(harness):
     harness.keycloak.delay = 6
     before = harness.clock.monotonic()
-    failure = await harness.send(seconds=2)
+    failure = await harness.send(seconds=2)  # `seconds` is the deadline
     assert (failure.cause, failure.sent) == (Cause.TECHNICAL, False)
     assert harness.clock.monotonic() - before <= 2.01
     await asyncio.sleep(5)
@@ -281,7 +281,7 @@ async def test_tenants_with_the_same_credential_share_a_token(harness):
     assert harness.login.count() == 1
 
 
-async def test_direct_mode_strips_whitespace_from_credentials():  # direct mode: a single API key
+async def test_direct_mode_strips_whitespace_from_credentials():
     assert await StaticCredentials(lambda: ("id-1\n", " secret-1\n")).get_credential("any") == Credential(
         "id-1", "secret-1"
     )

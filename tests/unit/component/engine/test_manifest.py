@@ -15,11 +15,11 @@ from hooks.component.model.names import PREFIX
 from tests.unit.component.engine.manifests import (
     SERVED_KINDS,  # the API resources that the cluster serves
     api_service,
-    component_defaults,
+    component_defaults,  # the defaults that a Component in the Namespace `home` gives its dependents
     config_map,
     crd,
     manifest,
-    validation_fault,
+    validation_fault,  # validates manifests, and returns the Fault that they must cause
 )
 
 
@@ -102,8 +102,6 @@ def test_an_object_that_is_nested_too_deeply_is_refused():
         deep = [deep]
     assert "nested too deeply" in str(validation_fault(config_map(nested=deep)))
 
-
-# Any JSON
 
 TEXTS = st.sampled_from(["", "v1", "x.io/v1", "Widget", "Secret", "a", "*", "\ud800", "9" * 30, "Cluster"]) | st.text(
     max_size=3
