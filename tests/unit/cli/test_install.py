@@ -298,9 +298,7 @@ async def test_a_stored_api_key_is_replaced_only_if_the_cloud_refuses_it(monkeyp
         return "refused" if key is stored and not stored_key_works else ""
 
     monkeypatch.setattr(api_key, "_find_refusal", find_refusal)
-    assert await api_key.choose_key(stored, offered, {}, None, print) == (
-        offered if replaced else None
-    )  # None: no change
+    assert await api_key.choose_key(stored, offered, {}, None, print) == (offered if replaced else None)  # key to store
 
 
 def test_a_secret_that_was_passed_in_place_of_its_file_is_not_printed(capsys, tmp_path):
