@@ -1,4 +1,4 @@
-"""Namespaces, owners and adoption."""
+"""Namespaces, owners and adoption. The label and the annotation `OWNER_ID` name an object's cluster and Component."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ async def test_a_missing_namespace_is_created_as_the_policy_says(user) -> None:
 
 @pytest.mark.component_scenario(65)
 async def test_only_namespaced_objects_get_the_target_namespace(user) -> None:
-    await only_namespaced_objects_get_the_namespace(user)  # applies a cluster-scoped and a namespaced object
+    await only_namespaced_objects_get_the_namespace(user)
 
 
 @pytest.mark.quick
@@ -84,7 +84,7 @@ async def test_a_component_with_the_same_name_in_another_cluster_is_another_owne
 async def test_a_component_that_is_restored_with_its_status_adopts_its_unchanged_objects(user) -> None:
     await user.install(config_map("one"))
     own, lost = (await user.live("ConfigMap", "one"))["metadata"]["labels"], owner_id("lost", "default", "app")
-    restored = {"labels": {OWNER_ID: lost.label}, "annotations": {OWNER_ID: lost.text}}
+    restored = {"labels": {OWNER_ID: lost.label}, "annotations": {OWNER_ID: lost.text}}  # from the lost cluster
     await user.patch("ConfigMap", "one", {"metadata": restored})
     await user.patch("Component", "app", {"spec": {"adoptionPolicy": "Always"}})
     await user.until_state("Ready", "app")

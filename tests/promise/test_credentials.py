@@ -27,7 +27,7 @@ CONFIG = {"api-gateway": "http://cloud.test", "keycloak-url": "http://cloud.test
 def test_the_config_map_chooses_the_mode() -> None:
     """Direct mode is the default. With `vault-enabled: "true"` the direct credentials are never used."""
     for chosen in ({}, {"vault-enabled": "false"}, {"vault-enabled": ""}):
-        loaded = Settings.load({**CONFIG, **chosen}, API_KEY, environ={})
+        loaded = Settings.load({**CONFIG, **chosen}, API_KEY, environ={})  # the data of the ConfigMap and of the Secret
         assert loaded.faults == ()  # no invalid setting
         assert loaded.settings is not None
         assert loaded.settings.vault_enabled is False
@@ -94,7 +94,7 @@ async def test_vault_is_read_once_per_tenant() -> None:
         for number in range(9):  # three Projects for each tenant
             await system.apply(project(f"prj-{number}", tenant=f"t-{number % 3 + 1}"))
         await system.until(system.all_active)
-        assert sorted(vault.reads) == ["t-1", "t-2", "t-3"]
+        assert sorted(vault.reads) == ["t-1", "t-2", "t-3"]  # the tenant of each secret that was read
         await system.apply(project("prj-lost", tenant="t-4"))
         await system.until(lambda: _has_message(system, "prj-lost", "there is no secret kv/t-4"))
 

@@ -1,4 +1,7 @@
-"""Tests that while the deletion of a volume or database waits, so does the deletion of its backups."""
+"""Tests that while the deletion of a volume or database waits, so does the deletion of its backups.
+
+A *copy* is a backup or a snapshot, and its *source* is the volume or database from which it was made.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +28,7 @@ def database_backup(name: str = "shop", **annotations: str) -> dict[str, Any]:
 async def adopted_project(system: System) -> dict[str, Any]:
     """Creates a project in the console, and returns a manifest that adopts it."""
     await system.ensure_namespace("default")
-    await databases.allow_any_adoption(system)
+    await databases.allow_any_adoption(system)  # objects in the Namespace default may adopt in any project
     row = await system.admin("POST", "resources", {"kind": "Project", "name": "shop"})
     return cloud_object("Project", "shop", {}, resource_id=row["id"], adoption_policy="always")
 
@@ -115,7 +118,7 @@ async def test_the_advice_to_orphan_a_blocked_volume_does_not_delete_its_backup(
             await until_reason_message(system, "Backup", "WaitingForSource")
             await system.annotate(*VOLUME, delete_policy="orphan")
             await until_objects_are_gone(system, VOLUME)
-            await asyncio.sleep(2000)
+            await asyncio.sleep(2000)  # several times the setting phase-timeout (600 s)
             await assert_nothing_is_deleted(system)
             await system.annotate(*BACKUP, allow_delete="shop")
         await until_objects_are_gone(system, BACKUP, VOLUME)

@@ -35,7 +35,7 @@ def would_kubectl_wait_return(item: Object) -> bool:
 
 
 RESPONSE_BY_READY_REASON = {
-    "ValidationFailed": {"status": 400, "body": field_errors(NAME_ERROR)},
+    "ValidationFailed": {"status": 400, "body": field_errors(NAME_ERROR)},  # the cloud refuses the field Name
     "Forbidden": {"status": 403, "body": {"title": "Forbidden"}},
     "DependencyNotReady": {"status": 400, "body": {"title": "Bad Request", "detail": "BootVolume in use"}},
     "ApiUnreachable": {"status": 503, "body": {"title": "Service Unavailable"}},
@@ -50,7 +50,7 @@ async def test_ready_is_false_while_an_update_fails(kind: str, reason: str) -> N
     """Every write has exactly one Ready condition. It becomes True only when the cloud has accepted the update."""
     history = SubjectRecorder(kind)  # records each write of the subject in `samples`
     async with running_system(delivery=history) as system:
-        resource = await kinds.create_subject(system, kind)
+        resource = await kinds.create_subject(system, kind)  # the ID of its resource
         await asyncio.sleep(5)
         history.system = system  # starts the recording
         match = {"path": f"/{resource}(/|$)"}
@@ -100,7 +100,7 @@ async def test_a_429_does_not_change_ready(kind: str, throttled: str) -> None:
             {"match": THROTTLED_REQUESTS[throttled], "then": {"status": 429, "headers": {"retry-after": "25"}}}
         )
         if throttled == "token":
-            await system.admin("POST", "tokens", {"revoke": "all"})
+            await system.admin("POST", "tokens", {"revoke": "all"})  # so that the operator needs a new token
         since = (await system.admin("GET", "calls"))[-1]["n"]  # the number of the last call
         await asyncio.sleep(70)
         restart_operator(system)
@@ -171,7 +171,7 @@ async def test_a_409_to_a_create_leads_to_the_resource_with_the_same_name(kind: 
         await kinds.apply_with_create_fault(system, kind, {"status": 409, "body": {"title": "Must be unique"}})
         await system.until(lambda: has_ready_reason(system, kind, "Conflict"), within=20)
         foreign = {"kind": kind, "name": kinds.name(kind), **await location_of_duplicate(system, kind)}
-        other = (await system.admin("POST", "resources", foreign))["id"]
+        other = (await system.admin("POST", "resources", foreign))["id"]  # as a person would in the console
         await system.until(lambda: has_ready_reason(system, kind, "AlreadyExists"), within=100)
         item = await live_subject(system, kind)
         assert other in item["status"]["message"]

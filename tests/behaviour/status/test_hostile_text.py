@@ -68,7 +68,7 @@ async def assert_reports_are_intact(system: System) -> None:
 async def test_text_in_a_response_of_the_cloud_is_made_harmless(kind: str, response: str) -> None:
     """The message shows the text on one line, shortened. Format strings in it stay unchanged."""
     async with running_system() as system:
-        await apply_with_create_fault(system, kind, RESPONSES[response])
+        await apply_with_create_fault(system, kind, RESPONSES[response])  # the response to the subject's POST
         if response != "throttled":
             await until_message(system, kind, "%s %(x)s {0}")
         await asyncio.sleep(30)
@@ -78,7 +78,6 @@ async def test_text_in_a_response_of_the_cloud_is_made_harmless(kind: str, respo
 
 @pytest.mark.parametrize("status", [400, 401, 500])
 async def test_text_from_the_token_endpoint_is_made_harmless(status: int) -> None:
-    """The OAuth2 error has a description of 100 kB."""
     body = {"error": HOSTILE, "error_description": HOSTILE}
     async with running_system() as system:
         match = {"method": "POST", "path": token_path()}
@@ -116,7 +115,6 @@ async def test_text_in_annotations_is_made_harmless(annotation: str) -> None:
 
 
 async def test_text_in_the_state_of_a_resource_is_made_harmless() -> None:
-    """The cloud's reason for a failure appears in the message."""
     async with running_system() as system:
         resource = await kinds.create_subject(system, "VPC")
         await system.admin("POST", f"resources/{resource}", {"state": "Failed", "failureReason": HOSTILE})

@@ -128,7 +128,7 @@ FAULTS = {"503": {"status": 503}, "429": {"status": 429, "headers": {"retry-afte
 async def test_an_edited_object_is_not_current_while_the_cloud_fails(kind: str, fault: str) -> None:
     """The operator restarts at the same time. Ready still does not stay True for the old generation."""
     history = SubjectRecorder(kind)
-    async with running_system(delivery=history, environ={"ARUBA_LISTING_AGE": "5s"}) as system:
+    async with running_system(delivery=history, environ={"ARUBA_LISTING_AGE": "5s"}) as system:  # reads every 5 s
         await kinds.create_subject(system, kind)
         await asyncio.sleep(20)
         history.system = system
@@ -148,7 +148,7 @@ def is_last_write_current(history: SubjectRecorder) -> bool:
 def missing_reference_texts(kind: str) -> list[str]:
     """Returns the text "KIND NAMESPACE/NAME does not exist" for each reference in the subject's spec."""
     named = []
-    for field in kinds.KINDS[kind].references:
+    for field in kinds.KINDS[kind].references:  # `field.to` says which kind the field refers to
         value = kinds.subject(kind)["spec"].get(field.name)
         refs = value if isinstance(value, list) else [value]
         named += [
@@ -159,7 +159,7 @@ def missing_reference_texts(kind: str) -> list[str]:
     return named
 
 
-@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)  # the kinds with an ID, except Project
 @pytest.mark.field_case(100)
 @pytest.mark.sample(1)
 async def test_the_message_names_all_missing_references(kind: str) -> None:

@@ -38,7 +38,7 @@ from tests.support.types import Object
 
 pytestmark = [pytest.mark.every_kind("BlockStorage"), pytest.mark.field_case(19)]
 
-FORGER_HOST = "forger.test"
+FORGER_HOST = "forger.test"  # the host of a replica of the webhooks that only the test calls
 FINALIZER = "metacontroller.io/compositecontroller-{}.arubacloud.com"  # {} is the plural
 
 
@@ -118,7 +118,6 @@ def with_status_id(parent: Object, resource_id: str, **more: Any) -> Object:
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_deletion_timestamp_deletes_nothing(kind: str) -> None:
-    """The object is real, but only the request body has a deletionTimestamp."""
     async with forger_without_effect(kind) as forger:
         await forger.repeat("finalize", with_deletion_timestamp(await forger.live_object()))
 
@@ -153,18 +152,16 @@ async def test_a_forged_status_that_says_deleted_removes_no_finalizer(kind: str)
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_spec_changes_nothing(kind: str) -> None:
-    """The body changes fields of an Active object. No update is sent."""
     async with forger_without_effect(kind) as forger:
         parent = await forger.live_object()
         changed = {"tags": ["forged"], "description": "forged", "billingPeriod": "Hour", "sizeGB": 400}
-        spec = {name: value for name, value in changed.items() if name in kinds.KINDS[kind].by_name}
+        spec = {name: value for name, value in changed.items() if name in kinds.KINDS[kind].by_name}  # its spec fields
         meta = {**parent["metadata"], "generation": parent["metadata"]["generation"] + 1}
         await forger.repeat("sync", {**parent, "spec": {**parent["spec"], **spec}, "metadata": meta})
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str) -> None:
-    """The body has a UID that Kubernetes does not know."""
     async with forger_without_effect(kind, create=False) as forger:
         invented = deepcopy(kinds.subject(kind))
         invented["metadata"] |= {
@@ -176,7 +173,7 @@ async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str)
             "finalizers": [FINALIZER.format(PLURALS[kind])],
         }
         await forger.repeat("sync", invented)
-        # "none" and the UID record the intention to create.
+        # In create-pending, "none" and the UID announce a create whose POST was not sent yet.
         with_intent = with_annotations(invented, create_pending="none 00000000-0000-4000-8000-000000000000")
         await forger.repeat("sync", with_intent)
         foreign_id = next((row["id"] for row in await forger.system.resources(kind)), "0123456789abcdef01234567")
@@ -187,7 +184,6 @@ async def test_a_call_for_an_object_that_does_not_exist_has_no_effect(kind: str)
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_call_with_a_wrong_resource_version_has_no_effect(kind: str) -> None:
-    """Everything else in the body is correct."""
     async with forger_without_effect(kind) as forger:
         parent = await forger.live_object()
         for version in ("1", "999999", ""):
@@ -397,7 +393,7 @@ async def test_forged_children_are_not_deleted_and_hide_no_real_child() -> None:
 async def test_a_forged_namespace_allows_no_tenant(kind: str) -> None:
     """The body shows a Namespace that allows every tenant. The operator reads the real one and sends nothing."""
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
-        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)  # the tenants that its objects may use
         await kinds.create_subject(system, kind)
         await system.annotate("Namespace", "default", tenants="t-900", allow_references_from=None)
         kill_operator(system)

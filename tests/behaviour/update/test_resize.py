@@ -2,6 +2,8 @@
 
 `resize` sets that policy and a flavor, by default `NEW_FLAVOR`. `assert_only_server` asserts that the cloud has exactly
 one server, with the given flavor and all attachments, and returns its ID. A revert sets `OLD_FLAVOR` again.
+`running_server` yields the system and the server's ID, and fails if a volume or the address is lost. Its keywords are
+quirks of the simulated cloud. `until_server_has_reason` returns the status, and by default waits for `Available`.
 """
 
 from __future__ import annotations
@@ -59,9 +61,9 @@ async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_t
         assert assert_only_server(system, NEW_FLAVOR, state="Stopped") == status["resourceID"] != old_id
         assert (status["publicIP"], status["flavorName"]) == (address, NEW_FLAVOR)
         assert not status.keys() & {"resize", "message"}  # `resize` records a resize in progress
-        assert RESIZING not in (await system.get(*SERVER))["metadata"]["annotations"]
+        assert RESIZING not in (await system.get(*SERVER))["metadata"]["annotations"]  # names the server to delete
         [found] = await system.resources("ScheduledJob")
-        server_of_job = system.simulator.world.store.find(found["id"]).hidden["server"]
+        server_of_job = system.simulator.world.store.find(found["id"]).hidden["server"]  # the simulator's own record
         assert server_of_job.id == status["resourceID"]
         assert await system.event_messages(event_type="Warning") == []
 
@@ -70,7 +72,7 @@ async def test_after_a_resize_the_power_state_is_left_alone_and_a_lost_server_is
     async with running_server(SHORT_LISTING_AGE) as (system, _):
         await send_server_action_in_console(system, "poweroff")
         await resize(system)
-        await until_server_has_reason(system)  # by default, Available
+        await until_server_has_reason(system)
         await send_server_action_in_console(system, "poweron")
         await asyncio.sleep(60)
         assert_only_server(system, NEW_FLAVOR)
@@ -99,7 +101,7 @@ async def test_if_the_cloud_refuses_the_new_flavor_the_message_names_the_old_one
 
 
 async def test_the_volumes_stay_in_use_while_no_server_exists() -> None:
-    async with running_server(trialAccount=True) as (system, _):
+    async with running_server(trialAccount=True) as (system, _):  # the cloud refuses NEW_FLAVOR
         await resize(system)
         await until_server_has_reason(system, "ValidationFailed")
         await system.delete("BlockStorage", "shop-data")
@@ -190,7 +192,9 @@ async def test_a_resize_survives_a_lost_request_or_response_with_two_replicas(ma
 
 @pytest.mark.parametrize(
     "quirks",
-    [  # deletedRead: the response to a GET of a deleted resource. thinCreate: what the response to a create lacks
+    [  # deletedRead: the response to a GET of a deleted resource. thinCreate: what the response to a create lacks.
+        # serverInterfaces, serverLinks: what a server says is attached to it. backLinks: the servers that a volume,
+        # address, subnet or group names. listLag: seconds until lists show a new resource.
         {"serverInterfaces": "null", "serverLinks": "null", "backLinks": "null", "deletedRead": 400},
         {"uniqueNames": True, "listLag": 12.0, "thinCreate": "noBody", "deletedRead": "Deleted", "deletedListed": True},
     ],

@@ -1,6 +1,7 @@
 """The sync loop (metacontroller.md §3): order of the steps, stale caches, status writes, finalizers.
 
 `vpc()` is the object `one` in the Namespace `a`, which `harness.stored()` reads. Times are in seconds.
+`harness.responses` scripts the responses of each hook, and repeats the last. `harness.hook` replaces all hooks.
 """
 
 from __future__ import annotations
@@ -92,7 +93,7 @@ async def test_a_reply_without_status_wipes_it():
         harness.responses["sync"] = [response]
         await harness.run_for(1)
         assert harness.stored()["status"] == {"observedGeneration": 1}
-        assert harness.events() == []
+        assert harness.events() == []  # no Kubernetes Event reports an error
 
 
 async def test_a_stale_answer_overwrites_a_newer_status():

@@ -1,4 +1,7 @@
-"""Completion offers commands, options and names, and nothing can make it hang or print an error."""
+"""Completion offers commands, options and names, and nothing can make it hang or print an error.
+
+In a `NameQuery`, `word` is the text to complete, `kind` the kind of a bare name, and `first` the KIND in `KIND NAME`.
+"""
 
 from __future__ import annotations
 

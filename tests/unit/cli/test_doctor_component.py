@@ -56,7 +56,7 @@ class ComponentInstallation(installed.InstalledCluster):
         )
         self.paths = {
             path.replace(installed.NAME, ACCOUNT).replace(installed.NAMESPACE, NAMESPACE): content
-            for path, content in self.paths.items()
+            for path, content in self.paths.items()  # the base class uses the names of the Aruba operator
         }
         self.paths |= {f"{installed.CRDS}/{crd['metadata']['name']}": installed.established(crd) for crd in crds()}
         self.paths |= {
@@ -228,7 +228,7 @@ async def test_doctor_finds_the_installed_operators_and_reads_their_settings():
         installation.paths[installed.COMPOSITE_CONTROLLERS],
         {"items": []},
     )
-    operators, left_out = await find_installed_operators(installation.cluster)
+    operators, left_out = await find_installed_operators(installation.cluster)  # `left_out` has findings about the rest
     (skipped,) = left_out.values()
     assert (operators, "Component operator not checked" in skipped.what) == (["aruba"], True)
     installation.paths[installed.COMPOSITE_CONTROLLERS] = controllers

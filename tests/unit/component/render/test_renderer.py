@@ -46,7 +46,7 @@ async def test_a_failed_lookup_never_counts_as_a_missing_object():
     assert await caching.render("uid", JOB_WITH_LOOKUP, lookup_returning(failure)) is failure
 
 
-@pytest.mark.parametrize("limit", ["MAX_LOOKUPS", "MAX_ANSWER_BYTES"])
+@pytest.mark.parametrize("limit", ["MAX_LOOKUPS", "MAX_ANSWER_BYTES"])  # their number, and the size of their results
 async def test_lookups_are_limited(monkeypatch, limit):
     monkeypatch.setattr(renderer, limit, 5)
     job = build_render_job({"a": '{{ range 10 }}{{ lookup "v1" "Secret" "a" (print .) }}{{ end }}'})
@@ -90,7 +90,7 @@ class ScriptedWorker:
 
 async def test_an_endless_template_ends_within_15_seconds_and_delays_no_other_render():
     caching, clock = Renderer(WorkerPool([ScriptedWorker(), ScriptedWorker()])), asyncio.get_running_loop().time
-    job = build_render_job({}, name="endless")
+    job = build_render_job({}, name="endless")  # its failure is cached for FAILURE_TTL seconds
     endless = asyncio.ensure_future(caching.render("endless", job, FINDS_NOTHING))
     await asyncio.sleep(1)
     await asyncio.gather(*(caching.render(uid, build_render_job({}), FINDS_NOTHING) for uid in "abc"))
@@ -99,7 +99,7 @@ async def test_an_endless_template_ends_within_15_seconds_and_delays_no_other_re
     await caching.render("endless", job._replace(now=job.now + FAILURE_TTL - 1), FINDS_NOTHING)  # not run again
     # `refusals` counts the failed renders that did not come from the cache.
     assert (clock(), caching.refusals) == (13, 1)  # ten seconds, and three more for the run that finds the line
-    await caching.render("endless", job._replace(now=job.now + FAILURE_TTL), FINDS_NOTHING)
+    await caching.render("endless", job._replace(now=job.now + FAILURE_TTL), FINDS_NOTHING)  # the failure has expired
     assert (caching.refusals, caching.pool.restarts) == (2, 4)  # two failed renders, each with two stopped runs
 
 

@@ -1,4 +1,8 @@
-"""Validation rules and their messages. Only values that the next call sends are checked."""
+"""Validation rules and their messages. Only values that the next call sends are checked.
+
+`object_under_test` has the spec of its kind's sample, in which `spec` replaces fields. The objects that it refers to
+are generated, unless `others` has them. `item.parent` is the object as the webhook receives it.
+"""
 
 from __future__ import annotations
 
@@ -17,9 +21,6 @@ def violations_before_create(item: ObjectUnderTest) -> list[str]:
 def violated_rules(item: ObjectUnderTest, *fields: str) -> list[str]:
     """Returns the names of the rules that a call violates if it sends these fields."""
     return [violation.rule for violation in check_values(item.kind, item.references, fields)]
-
-
-# Names
 
 
 @pytest.mark.parametrize("name", ["main", "a" * 50, "A-1b", "1234", "a--b", "4chr"])
@@ -49,9 +50,6 @@ def test_the_name_is_not_checked_before_an_update() -> None:
     assert violated_rules(item, *(f.name for f in item.kind.fields)) == []
 
 
-# Tags
-
-
 @pytest.mark.parametrize("tags", [None, [], ["shop"], ["a" * 30], ["-a-b"], ["shop", "shop"]])
 def test_valid_tags(tags: Any) -> None:
     assert violations_before_create(object_under_test("VPC", spec={"tags": tags})) == []
@@ -78,9 +76,6 @@ def test_a_field_is_checked_only_if_the_call_sends_it() -> None:
     assert violated_rules(item, "tags") == ["TagsFit"]
     assert violated_rules(item, "billingPeriod") == ["HourlyOnly"]
     assert violated_rules(item, "sizeGB", "tags", "billingPeriod") == ["TagsFit", "HourlyOnly"]
-
-
-# Duplicate references
 
 
 def test_a_duplicate_reference_in_a_list_is_rejected() -> None:
@@ -139,7 +134,7 @@ def test_violations_are_in_a_fixed_order() -> None:
 
 def test_a_spec_that_cannot_be_parsed_violates_no_rule() -> None:
     item = object_under_test("BlockStorage", name="net", spec={"sizeGB": "much", "tags": ["web"]})
-    assert item.references.spec is None
+    assert item.references.spec is None  # the parsed spec
     assert (violations_before_create(item), violated_rules(item, "tags")) == ([], [])
 
 
