@@ -16,13 +16,13 @@ from hooks.component.model.names import CONFIRM, DELETE_ORDER, DELETE_POLICY, DR
 from tests.support import rbac
 from tests.support.component.app import advised_confirmation, deployment, manifest
 from tests.support.component.cloud_objects import (
-    BOOT_DISK,
+    BOOT_DISK,  # the bootable BlockStorage `boot`
     KEEP_OBJECT,  # an annotation with which the Component operator keeps an object
     KINDS,  # the kinds that `running_both_operators` starts by default
     NETWORK,  # Project, VPC, Subnet and SecurityGroup, all named `shop`
     PROJECT,
     PROTECTED,  # the annotation deletion-protection of the Aruba operator
-    PlatformTeam,  # its `assert_cloud_has_only(kinds)` checks that the cloud has exactly resources of these kinds
+    PlatformTeam,  # its `cloud_kinds()` has the kind of each cloud resource, and `assert_cloud_has_only` checks them
     cloud_manifest,
     database,
     dbaas,
@@ -38,8 +38,7 @@ from tests.support.component.user import blueprint, component, config_map, crd_m
 from tests.support.rendering import chart
 
 ARUBA = "arubacloud.com/"
-HISTORY = {"rollback": {"history": 5, "automatic": False}}
-"""Fields of a Component's spec that allow rollbacks, but only on request."""
+HISTORY = {"rollback": {"history": 5, "automatic": False}}  # spec fields that allow rollbacks, but only on request
 DATABASE_KINDS = ["DBaaS", "DBaaSDatabase", "Project", "SecurityGroup", "SecurityRule", "Subnet", "VPC"]
 """The cloud resources of a database with its DBaaS and network."""
 ORPHANED = {f"{ARUBA}delete-policy": "orphan"}  # the cloud resource outlasts its object
@@ -59,7 +58,7 @@ def disk_in_other_namespace(annotations: dict[str, str]) -> dict:
 
 async def make_backups(platform: PlatformTeam, count: int) -> None:
     """Makes the BackupSchedule `nightly` run `count` times."""
-    for number in range(count):
+    for number in range(count):  # each new value of the annotation run-at starts a backup
         await platform.annotate("BackupSchedule", "nightly", {f"{ARUBA}run-at": str(number)})
         await asyncio.sleep(90)  # time for the backup to finish
     assert len(await platform.system.resources("Backup")) == count
@@ -161,9 +160,10 @@ async def test_a_database_in_the_dbaas_of_another_component_is_deleted_with_that
 async def test_an_object_that_waits_for_a_confirmation_keeps_the_objects_that_it_needs() -> None:
     async with running_both_operators() as platform:
         await platform.deploy(*NETWORK, security_rule(), dbaas(), database())
-        await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
+        await platform.annotate("Component", "app", {PRUNE: "confirm-data"})  # pruning data needs a confirmation
         await platform.deploy(PROJECT)
         await platform.assert_cloud_has_only(DATABASE_KINDS)
+        # The status advises the value of the annotation `confirm` that allows this step.
         await platform.annotate("Component", "app", {CONFIRM: advised_confirmation(await platform.user.status())})
         await platform.user.until_gone("VPC", "shop", within=600)
 
@@ -175,7 +175,7 @@ async def test_an_object_that_waits_for_a_confirmation_keeps_the_objects_that_it
 async def test_a_deletion_that_cannot_finish_stops_before_its_first_write(where: str) -> None:
     environ = {"ARUBA_DELETION_PROTECTION": "true"} if where == "setting" else {}
     annotations = PROTECTED if where in ("object", "with Helm hook", "child Component") else {}
-    manifests = (*NETWORK[:2], config_map("first"), disk("data", annotations))  # NETWORK begins with Project and VPC
+    manifests = (*NETWORK[:2], config_map("first"), disk("data", annotations))  # NETWORK[:2] is Project and VPC
     async with running_both_operators(environ=environ, kinds=("VPC", "BlockStorage")) as platform:
         if where == "with Helm hook":
             await platform.user.deploy_files(chart(all="---\n".join(manifests), hook=hook_job("cleanup", "pre-delete")))
@@ -256,9 +256,10 @@ async def test_a_suspended_object_stops_a_deletion_also_if_it_was_adopted() -> N
 async def test_the_inventory_marks_objects_as_kept_for_an_orphaned_disk_before_the_disk_is_deleted(monkeypatch) -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT, disk("data", ORPHANED))
-        api_store, recorded = platform.system.kubernetes._store, []
+        api_store, recorded = platform.system.kubernetes._store, []  # the storage of the simulated API server
 
         def put(table: str, obj: dict, put=api_store.put) -> dict:
+            # In an inventory entry, `keptFor` names the object because of which the dependent is kept.
             if obj["kind"] == "BlockStorage" and "deletionTimestamp" in obj["metadata"] and not recorded:
                 [app] = api_store.objects("components.core.cs.sap.com")
                 recorded.extend(item.get("keptFor") for item in app["status"]["inventory"])
@@ -434,7 +435,7 @@ async def test_an_object_that_refers_to_an_earlier_name_of_its_parent_blocks_the
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT)
         await platform.deploy(disk("data", PROTECTED), name="team")
-        for annotation in ("moved-from", "resource-name"):
+        for annotation in ("moved-from", "resource-name"):  # the latter sets the name in the cloud
             await platform.deploy(cloud_manifest("Project", "store", {f"{ARUBA}{annotation}": "shop"}))
         assert "BlockStorage default/data of" in await platform.blocked_deletion()
 
@@ -547,7 +548,7 @@ async def test_a_rollback_warns_if_it_restores_a_secret_with_another_name_and_an
 
 
 async def test_a_helm_hook_that_other_cloud_objects_use_is_not_deleted_before_an_upgrade() -> None:
-    group = with_helm_annotations(NETWORK[3], hook="pre-install,pre-upgrade")
+    group = with_helm_annotations(NETWORK[3], hook="pre-install,pre-upgrade")  # the SecurityGroup
     async with running_both_operators() as platform:
         await platform.deploy(*NETWORK[:3], name="base")
         for revision in (1, 2):

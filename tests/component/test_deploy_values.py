@@ -85,7 +85,7 @@ async def test_reusing_the_values_of_an_upgrade_that_was_rolled_back_gives_a_war
     files = chart(other=config_map("a", text="{{ .Values.text }}"))
     assert [await deploy(user, files, "--reuse-values", "--set", f"text={text}") for text in ("good", "bad")] == [0, 0]
     assert "rolled back" not in capsys.readouterr().err
-    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.annotate("Component", "app", {ROLLBACK: "1"})  # requests a rollback to revision 1
     await user.until_status("Pending", "as requested")
     assert await deploy(user, files, "--reuse-values", "--set", "other=1") == 0
     assert "keeps the values of the upgrade that was rolled back" in capsys.readouterr().err

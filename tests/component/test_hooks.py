@@ -14,9 +14,9 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.running import HOOKS
 from tests.support.component.runs import (
     hook_job,
-    start_new_revision,
-    wave_patch,
-    with_helm_annotations,
+    start_new_revision,  # changes an annotation of the Component
+    wave_patch,  # an entry of `postBuild.patches` that moves an object into a wave
+    with_helm_annotations,  # its keywords become annotations: `hook_weight` is helm.sh/hook-weight
     with_ttl,
 )
 from tests.support.component.scenarios_protection import live_uid
@@ -32,12 +32,11 @@ KEY_HOOK = (
 )
 """A Secret that is a hook for the events in `%s`."""
 UNLESS_KEY_EXISTS = '{{ if not (lookup "v1" "Secret" .Release.Namespace "key") }}\n%s\n{{ end }}'
-"""A template that renders `%s` only if the Secret `key` does not exist."""
 
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize(
-    ("ttl", "policy"),
+    ("ttl", "policy"),  # the Job's ttlSecondsAfterFinished and helm.sh/hook-delete-policy
     [
         pytest.param(0, "", marks=pytest.mark.quick),
         (5, ""),
@@ -349,7 +348,7 @@ async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook
     async def corrupt_replies(app, scope, receive, send) -> None:
         async def send_or_corrupt(message) -> None:
             body = message.get("body") or b"{}"
-            if b'"observedGeneration"' in body and next(call_numbers) % every == 0:
+            if b'"observedGeneration"' in body and next(call_numbers) % every == 0:  # a reply with a status
                 message = {**message, "body": json.dumps("lost").encode().ljust(len(body))}
             await send(message)
 

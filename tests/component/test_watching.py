@@ -50,7 +50,7 @@ async def test_create_once_objects_foreign_objects_and_rollout_restarts_are_not_
     await user.install(once, *(config_map(name, drift="correct") for name in names))
     await user.patch("ConfigMap", "once", TEXT_EDIT)
     await user.patch("ConfigMap", "foreign", TEXT_EDIT | {"metadata": {"labels": {OWNER_ID: "another"}}})
-    rollout = User(user.client, user.clock, manager="kubectl-rollout")
+    rollout = User(user.client, user.clock, manager="kubectl-rollout")  # the field manager of `kubectl rollout`
     await rollout.patch("ConfigMap", "restarted", {"metadata": {"annotations": {"restartedAt": "now"}}})
     before = [await user.live("ConfigMap", name) for name in ("once", *names)]
     await asyncio.sleep(20)

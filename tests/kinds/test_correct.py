@@ -25,12 +25,12 @@ def field_error(field: str) -> Object:
 
 async def create_objects_for(system: System, kind: str, field: str) -> None:
     """Creates everything that the subject and other values of the field need."""
-    names = {value["name"] for value in alternative_values(kind, field) if isinstance(value, dict)}
+    names = {value["name"] for value in alternative_values(kind, field) if isinstance(value, dict)}  # of references
     found = [item for name in sorted(names) for item in extra_objects(kind, field, name)]
     if "second" in names:  # a ContainerRegistry needs certain rules, so the second security group gets them too
         rules = [
             item
-            for item in kind_data(kind).unreferenced_needs
+            for item in kind_data(kind).unreferenced_needs  # objects that the subject needs without referring to them
             if field in item["spec"] and field == "securityGroupReference"
         ]
         found += [
@@ -101,10 +101,7 @@ async def test_a_rejected_value_can_be_corrected(kind: str, subtests: pytest.Sub
 
 
 async def check_correction(kind: str, field: str) -> None:
-    """The operator's validation or the cloud rejects the value several times.
-
-    The API server accepts every correction. In the end the same object has exactly one resource.
-    """
+    """Checks that the field can be corrected after each rejection, and that the object gets exactly one resource."""
     original, (invalid, valid) = initial_value(kind, field), kind_data(kind).immutable[field]
     async with running_system() as system:
         await create_objects_for(system, kind, field)

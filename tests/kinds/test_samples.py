@@ -20,7 +20,7 @@ async def test_the_samples_become_ready_in_any_order_and_are_deleted_with_their_
     assert {item["kind"] for item in items} == kinds.KINDS.keys()
     async with running_system(seed=seed, timings=timings) as system:
         await system.ensure_namespace("default")
-        for secret in sample_secrets():
+        for secret in sample_secrets():  # the Secrets with the passwords that the samples refer to
             (await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)).raise_for_status()
         seeded_rng(seed).shuffle(items)
         await system.apply(*items)
@@ -29,5 +29,5 @@ async def test_the_samples_become_ready_in_any_order_and_are_deleted_with_their_
         for project in await system.list("Project"):
             await system.delete("Project", project["metadata"]["name"])
         await system.until(system.all_gone, within=7200, every=1 if timings is FAST else 60)
-        await until_all_deleted(system)  # also checks the cloud for leftovers and duplicates
+        await until_all_deleted(system)
         await assert_no_rejected_writes(system)  # the cloud has answered every write without an error

@@ -1,7 +1,8 @@
 """The promises EN-10 to EN-17 of aruba-operator.md, about the topic "Resource Lifecycle (Phases)".
 
 The fixture `lifecycle` (conftest.py) has recorded a stack of 11 objects from its creation to its Project's deletion.
-The fixture `stuck` has recorded objects that time out and later recover; histories.py describes their faults.
+The fixture `stuck` has recorded objects that time out and later recover. For twelve minutes, the VPC net-a stays
+in Creating, and each POST of an ElasticIP and each DELETE of a KeyPair gets a 500. Only the VPC net-b makes progress.
 """
 
 from __future__ import annotations
@@ -30,11 +31,11 @@ PHASES_BY_KIND = {
     "BlockStorage": USUAL_PHASES,
     "CloudServer": ["Pending", "Creating", "Provisioning", "WaitingCondition", "Active", "Deleting", "Deleted"],
 }
-"""The phases with realistic timings. A resource that is ready at the first read never shows Provisioning."""
+"""The phases with realistic timings. A resource that is ready at the first read never shows Provisioning.
+In WaitingCondition, the resource exists but still lacks something, such as a data volume."""
 PHASES = {phase for phases in PHASES_BY_KIND.values() for phase in phases} | {"Updating", "Failed"}
 PHASE_TIMEOUT = timedelta(minutes=10)
-POLL_INTERVAL = timedelta(seconds=31)
-"""The longest time between two reads of an object that waits."""
+POLL_INTERVAL = timedelta(seconds=31)  # the longest time between two reads of an object that waits
 CREATE_WINDOW = timedelta(seconds=60)
 """How long the operator waits before it repeats a POST whose outcome is unknown."""
 
@@ -75,7 +76,6 @@ def test_transitory_phases_time_out_after_ten_minutes(stuck: History) -> None:
 
 @pytest.mark.promise("EN-12")
 async def test_an_update_that_is_never_applied_times_out_after_ten_minutes() -> None:
-    """A cloud that accepts a change but never applies it makes no progress."""
     async with running_system() as system:
         await system.apply_until_active(project(), vpc())
         ignored_put = {"match": {"method": "PUT", "path": "vpcs/"}, "times": None, "then": {"status": 200, "body": {}}}
@@ -134,7 +134,7 @@ def test_an_object_passes_the_phases_without_any_action_of_the_user(lifecycle: H
 
 @pytest.mark.promise("EN-16")
 async def test_failed_is_recoverable(stuck: History) -> None:
-    """The object recovers after a timeout and after a failure that the platform reported."""
+    """The object recovers after a timeout and after a failure that the cloud reported."""
     for kind, name, end in [
         ("VPC", "net-a", "Active"),
         ("ElasticIP", "ip-a", "Active"),
@@ -151,7 +151,7 @@ async def test_failed_is_recoverable(stuck: History) -> None:
         await system.set_quirks(neverSettle="VPC")  # its operations never finish
         await system.apply(project(), vpc())
         await until_phase(system, "VPC", "net-a", "Provisioning")
-        await set_state(system, "VPC", "net-a", "Failed", failureReason="no capacity")
+        await set_state(system, "VPC", "net-a", "Failed", failureReason="no capacity")  # in the cloud
         await until_phase(system, "VPC", "net-a", "Failed")
         assert "no capacity" in (await system.status("VPC", "net-a"))["message"]
         await set_state(system, "VPC", "net-a", "Active")

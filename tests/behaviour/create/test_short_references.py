@@ -8,7 +8,7 @@ import pytest
 
 from hooks.aruba.manifests.samples import shorten_references
 from tests.support import kinds
-from tests.support.apply_and_delete import until_all_deleted  # also checks the cloud for leftovers
+from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
 from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, ref
@@ -44,7 +44,7 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
         assert "projectReference" not in server["spec"]
         assert server["status"]["projectReference"] == {"name": "shop", "namespace": "team"}
         await system.delete("KeyPair", kinds.name("KeyPair"), namespace="team")
-        await until_subject_has_reason(system, "KeyPair", "InUse", namespace="team")
+        await until_subject_has_reason(system, "KeyPair", "InUse", namespace="team")  # the server uses it
         await system.delete("Project", "shop", namespace="team")
         await until_all_deleted(system, within=300)
         await assert_no_rejected_writes(system)
@@ -56,6 +56,7 @@ async def test_a_stack_with_short_references_has_the_tenant_of_its_project_and_i
     [(OWN_TENANT, "net", "ReferenceNotPermitted"), (OTHER_TENANT, "*", "TenantNotAllowed")],
 )
 async def test_an_inherited_project_is_authorized_like_a_named_one(tenant: str, allowed_from: str, reason: str) -> None:
+    """A Namespace lists its tenants in `tenants`, and who may refer to its objects in `allow-references-from`."""
     async with two_tenants(ARUBA_TENANT_POLICY="namespace", ARUBA_REFERENCE_POLICY="granted") as system:
         await system.annotate("Namespace", "default", tenants=OWN_TENANT, allow_references_from=allowed_from)
         await system.annotate("Namespace", "net", tenants=OWN_TENANT, allow_references_from="app")

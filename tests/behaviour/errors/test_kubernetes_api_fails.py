@@ -60,8 +60,7 @@ IN_FLIGHT_SECONDS = 25.0
 """Seconds in which the operator may still send what it verified before."""
 SECONDS_UNTIL_IDLE = 330.0
 """Seconds until every object was read once after it became Active."""
-CACHES = 10
-"""The number of Metacontroller's caches, which list and watch again after a failure."""
+CACHES = 10  # the number of Metacontroller's caches, which list and watch again after a failure
 REQUESTS_PER_OBJECT, REQUESTS_PER_CACHE = 50, 12
 """Limits for the first minute: fourteen retries per object and six per cache, with a few requests each."""
 
@@ -94,9 +93,9 @@ async def assert_objects_match_resources(system: System) -> None:
 
 
 async def assert_finishes(system: System, moment: str) -> None:
-    """Checks that everything finishes as without the failure."""
+    """Checks that the creation or deletion finishes as it would without the failure."""
     if moment == "delete":
-        await until_all_deleted(system, within=400)  # also checks the cloud for leftovers and duplicates
+        await until_all_deleted(system, within=400)
         return
     await system.until(lambda: all_active_and_ready(system), within=400)
     await assert_no_duplicates(system)
@@ -207,10 +206,7 @@ def _shortest_wait(api: FaultyKubernetes, since: float) -> float:
 
 @pytest.mark.parametrize("failure", ["expired continue token", "later pages fail"])
 async def test_an_incomplete_list_of_children_blocks_a_deletion(failure: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The last page has a protected child. While the page is missing, nothing is deleted.
-
-    Afterwards the protection blocks the deletion, and its message names the child.
-    """
+    """Nothing is deleted while the last page is missing. Afterwards a protected child on it blocks the deletion."""
     monkeypatch.setattr(lists, "PAGE", 2)  # objects on a page of a Kubernetes list
     async with running_system() as system:
         api = FaultyKubernetes(system)
@@ -235,5 +231,6 @@ async def test_an_incomplete_list_of_children_blocks_a_deletion(failure: str, mo
 
 
 async def is_blocked_by(system: System, name: str) -> bool:
+    """Whether the Project's message names this child, and its condition Stalled says that waiting will not help."""
     found = await system.get("Project", "prj-a") or {}
     return name in found["status"].get("message", "") and condition(found, "Stalled").get("status") == "True"

@@ -11,13 +11,13 @@ from tests.support.adoption import (
     create_orphaned_resources,
     kind_and_name,
     with_annotations,
-    with_resource_id,
+    with_resource_id,  # adds the annotation that adopts the resource with this ID
 )
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.edits import is_up_to_date
 from tests.support.kinds import (
-    has_ready_reason,
+    has_ready_reason,  # whether the subject's condition Ready has this reason
     is_subject_gone,
     live_subject,
     subject_message,
@@ -173,7 +173,7 @@ async def test_observe_mode_applies_to_a_namespace_or_to_all_objects(level: str)
         if level == "namespace":
             await system.annotate("Namespace", "default", mode="observe")
         system.environ.update(environ)
-        system.operator = system.start_hooks()
+        system.operator = system.start_hooks()  # a new replica, which reads the changed settings
         since = await last_call_number(system)
         await system.apply_until_active(*(with_resource_id(item, ids[kind_and_name(item)]) for item in items))
         await system.patch("VPC", kinds.name("VPC"), {"spec": {"tags": ["other"]}})

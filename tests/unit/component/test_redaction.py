@@ -19,7 +19,7 @@ LONG_SECRET = "correct-horse-battery-staple"
 
 def redact(text: str, *secrets: str) -> str:
     redactor = Redactor()
-    redactor.learn_texts(secrets)
+    redactor.learn_texts(secrets)  # each is a secret value, or a document with such values
     redactor.allow(("shop-web", "Deployment"))  # these words are never hidden
     return redactor.redact_message(text)
 
@@ -52,8 +52,8 @@ def test_a_secret_is_hidden_in_each_form_that_a_message_can_give_it(secret: str,
 
 @pytest.mark.parametrize("cut_at", range(2, len(LONG_SECRET)))
 def test_truncating_a_message_leaves_no_part_of_a_secret_visible(cut_at: int) -> None:
-    assert redact(one_line(f"is {LONG_SECRET} ok", cut_at + 4), LONG_SECRET) == "is (hidden)…"
-    # A long message keeps 450 characters at each end.
+    assert redact(one_line(f"is {LONG_SECRET} ok", cut_at + 4), LONG_SECRET) == "is (hidden)…"  # 4 for "is " and "…"
+    # For a long error of the Kubernetes API, `to_failure` keeps 450 characters at each end.
     message = f"{'#' * (450 - cut_at)}{LONG_SECRET}{'#' * 500}{LONG_SECRET}{'#' * (450 - cut_at)}"
     redacted = redact(to_failure(Response(422, json={"message": message})).text, LONG_SECRET)
     assert redacted.replace("#", "").endswith(": (hidden) ... (hidden)")

@@ -1,4 +1,8 @@
-"""The webhook routes: the form of their replies, the errors for invalid calls, and what they log and count."""
+"""The webhook routes: the form of their replies, the errors for invalid calls, and what they log and count.
+
+`harness.engine` is a fake that records its `calls`. It returns or raises its `sync_reply`, `finalize_reply` and, for
+`customize`, its `rules`. `hook_call` returns the body of a call from Metacontroller, by default for a VPC.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +88,6 @@ def _delete_field(parent, *path):
 
 
 def _deeply_nested_call(levels):
-    """Returns a call whose spec is nested this many levels deep."""
     spec = b'{"a":' * levels + b"1" + b"}" * levels
     return b'{"parent": %b, "spec": %b}}' % (json.dumps(vpc()).encode().removesuffix(b"}"), spec)
 
@@ -163,7 +166,7 @@ async def test_an_exception_gets_a_500_and_its_traceback_is_only_in_the_log(harn
     response = await harness.post("sync")
     assert response.status_code == 500
     assert response.json() == {"error": "internal error", "hint": "see the operator's log for details"}
-    failed, line = harness.log()
+    failed, line = harness.log()  # the entry for the exception, and the entry for the pass
     assert "ZeroDivisionError" in failed["exception"]
     assert "hunter2" not in failed["exception"]
     assert (failed["name"], line["outcome"]) == ("net-a", "error")

@@ -20,15 +20,15 @@ from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, Reconci
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key, ManagedType
 from tests.unit.component.engine.manifests import (
-    SERVED,
-    SERVED_KINDS,
+    SERVED,  # the built-in kinds that the tests' cluster serves
+    SERVED_KINDS,  # the same as `ApiResources`, and the default for `cluster`
     api_service,
     config_map,
-    crd,
+    crd,  # defines the kind Widget in x.io, and serves v1 but not v0
     inventory_entry,
     manifest,
     valid_dependents,
-    validation_fault,
+    validation_fault,  # returns a Fault: `details` has each problem, and `text` is the message for the status
     widget,
 )
 
@@ -73,7 +73,7 @@ def test_objects_of_an_api_service_in_the_manifests_keep_the_namespace_that_they
 
 
 def test_objects_of_additional_managed_types_are_valid_before_the_cluster_serves_their_kind():
-    selector = {"group": "*.z.io", "kind": "*"}
+    selector = {"group": "*.z.io", "kind": "*"}  # kinds whose CRDs the Component installs indirectly
     early = manifest("Thing", "t", "a.z.io/v1")
     assert valid_dependents(early, additionalManagedTypes=[selector])[0].key == Key("a.z.io", "Thing", "", "t")
     assert validation_fault(manifest("Thing", "t", "z.io/v1"), additionalManagedTypes=[selector])
@@ -295,7 +295,7 @@ def test_an_object_that_others_still_need_cannot_be_pruned(needed):
         in found.text
     )
     assert check_pruning(inventory, valid_dependents(needed, *members, cluster=known)) is None
-    assert check_pruning(inventory, valid_dependents()) is None
+    assert check_pruning(inventory, valid_dependents()) is None  # nothing is left that needs it
 
 
 def test_a_namespace_that_is_kept_can_be_removed_from_the_manifests():

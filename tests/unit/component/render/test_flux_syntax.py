@@ -142,7 +142,7 @@ def test_a_subfolder_cannot_name_a_remote_base():
 
 
 def test_only_the_syntax_flux_changes_the_digest_of_the_inputs():
-    def inputs(**post_build):
+    def inputs(**post_build):  # the digest of the values and of the files that the render has used
         return run_render_job(build_render_job({"a.yaml": manifest()}, postBuild=post_build)).inputs
 
     digest_before_syntax_existed = "e149b6c764bed72b2f2f3112fa09cb8be38e635fa00f2bf6fc6bdd434a5dc793"
