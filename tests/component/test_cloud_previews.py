@@ -136,7 +136,7 @@ async def test_previews_work_for_a_user_with_access_to_only_one_namespace(monkey
 
 
 async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.MonkeyPatch) -> None:
-    history = {"rollback": {"history": 5}}
+    history = {"rollback": {"history": 5}}  # spec fields that keep revisions for a rollback
     async with running_with_cloud(monkeypatch) as platform:
         await platform.deploy(PROJECT, disk("older", tags=["first"]), disk(), schedule(keep=1), **history)
         renamed = disk("newer", {"arubacloud.com/moved-from": "older"}, tags=["second"])
@@ -152,10 +152,10 @@ async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.
         ):
             assert line in text
         assert "EMPTY" not in text
-        await platform.roll_back()
+        await platform.roll_back()  # to revision 1
         cluster = ApiClient(platform.user.client, platform.user.clock)
         found = await find_live_edits(cluster, await platform.user.live("Component", "app"))
-        # The operator will revert no edit. `reverted` is None if that is unknown.
+        # The operator will revert no manual edit of a dependent. `reverted` is None if that is unknown.
         assert [edit.summary for edit in found.edits if edit.fate.reverted is not False] == []
 
 

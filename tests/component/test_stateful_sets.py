@@ -62,7 +62,7 @@ async def delete_and_resume(user: AppUser) -> None:
 
 
 async def remove_stateful_set_record(user: AppUser, **fields: Object) -> None:
-    """Removes `statefulSet` from the inventory entry, as the previous release did not write it, and adds `fields`."""
+    """Removes the last seen replicas and sizes from the inventory, as older operators lack them. Adds `fields`."""
     item = {name: value for name, value in (await user.inventory_entry("db")).items() if name != "statefulSet"}
     await user.set_status("Component", "app", inventory=[item | fields])
 
@@ -103,7 +103,7 @@ async def test_a_new_stateful_set_has_the_ordinals_that_are_in_use(user, case) -
     if case == "no record":
         await remove_stateful_set_record(user)
     if case == "replaced by an older operator":
-        await remove_stateful_set_record(user, carried={"replicas": 3})  # remembered during a replacement
+        await remove_stateful_set_record(user, carried={"replicas": 3})  # recorded while a StatefulSet is replaced
     if case == "no status":
         await user.patch("Component", "app", {"spec": {"deletePolicy": "Orphan"}})
         await delete_component(user, "app", propagation="Orphan")
@@ -173,7 +173,7 @@ async def test_pvcs_that_the_operator_may_not_list_are_retained_until_surplus_po
     await user.until_status("Ready")
     assert (await ordinals(user), await when_scaled()) == (range(3), "Retain")
     await user.set_status("StatefulSet", "db", replicas=4)  # one surplus Pod
-    await user.annotate("Component", "app", {RECONCILE_AT: "again"})
+    await user.annotate("Component", "app", {RECONCILE_AT: "again"})  # any new value requests a reapply
     await user.until_status("Processing", "keeps whenScaled: Retain")
     assert await when_scaled() == "Retain"
 
@@ -227,7 +227,7 @@ async def test_a_rollback_during_a_re_creation_for_larger_volumes_keeps_replicas
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}})
     printed = await Commands(user)("component rollback app --to-revision 1 --dry-run")
     assert "create   StatefulSet default/db: it keeps its 4 replicas and the size 2Gi of data" in printed
-    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.annotate("Component", "app", {ROLLBACK: "1"})  # requests a rollback to revision 1
     await user.restart_hooks()
     await user.until_status("Pending/RolledBack", "keeps its 4 replicas")
     spec = await spec_of(user)

@@ -62,7 +62,7 @@ async def _troubleshoot(env: InstallEnvironment) -> None:
         env,
         "docs/troubleshooting.md",
         ["The operator is down"],
-        {" logs ": logs_as_get, "--raw": check_port},
+        {" logs ": logs_as_get, "--raw": check_port},  # these functions replace the commands with these texts
     )
 
 

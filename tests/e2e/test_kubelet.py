@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from hooks.common.clock import SystemClock
-from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER
+from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER  # annotation: a duration, `failed` or `never`
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import EXIT_CODE, kubelet
 from tests.support.component.user import User

@@ -38,7 +38,7 @@ async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path:
             await env.sh("kubectl create namespace team-blue && kubectl create namespace team-green")
             await follow_page(env, TEAMS, list(dict.fromkeys(step.section for step in steps(TEAMS))))
             await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
-            await create_project_tree(env)
+            await create_project_tree(env)  # the Project `shop`, a VPC and an ElasticIP
             env.write("other.yaml", f"{OTHER_PROJECT}spec: {{tenant: ARU-000002}}\n")
             assert "ARU-000002" in await env.sh("kubectl apply -f other.yaml", fails=True)
             report = await env.sh("aruba-hooks doctor")

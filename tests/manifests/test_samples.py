@@ -25,6 +25,6 @@ def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
     # Fields that cannot be combined with another field of the samples.
     excluded = {"userDataFrom", "snapshotReference", "backupReference"}  # the samples have userData and image
     excluded |= {field.supplies.field for field in CATALOG[kind].references if field.supplies}  # set by a reference
-    excluded |= {"at", "powerState"}  # the sample job has `cron`, and it switches the power of the server
+    excluded |= {"at", "powerState"}  # the sample ScheduledJob has `cron`, and switches the server's power
     assert set(full_spec) == set(spec["properties"]) - (excluded - set(spec.get("required", ())))
     assert all(node_at(spec, field.name) for field in CATALOG[kind].fields)

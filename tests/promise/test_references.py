@@ -90,7 +90,7 @@ def test_the_referenced_resource_id_goes_into_the_call(lifecycle: History) -> No
         if call["path"] not in collections:  # an action, and no create
             continue
         kind, name = collections[call["path"]], call["requestBody"]["metadata"]["name"]
-        item = lifecycle.of(kind, name)[0].object
+        item = lifecycle.of(kind, name)[0].object  # the first recorded version
         wanted = {
             (KIND_BY_REFERENCE_FIELD[field], reference["name"])
             for field, reference in references(item)

@@ -93,7 +93,8 @@ async def test_a_value_that_comes_back_different_is_a_contradiction(tmp_path, ca
 async def test_the_probe_passes_if_a_server_is_refused_at_first_and_shows_other_security_groups(tmp_path, capsys):
     id_of_linked_group = r"(?<=/securityGroups/)[0-9a-f]{24}(?=\",\"strict)"
     cloud = RewritingCloud(tmp_path, id_of_linked_group, "0" * 24)
-    await cloud.set_quirks({"ruleBusiesGroup": 120.0, "releaseLag": 120.0})  # seconds in which a server is refused
+    # A server is refused for 120 s after its group gets a rule, and after the deletion of its boot volume's server.
+    await cloud.set_quirks({"ruleBusiesGroup": 120.0, "releaseLag": 120.0})
     assert await cloud.probe("--billable") == 0
     assert "properties.securityGroups of CloudServer is changed" in capsys.readouterr().out
 

@@ -18,12 +18,12 @@ from tests.support.time import LoopClock
 async def test_all_assumptions_are_confirmed_and_every_kind_has_a_trial(tmp_path, capsys):
     cloud = ProbedCloud(tmp_path)
     assert await cloud.probe("--all", "--trial", "kms-month") == 0  # --all omits it: it is billed for a month
-    assert cloud.assumptions_with("confirmed").keys() >= TRIAL_ASSUMPTIONS
-    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)  # the journal is for --cleanup
+    assert cloud.assumptions_with("confirmed").keys() >= TRIAL_ASSUMPTIONS  # those that only --trial checks
+    assert (await cloud.resources(), cloud.journal.exists()) == ([], False)  # the file that --cleanup reads
     report, output = cloud.report.read_text(), "".join(capsys.readouterr())
     untried = {str(kind) for kind in discover() if f"get {kind}" not in json.loads(report)["responses"]}
     assert untried == {"DBaaSRestore"}, "the cloud has no record to read"
-    assert {row["verdict"] for row in json.loads(report)["needs"]} == {"confirmed"}
+    assert {row["verdict"] for row in json.loads(report)["needs"]} == {"confirmed"}  # the required JSON members
     assert not re.search(r"\d+\.\d+\.\d+\.\d+|[0-9a-f]{14}|probe|ARU-", report)  # no address, ID, name or tenant
     assert not re.search("[0-9a-f]{32}|BEGIN", output)  # no key and no certificate
 
@@ -40,10 +40,10 @@ async def test_each_trial_ends_within_the_default_limit_at_realistic_timings(tmp
 @pytest.mark.sample(5)
 async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, assumption, quirk):
     cloud = await cloud_with_quirks(tmp_path, quirk)
-    exit_code = 2 if assumption == "database-lag" else 1  # 2: an error, 1: a contradiction
+    exit_code = 2 if assumption == "database-lag" else 1  # 2: an error (the backup is refused), 1: a contradiction
     assert await cloud.probe("--trial", trial) == exit_code
     assert list(cloud.assumptions_with("contradicted")) == [assumption]
-    assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}  # with deletedJob, a job stays listed
+    assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}  # a quirk keeps deleted jobs listed
     assert not cloud.journal.exists()
 
 

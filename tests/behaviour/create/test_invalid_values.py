@@ -48,13 +48,13 @@ def one_object_per_value(kind: str) -> dict[str, Object]:
 
 async def prepare_objects(system: System, kind: str) -> dict[str, Object]:
     """Creates what the objects need and cannot share, and lets the cloud check names strictly. Returns the objects."""
-    await system.set_quirks(strictNames=True)
+    await system.set_quirks(strictNames=True)  # the cloud enforces NAME_RULE
     items = one_object_per_value(kind)
-    await system.apply(*registry_prerequisites(kind, len(items)))  # empty for other kinds
+    await system.apply(*registry_prerequisites(kind, len(items)))  # empty unless the kind is ContainerRegistry
     await kinds.create_prerequisites(system, kind)
     if kind == "CloudServer":
         await system.apply(another_subnet(), *map(boot_volume, range(len(items))))
-    await system.apply_until_active(*addresses(kind, len(items)))  # an ElasticIP for each tunnel
+    await system.apply_until_active(*addresses(kind, len(items)))  # an ElasticIP for each VPNTunnel
     return items
 
 

@@ -104,7 +104,7 @@ async def test_a_user_is_adopted_only_if_the_namespace_allows_it_and_keeps_its_p
     async with running_system() as system:
         await create_dbaas(system)
         await create_in_console(system, "DBaaSUser", password=valid_password(7))
-        await system.apply(with_resource_id(dbaas_user(), "shop"))
+        await system.apply(with_resource_id(dbaas_user(), "shop"))  # requests adoption; a user's ID is its name
         await until_reason_message(system, "DBaaSUser", "AdoptionNotAllowed")
         await allow_any_adoption(system)  # sets the Namespace's annotation allow-adoption-in to "*"
         assert await until_reason_message(system, "DBaaSUser", "Available") == ""
@@ -190,7 +190,7 @@ async def test_adding_a_secret_to_an_adopted_user_sets_its_password(secret_comes
 
 @pytest.mark.parametrize("origin", ["created", "adopted"])
 async def test_a_status_without_a_digest_of_the_secret_causes_no_password_change(origin: str) -> None:
-    """An earlier release recorded only the version of the Secret."""
+    """`secretDigest` is a hash of the accepted password. Older operators recorded only the Secret's version."""
     async with running_system() as system:
         await (adopt_user(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))
         since = await last_call_number(system)
@@ -281,7 +281,7 @@ async def test_a_user_without_a_password_is_adopted_by_its_name() -> None:
 
 
 async def test_a_secret_that_is_added_during_an_operator_upgrade_sets_the_password() -> None:
-    """An earlier release recorded nothing for an adopted user without a Secret."""
+    """Older operators recorded no `sentSecret` (the Secret's version) for an adopted user without a Secret."""
     async with running_system() as system:
         await adopt_user(system, with_secret=False)
         await system.patch("DBaaSUser", "shop", {"metadata": {"annotations": {SUSPEND: "true"}}})

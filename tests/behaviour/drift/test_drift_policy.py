@@ -88,7 +88,7 @@ async def test_drift_is_corrected(kind: str, field: str, policy: str | None) -> 
         await system.annotate(kind, kinds.name(kind), drift_policy=policy)
         await asyncio.sleep(20)
         since = await last_call_number(system)
-        wanted = await as_cloud_value(system, field, initial_value(kind, field))
+        wanted = await as_cloud_value(system, field, initial_value(kind, field))  # tags sorted, references as URIs
         await set_in_cloud(system, kind, field, console_value(kind, field))
         assert cloud_value(system, kind, resource, field) != wanted
         await system.until(lambda: cloud_value(system, kind, resource, field) == wanted, within=15)
@@ -99,7 +99,6 @@ async def test_drift_is_corrected(kind: str, field: str, policy: str | None) -> 
 
 
 def as_in_message(kind: str, field: str, value: Any) -> str:
-    """Returns the value as a message shows it."""
     return f"[{', '.join(sorted(value))}]" if field == "tags" else "none" if value is None else str(value)
 
 

@@ -25,7 +25,7 @@ async def assert_survives_404(system: System, kind: str, path: str) -> None:
     await system.until(system.all_active, within=900)
     after = await kinds.subject_status(system, kind)
     assert (after["resourceID"], after["origin"]) == (before["resourceID"], "Created")  # not "Adopted"
-    assert after.get("lostResourceID") is None
+    assert after.get("lostResourceID") is None  # it holds the ID only while the cloud does not show the resource
     await kinds.delete_subject(system, kind, within=300)
     assert await system.resources(kind) == []
 

@@ -41,7 +41,7 @@ async def test_the_event_of_a_change_has_the_old_and_the_new_value() -> None:
     ("environ", "extra_reasons"), [({}, set()), (ALL_EVENTS, {"WaitingForReferences", "Active", "Deleted"})]
 )
 async def test_events_that_repeat_the_status_are_opt_in(environ: dict[str, str], extra_reasons: set[str]) -> None:
-    async with running_system(environ=environ) as system:
+    async with running_system(environ=environ) as system:  # ALL_EVENTS adds the Events of routine steps
         await system.apply(kinds.subject("VPC"))
         await asyncio.sleep(5)
         await system.apply_until_active(*kinds.prerequisites("VPC"))
@@ -76,7 +76,7 @@ async def test_a_server_reports_what_it_attaches_and_detaches() -> None:
 @pytest.mark.parametrize(("status", "reason"), [(500, "CreateOutcomeUnknown"), (429, "Throttled")])
 async def test_a_create_that_fails_for_minutes_has_one_event(status: int, reason: str) -> None:
     async with running_system() as system:
-        await apply_with_create_fault(system, "VPC", {"status": status})
+        await apply_with_create_fault(system, "VPC", {"status": status})  # every create of a VPC gets this status
         await asyncio.sleep(900)
         assert len([call for call in await system.calls(method="POST") if call["status"] == status]) >= 3
         [text] = await event_texts(system, "VPC", reason)
@@ -86,7 +86,7 @@ async def test_a_create_that_fails_for_minutes_has_one_event(status: int, reason
 @pytest.mark.parametrize("name", ["shop", "db"], ids=["waits for its Project", "failed with an invalid name"])
 async def test_an_object_that_never_had_a_resource_reports_no_deletion_and_no_recovery(name: str) -> None:
     async with running_system(environ=ALL_EVENTS) as system:
-        if name == "db":
+        if name == "db":  # too short for the cloud
             await kinds.create_prerequisites(system, "VPC")
         await system.apply(renamed(kinds.subject("VPC"), name))
         await asyncio.sleep(5)

@@ -25,7 +25,7 @@ async def project_with_dbaas(**quirks: Any) -> tuple[CloudClient, Project, str]:
     cloud, project = await project_with_prerequisites()
     await cloud.set_quirks(**quirks)
     properties = dbaas_properties(project.uris)
-    properties["networking"]["elasticIpUri"] = project["ip"]
+    properties["networking"]["elasticIpUri"] = project["ip"]  # the URI of the project's elastic IP
     return cloud, project, await cloud.create(project.dbaas, "store", properties)
 
 
@@ -46,7 +46,7 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
     for status in (400, 202):  # before and after the DBaaS is deleted
         assert {(await cloud.call("DELETE", uri)).status_code for uri in network} == {status}
         await cloud.call("DELETE", dbaas)
-        await cloud.finish_transitions()
+        await cloud.finish_transitions()  # waits until the deletions have ended
     assert not [row for row in await cloud.resources() if "DBaaS" in row["kind"]]
 
 
@@ -61,7 +61,7 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
         ({"flavorChange": "works"}, {"flavor": {"name": "DBO4A8"}}, 200),
         ({}, {"storage": None}, 400),
         ({"sizeOptional": True}, {"storage": None}, 200),  # a PUT without `storage` keeps the size
-        ({"sameSizeRefused": True}, {}, 200),  # this quirk is accepted, but has no effect
+        ({"sameSizeRefused": True}, {}, 200),  # this quirk has no effect; it is kept for existing scripts
     ],
 )
 async def test_a_put_must_be_complete_and_valid(quirks: dict[str, Any], changes: dict[str, Any], status: int) -> None:

@@ -87,7 +87,7 @@ async def test_the_first_matching_fault_applies_until_it_is_used_up_and_then_the
 
 
 async def test_faults_affect_the_token_endpoint_but_not_the_admin_api(cloud: CloudClient) -> None:
-    token_or_admin = {"path": "realms|_simulator"}
+    token_or_admin = {"path": "realms|_simulator"}  # parts of the paths of the token endpoint and the admin API
     await cloud.admin("POST", "/faults", [{"match": token_or_admin, "then": {"status": 503}}])
     assert (await cloud.client.post(token_path(), data={})).status_code == 503
     assert len(await cloud.resources()) == 0

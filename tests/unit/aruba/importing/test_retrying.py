@@ -44,7 +44,7 @@ async def test_a_temporary_failure_is_retried(cloud, reply):
 
 
 async def test_a_long_retry_after_ends_the_command(cloud):
-    cloud.add_response(429, headers={"retry-after": "500"})  # longer than a command waits
+    cloud.add_response(429, headers={"retry-after": "500"})  # a command waits at most 60 s
     result, messages = await list_vpcs()
     assert (result.cause, messages) == (Cause.THROTTLED, [])
 
@@ -53,7 +53,7 @@ async def test_an_unreachable_cloud_ends_the_command_after_some_attempts(cloud):
     cloud.add_exception(ConnectError("refused"), is_reusable=True)
     result, messages = await list_vpcs()
     assert isinstance(result, Failure)
-    assert len(messages) == 3  # one for each retry
+    assert len(messages) == 3  # one for each retry; a command makes four attempts
 
 
 async def test_a_forbidden_request_is_not_retried(cloud):
