@@ -31,7 +31,7 @@ def test_the_tool_that_applied_an_object_is_recognized_by_labels_and_annotations
 
 
 def test_advice_to_annotate_an_object_that_flux_applies_also_says_to_change_its_source():
-    subject = Subject.of("x.io", "Disk", {"namespace": "team", "name": "data", "labels": FLUX})
+    subject = Subject.of("x.io", "Disk", {"namespace": "team", "name": "data", "labels": FLUX})  # the advised object
     assert str(KEEP.advise(subject)) == (
         "To keep Disk team/data, give Disk team/data the annotation a.b/policy=orphan in the source of the Flux "
         "Kustomization flux/apps, and run `kubectl annotate disk.x.io/data -n team --overwrite "
@@ -62,7 +62,7 @@ def test_destructive_advice_is_omitted_if_the_safe_advice_before_it_does_not_fit
 
 def test_stored_advice_is_ignored_if_an_older_release_has_replaced_the_text_of_the_message():
     message = Message("cause", (SAFE, UNSAFE), (ObjectName("Disk", "team", "data"),))
-    status = {"details": details_of(message)}
+    status = {"details": details_of(message)}  # the cause, advice and objects as JSON
     assert read_message(status, str(message)) == message
     assert read_message(status, "other").advice == ()
     assert read_message({"details": {"advice": 1}}, "text") == Message("text")  # malformed details

@@ -62,7 +62,7 @@ async def test_templates_see_the_name_and_the_namespace(user) -> None:
 
 @pytest.mark.component_scenario(38)
 async def test_templates_can_look_up_objects(user) -> None:
-    await lookups(user)
+    await lookups(user)  # a shared scenario: missing objects, unknown kinds, and an object that appears later
 
 
 @pytest.mark.parametrize(

@@ -43,7 +43,7 @@ async def test_the_time_between_passes_follows_the_intervals_in_the_spec(cluster
 
 async def test_the_interval_of_readiness_polls_keeps_growing_across_a_restart(cluster, user) -> None:
     await user.install_crd(crd_manifest(GATE_GROUP, "Gate"))
-    await user.deploy(gate("slow"))  # an object that never becomes ready in this test
+    await user.deploy(gate("slow"))  # an object without a controller, so it never gets the condition Ready
     await asyncio.sleep(50)
     await user.restart_hooks()
     await asyncio.sleep(70)

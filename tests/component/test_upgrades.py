@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from hooks.component.controllers.customize import CONFIG_POLL  # seconds between passes with a restart policy
-from hooks.component.model.names import CONFIG_DIGESTS, RESTART_POLICY
+from hooks.component.model.names import CONFIG_DIGESTS, RESTART_POLICY  # names of annotations
 from tests.support.component.app import WIDGET_GROUP, AppUser, job, manifest, widget
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, roll_back  # spec fields: history, 20 s timeout
@@ -18,7 +18,7 @@ from tests.support.component.upgrades import (
     PVC,
     autoscaler,
     claim_spec,
-    database_stateful_set,
+    database_stateful_set,  # the StatefulSet `db` with the volume `data`, of 1Gi by default
     pod_mounting,  # a Pod spec with this PVC
     pod_using,  # a Pod spec that uses the given ConfigMap, Secret or image tag
     scale,
@@ -61,14 +61,14 @@ async def test_random_pod_annotations_and_job_names_change_with_each_upgrade_and
         )
         templates.append(str(await pod_template(user)))
         passwords.append(str((await user.live("Secret", "key"))["data"]))
-    # Distinct Pod templates, passwords and Job names. `take_started` returns the Jobs started since its last call.
+    # The fixture `runs` records Jobs and Pods. `take_started` returns those that have started since its last call.
     assert (len(set(templates)), len(set(passwords)), len(set(runs.take_started()))) == (3, 1, 3)
 
     await user.restart_hooks()
     await start_new_revision(user)  # changes only an annotation of the Component
     await user.until_ready(revision=4)
     assert (str(await pod_template(user)), runs.take_started()) == (templates[-1], [])
-    await roll_back(user, revision=2)
+    await roll_back(user, revision=2)  # requests a rollback and waits for its end; the default is revision 1
     assert str(await pod_template(user)) == templates[1]
 
 
@@ -108,7 +108,7 @@ async def test_a_workload_restarts_once_when_its_config_changes(user) -> None:
 
     third = await pod_template(user)
     await user.delete("Secret", "connection")
-    await reapply(user, "app")
+    await reapply(user, "app")  # makes the operator apply all objects again, and waits for that
     await user.annotate("Component", "app", {RESTART_POLICY: None})
     await reapply(user, "app")
     assert await pod_template(user) == third
@@ -206,14 +206,14 @@ async def test_a_recreated_stateful_set_keeps_its_replicas_although_the_operator
         if table in ("statefulsets.apps", "persistentvolumeclaims"):
             kills.append(asyncio.ensure_future(user.restart_hooks()))
 
-    cluster.api._store.observers.append(kill)
+    cluster.api._store.observers.append(kill)  # the fake API calls its observers during each write
     await change_manifests(user, "app", database_stateful_set("2Gi", **DELETES_CLAIMS))
     assert await asyncio.gather(*kills), "the operator was killed at least once"
     await reapply(user, "app")
     after = await spec_of(user, "db", "StatefulSet")
     assert (after["replicas"], after["template"]["metadata"]["annotations"]) == (2, {"restartedAt": "noon"})
     assert await claim_sizes(user) == ["2Gi", "2Gi", "2Gi", "1Gi"]
-    assert "carried" not in await user.inventory_entry("db")  # it is set only during the replacement
+    assert "carried" not in await user.inventory_entry("db")  # replicas and Pod annotations for the replacement
 
 
 @pytest.mark.parametrize(
@@ -277,7 +277,7 @@ async def test_a_workload_is_pruned_early_if_its_successor_cannot_run_beside_it(
     await user.set_manifests(workload("new", ready_after="never", **new_workload_options))
     await user.until_gone("Deployment", "old")
     await user.until_status("Processing", "Deployment default/new is not ready")
-    assert await live_uid(user, "ConfigMap", "old")
+    assert await live_uid(user, "ConfigMap", "old")  # it exists and is not being deleted
 
 
 @pytest.mark.quick
@@ -339,7 +339,7 @@ async def test_a_paused_deployment_is_ready_only_if_its_manifest_pauses_it(user)
 
 async def test_an_observed_generation_that_is_a_string_of_digits_is_read_as_a_number(user) -> None:
     await user.install_crd(crd_manifest(WIDGET_GROUP))
-    await user.deploy(widget("rollout", status_hint="has-observed-generation"))
+    await user.deploy(widget("rollout", status_hint="has-observed-generation"))  # readiness requires that field
     await user.until_live("Widget", "rollout")
     await user.set_status("Widget", "rollout", observedGeneration="0")
     await user.until_status("Processing", "has not yet seen the latest change")

@@ -18,7 +18,7 @@ BUILD, RUNTIME = STAGES  # `all("RUN")` returns the argument of each RUN instruc
 def test_the_python_version_matches_the_bill_of_materials_and_the_project():
     python = re.search(r"python:(3\.\d+)", ARG_DEFAULTS["BASE"])[1]
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
-    assert IMAGE_ENVIRONMENT["python_version"] == python
+    assert IMAGE_ENVIRONMENT["python_version"] == python  # the values for environment markers in requirements
     assert f"Programming Language :: Python :: {python}" in project["classifiers"]
 
 

@@ -1,6 +1,6 @@
 """The command `probe` finds each quirk of the simulated cloud, and leaves no resource behind.
 
-The probe checks the operator's assumptions about an account. A quirk is a setting of the simulated cloud that
+ASSUMPTIONS has what the operator assumes about the cloud, by keys such as `list-tags`. A quirk of the simulated cloud
 contradicts an assumption. The exit code is 0 if all is confirmed, 1 after a contradiction, and 2 after an error.
 """
 
@@ -73,14 +73,14 @@ MANAGED_QUIRKS = [
     ("users-lag", {"usersLag": 700.0}),  # seconds in which a new DBaaS calls every password too weak
     ("password-form", {"plainPasswords": True}),  # a password is not decoded from base64
     *(("password-call", {"noPasswordCall": code}) for code in (404, 405)),  # every change of a password fails
-    ("password-quoted", {"refusalQuotesPassword": True}),
+    ("password-quoted", {"refusalQuotesPassword": True}),  # the error for a refused password contains it
     # The response to the create of a database, user or grant that exists, instead of 400.
     *(("second-create", {"secondCreate": code}) for code in (201, 409)),
     ("hyphens", {"hyphensAllowed": True}),
     ("name-case", {"namesIgnoreCase": True}),
     ("grants-hold", {"grantsGoAlong": True}),  # a database or user is deleted with its grants
     ("put-size", {"sizeOptional": True}),  # a PUT of a DBaaS without `storage` keeps the size
-    ("put-omits", {"putResetsOmitted": True}),
+    ("put-omits", {"putResetsOmitted": True}),  # a PUT resets the optional settings that it omits
     # A PUT of a DBaaS with another flavor is accepted.
     *(("flavor-fixed", {"flavorChange": value}) for value in ("works", "ignored")),
     ("cluster-details", {"thinCluster": True}),  # a KaaS shows no management IP, pod range, or subnet and group names
@@ -88,7 +88,7 @@ MANAGED_QUIRKS = [
     ("put-pools", {"putKeepsPools": True}),  # a node pool that a PUT omits is kept
     ("kubeconfig-form", {"kubeconfigForm": "plain"}),  # not in base64
     ("kubeconfig-login", {"kubeconfigForm": "exec"}),  # it names a program instead of a token
-    ("cluster-leftovers", {"clusterLeavesVolume": True}),
+    ("cluster-leftovers", {"clusterLeavesVolume": True}),  # a deleted KaaS leaves a volume in its project
     ("password-length", {"longestPassword": 32}),
     ("upgrade-date", {"upgradeDateIgnored": True}),  # the cluster is upgraded at once
 ]
@@ -97,7 +97,7 @@ MANAGED_ASSUMPTIONS = {key for key, _ in MANAGED_QUIRKS} | {"date-zone", "date-s
 MANAGED_ASSUMPTIONS |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay", "cluster-access"}
 """The assumptions about databases and clusters."""
 TRIAL_QUIRKS = [
-    ("peering", "mirror-tags", {"mirrorsHaveTags": True}),  # the cloud copies a peering's tags to its mirror
+    ("peering", "mirror-tags", {"mirrorsHaveTags": True}),  # the other VPC shows the peering with its tags
     # A deleted job stays listed in this state.
     *(("job", "job-goes", {"deletedJob": value}) for value in ("Deleted", "Deleting")),
     ("keys", "kmip-delete", {"kmipDeleteErrs": True}),  # the DELETE works, but returns 500
@@ -132,7 +132,7 @@ DATA_QUIRKS = [
 ]
 """The option of `probe`, the assumption, and a quirk that destroys data or keeps a volume from growing."""
 TRIAL_ASSUMPTIONS = set(list(ASSUMPTIONS)[list(ASSUMPTIONS).index("mirror") :])
-"""The assumptions that only `--trial` checks. They are the last in the list."""
+"""The assumptions that only `--trial` checks. They are the last in ASSUMPTIONS, from the key `mirror` on."""
 
 
 class ProbedCloud(Loopback):
@@ -241,7 +241,7 @@ async def test_a_cleanup_deletes_a_default_vpc_although_the_cloud_omits_its_defa
 
 
 async def test_an_undeletable_default_vpc_is_reported_and_all_billable_resources_are_deleted(tmp_path, capsys):
-    cloud = await cloud_with_quirks(tmp_path, {"firstVpcDefault": True, "defaultStays": True})
+    cloud = await cloud_with_quirks(tmp_path, {"firstVpcDefault": True, "defaultStays": True})  # a PUT cannot unset it
     assert await cloud.probe("--billable", "--timeout=5m") == 2
     assert {row["kind"] for row in await cloud.resources()} == {"Project", "VPC"}
     assert "left: VPC probe-vpc" in capsys.readouterr().err

@@ -16,7 +16,7 @@ from tests.unit.cli.test_plan_report import plan_report
 BACKUP = "DBaaSBackup"
 
 
-def lists_restores(scope) -> bool:
+def lists_restores(scope) -> bool:  # `scope` is the ASGI scope of a request
     return scope["path"].endswith("/dbaasrestores")
 
 
@@ -33,7 +33,7 @@ async def test_deletions_do_not_wait_for_a_kind_without_a_crd(forbidden):
         await kinds.create_subject(system, BACKUP)
         upgrade_webhooks(system)
         if forbidden:  # the API server checks the permission before it looks for the kind
-            forbid(system, lists_restores)
+            forbid(system, lists_restores)  # the Kubernetes API responds to these requests with 403
         await delete_subject(system, BACKUP, within=20)
         await system.delete("Project", "shop")
         await until_all_deleted(system, within=60)

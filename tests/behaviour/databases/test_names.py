@@ -10,7 +10,7 @@ import pytest
 from hooks.common.times import format_time
 from tests.support import kinds
 from tests.support.databases import (
-    DBAAS_CHILD_KINDS,
+    DBAAS_CHILD_KINDS,  # DBaaSDatabase, DBaaSUser and DBaaSGrant
     allow_any_adoption,
     create_dbaas,
     create_in_console,
@@ -82,7 +82,7 @@ async def test_a_database_that_a_person_has_created_again_is_kept(is_reported_be
         await asyncio.sleep(100)  # longer than the setting propagation-window (60 s)
         await delete_in_console(system, "DBaaSDatabase")
         await create_in_console(system, "DBaaSDatabase")
-        if is_reported_before_deletion:
+        if is_reported_before_deletion:  # Ambiguous: the operator cannot tell whether the database is its own
             assert "was not created at the time" in await until_reason_message(system, "DBaaSDatabase", "Ambiguous")
         await system.delete("DBaaSDatabase", "shop")
         await asyncio.sleep(600)
@@ -120,7 +120,7 @@ async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_wi
         await inject_create_fault(system, "DBaaSDatabase", {"status": 500, "work": True})
         await system.apply(database())
         assert "somebody else may have created" in await until_reason_message(system, "DBaaSDatabase", "Available")
-        assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"
+        assert (await system.status("DBaaSDatabase", "shop"))["origin"] == "Adopted"  # not "Created" by the operator
         await system.delete_and_wait("DBaaSDatabase" if alone else "Project", "shop", within=600)
         assert await cloud_names(system) == (["shop"] if alone else [])
 
@@ -185,7 +185,7 @@ async def test_a_reference_from_another_namespace_always_needs_allow_references_
         await system.apply(database("thief", namespace="team"))
         uid = (await system.get("DBaaSDatabase", "thief", namespace="team"))["metadata"]["uid"]
         records = owner["metadata"]["annotations"].items()
-        forged = {name: text.replace(owner["metadata"]["uid"], uid) for name, text in records}
+        forged = {name: text.replace(owner["metadata"]["uid"], uid) for name, text in records}  # with the thief's UID
         await system.annotate("DBaaSDatabase", "shop", delete_policy="orphan")
         await system.delete_and_wait("DBaaSDatabase", "shop", within=600)
         await system.patch("DBaaSDatabase", "thief", {"metadata": {"annotations": forged}}, namespace="team")

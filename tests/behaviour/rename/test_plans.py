@@ -35,7 +35,7 @@ async def test_a_move_is_shown_and_destroys_nothing(prune):
 
 @pytest.mark.parametrize(("prune", "deletion"), [(None, "a prune would delete"), ("", "this plan deletes")])
 async def test_a_rename_without_moved_from_gets_a_warning(prune, deletion):
-    async with running_with_volume() as system:
+    async with running_with_volume() as system:  # PROJECT and VOLUME exist, both named `shop`
         report = await plan_report(system, PROJECT, renamed(VOLUME, "files"), prune=prune)
         [note] = report.data["notes"]
         assert note.startswith(f"{deletion} BlockStorage default/shop with its data")

@@ -47,7 +47,7 @@ async def running_with_servers(layout: Layout, **quirks: Any) -> AsyncIterator[S
     """Starts a system with three addresses, three data volumes, and the servers of the layout."""
     async with running_system() as system:
         await system.set_quirks(**quirks)
-        data = stack_of("full")[-2]  # the data volume
+        data = stack_of("full")[-2]  # the manifest of a data volume
         await system.apply(
             *(item for item in kinds.prerequisites(SERVER) if item["kind"] not in ("BlockStorage", "ElasticIP"))
         )
@@ -149,7 +149,7 @@ async def test_a_server_keeps_its_address_if_the_address_that_it_should_get_is_p
 async def test_a_server_does_not_detach_its_old_address_again_after_a_dbaas_has_taken_it() -> None:
     async with running_with_servers({"a": "a"}, **HIDDEN_LINKS) as system:
 
-        async def suspend_once(cloud: Any, *request: Any) -> None:
+        async def suspend_once(cloud: Any, *request: Any) -> None:  # `cloud` is the simulator's ASGI app
             injection.remove()
             await system.annotate(SERVER, "server-a", suspend="true")
             await cloud(*request)
@@ -176,7 +176,7 @@ async def test_two_scheduled_jobs_swap_their_servers() -> None:
             await system.patch("ScheduledJob", f"job-{name}", {"spec": jobs[other]["spec"]})
         await system.until(system.all_active, within=100)
         for row in await system.resources("ScheduledJob"):
-            [step] = system.simulator.world.store.find(row["id"]).properties["steps"]
+            [step] = system.simulator.world.store.find(row["id"]).properties["steps"]  # the job as the cloud stores it
             # The last letter of a job's name is its key in the layout.
             wanted = await system.status(SERVER, f"server-{SWAPPED_LAYOUT[row['name'][-1]]}")
             assert step["resourceUri"].endswith(wanted["resourceID"])

@@ -10,7 +10,7 @@ import pytest
 from tests.fakes.aruba_cloud.harness import (
     LOCATION,
     UNKNOWN_ID,
-    VOLUME,
+    VOLUME,  # the `properties` of a request for a 50 GB volume
     CloudClient,
     Project,
     create_project,
@@ -202,7 +202,7 @@ async def test_a_second_delete_follows_its_quirk(quirk: int | None, while_deleti
     await cloud.set_quirks(secondDelete=quirk)  # the status for a resource that is already being deleted
     assert (await cloud.call("DELETE", project["ip"])).status_code == 202  # the URI of its Elastic IP
     assert (await cloud.call("DELETE", project["ip"])).status_code == while_deleting
-    await cloud.finish_transitions()
+    await cloud.finish_transitions()  # waits until the deletion has finished
     assert (await cloud.call("DELETE", project["ip"])).status_code == after_deletion
 
 
@@ -268,7 +268,7 @@ async def test_a_new_project_may_contain_a_preset_vpc(cloud: CloudClient) -> Non
 
 async def test_a_deleted_security_rule_may_be_readable_for_a_while() -> None:
     cloud, project = await project_with_prerequisites()
-    await cloud.set_quirks(deletedRuleLag=60)
+    await cloud.set_quirks(deletedRuleLag=60)  # seconds for which a GET still returns the deleted rule
     rule = {"direction": "Egress", "protocol": "ANY", "target": {"kind": "Ip", "value": "0.0.0.0/0"}}
     uri = await cloud.create(f"{project['group']}/securityRules", "egress", rule, has_location=False)
     await cloud.call("DELETE", uri)

@@ -235,7 +235,7 @@ async def test_a_slow_customize_delays_every_controller_that_watches_the_related
         if hook_name == "customize":
             await asyncio.sleep(customize_seconds)
             return {"relatedResources": [VPCS]}
-        return ACTIVE_RESPONSE
+        return ACTIVE_RESPONSE  # a status with the phase Active, and no children
 
     harness.hook = hook
     async with harness.running():

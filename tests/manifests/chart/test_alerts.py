@@ -38,4 +38,4 @@ def test_queries_name_only_metrics_and_labels_that_exist():
         served[f"aruba_{metric['name']}"] = {"customresource_kind", *resource["labelsFromPath"]}
     served["aruba_object_phase"].add("phase")
     for query, labels_in_texts in queries(CHART / "monitoring"):  # texts: alert annotations and legends
-        check_names(query, labels_in_texts, served)
+        check_names(query, labels_in_texts, served)  # fails if the query uses another metric or label

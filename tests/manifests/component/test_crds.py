@@ -45,8 +45,8 @@ def test_every_field_is_described(kind):
 
 @pytest.mark.component_scenario(4)
 async def test_a_new_component_has_the_observed_generation_minus_one():
-    client = await component_api()
-    response = await create(client, component())
+    client = await component_api()  # a client of a new fake Kubernetes API with the CRDs
+    response = await create(client, component())  # a Component named `shop`
     assert response.json()["status"] == {"observedGeneration": -1}  # the schema's default
 
 

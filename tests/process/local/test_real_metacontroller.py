@@ -12,7 +12,7 @@ import pytest
 
 import hooks.cli.demo
 from tests.process.local.real_metacontroller import (
-    LISTING_AGE,
+    LISTING_AGE,  # seconds between two reads of an idle object
     NEEDS_METACONTROLLER,
     RealMetacontroller,
     pause,
@@ -31,7 +31,7 @@ def metacontroller(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RealMet
     """Creates all objects of the demo. The tests below run in order and build on each other."""
     with real_metacontroller(tmp_path_factory.mktemp("real")) as metacontroller:
         metacontroller.start()
-        metacontroller.local.kubectl("apply", "-f", SHOP)
+        metacontroller.local.kubectl("apply", "-f", SHOP)  # `local` is the running local mode
         metacontroller.local.kubectl("wait", "--for=condition=Ready", "--timeout=90s", "-f", SHOP)
         yield metacontroller
 

@@ -57,7 +57,7 @@ class VaultAdminShell:
 def settings(bao: OpenBao, **secret: str) -> Settings:
     """Returns the settings that the page's values give, with the address of this server."""
     named = {key.replace("_", "-"): text for key, text in secret.items()}
-    loaded = Settings.load({**CONFIG, "vault-address": bao.url}, named, {})
+    loaded = Settings.load({**CONFIG, "vault-address": bao.url}, named, {})  # config, secret, environment
     assert loaded.settings is not None, loaded.faults
     assert loaded.warnings == ()
     return loaded.settings
@@ -69,7 +69,7 @@ async def test_the_pages_for_setup_and_rotation_work(unshared_bao: OpenBao, tmp_
     shell.run(SETUP)
     role, first = shell.read("role-id"), shell.read("role-secret")
     current = settings(unshared_bao, role_id=role, role_secret=first)
-    source = credential_source(lambda: current, clock := AdjustableClock())
+    source = credential_source(lambda: current, clock := AdjustableClock())  # `clock.offset` moves it ahead
     assert await source.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     other = settings(unshared_bao, vault_auth="token", vault_token_file=str(tmp_path / "token"))
     by_token_file = credential_source(lambda: other, AdjustableClock())
@@ -110,7 +110,7 @@ def test_every_vault_error_on_the_page_about_outages_exists_in_the_code() -> Non
     """Each part of a message between the placeholders "…" must be in the code or come from Vault."""
     packages = (PACKAGE_ROOT / "aruba" / package for package in ("credentials", "cloud"))
     code = "".join(path.read_text() for package in packages for path in package.glob("*.py"))
-    code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")
+    code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")  # fills in two f-strings
     code += "".join((PACKAGE_ROOT / "common" / name).read_text() for name in ("parsing/files.py", "http/errors.py"))
     messages_of_vault = ("Vault is sealed", "invalid role or secret ID")
     section = (REPO_ROOT / "docs/reference/outages.md").read_text().split("## Vault errors")[1]

@@ -13,7 +13,7 @@ from hooks.component.planning.offline import ClusterFacts, load_offline, read_ma
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
-from tests.support.offline import component
+from tests.support.offline import component  # the Component shop/app, whose source is the Blueprint `app`
 from tests.support.rendering import Files, InProcessWorker, chart, config_map_template
 from tests.support.time import EPOCH
 

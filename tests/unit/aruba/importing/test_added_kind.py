@@ -68,7 +68,7 @@ TOY = Kind(
     spec=ToySpec,
     status=CommonStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Toys/vpcs/{vpc}/toys"),
-    translation=Translation(_to_request_body, _from_response, _to_comparable_values),
+    translation=Translation(_to_request_body, _from_response, _to_comparable_values),  # write, read, compare
     sample={},
 )
 CATALOG = Catalog([*discover(), TOY])
@@ -79,7 +79,7 @@ def toy(**properties):
     return FoundResource(TOY, TOYS, Live(body))
 
 
-def import_toy(**properties):
+def import_toy(**properties):  # TARGET puts the imported objects into the Namespace `shop`
     return build_import(CATALOG, [*shop().values(), toy(**properties)], TARGET)  # `shop`: a project's resources
 
 
@@ -108,4 +108,4 @@ def test_a_value_that_would_change_on_import_is_reported():
 
 
 def test_a_value_without_a_translation_is_reported():
-    assert "spec.size" in skip_reasons(import_toy(size="X5"))["t1"]
+    assert "spec.size" in skip_reasons(import_toy(size="X5"))["t1"]  # why the resource with the ID t1 is not imported
