@@ -1,4 +1,4 @@
-"""Tests that a tenant who controls a kubeconfig and its server cannot harm the operator or other tenants."""
+"""Tests that a team that controls a kubeconfig and its server cannot harm the operator or other Namespaces."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ REFUSED_KUBECONFIGS = {
 def test_a_kubeconfig_cannot_block_the_process_or_choose_the_request_path(case: str) -> None:
     text, message = REFUSED_KUBECONFIGS[case]
     with pytest.raises(KubeconfigError, match=message):
-        parse_untrusted(text)
+        parse_untrusted(text)  # the parser for kubeconfigs that users supply
 
 
 def test_an_encrypted_client_key_is_refused() -> None:
@@ -84,7 +84,7 @@ async def test_an_event_is_small_even_if_its_object_has_a_huge_uid() -> None:
     ("suffix", "status", "remote"), [("/kube-system", 404, True), ("/configmaps/a", 200, True), ("/apis", 200, False)]
 )
 async def test_a_malformed_response_is_shown_and_is_no_internal_error(cluster, user, suffix, status, remote) -> None:
-    add_cluster(cluster)
+    add_cluster(cluster)  # starts the remote cluster far.test
     malformed = JSONResponse({"kind": "Status", "details": 1, "items": [1]}, status)
     inject(cluster.net, "far.test", respond_with(malformed), matching(path=f"{suffix}$"))
     await user.apply(secret("far", value=kubeconfig()))
@@ -109,6 +109,6 @@ async def test_lookups_in_a_cluster_that_hangs_delay_no_other_component(cluster,
 async def test_a_namespace_with_many_kubeconfigs_closes_only_its_own_connections() -> None:
     remotes = RemoteClusterCache(lambda access: LeanClient(transport=Loopback({}), base_url=access.server), LoopClock())
     other_tenants_cluster = await remotes.get(kubeconfig(), "blue")  # "blue" and "red" are Namespaces
-    for number in range(MAX_KUBECONFIGS):
+    for number in range(MAX_KUBECONFIGS):  # enough to overflow the cache
         await remotes.get(kubeconfig(token=str(number)), "red")
     assert await remotes.get(kubeconfig(), "blue") is other_tenants_cluster

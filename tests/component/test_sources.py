@@ -55,7 +55,7 @@ async def test_a_path_that_the_source_lacks_is_an_error() -> None:
 
 async def test_an_archive_with_only_folders_removes_nothing() -> None:
     async with running_flux() as flux:
-        await deploy_from_git(flux, "app")
+        await deploy_from_git(flux, "app")  # a Ready Component with one ConfigMap, both named app
         await flux.publish("app", pack({}, tar_entry(".", type=tarfile.DIRTYPE)), "v2")
         await flux.user.until_state("Error", "app", "has no manifest, so ConfigMap default/app would be removed")
         assert await flux.user.get("ConfigMap", "app")
@@ -176,7 +176,7 @@ async def test_a_sticky_component_finishes_its_version_of_a_flux_source() -> Non
         await user.restart_hooks()
         await flux.publish("app", config_map_archive("app", "two"), "v2")
         await user.clock.sleep(3)
-        assert (await user.status())["lastAttemptedRevision"] == "v1"
+        assert (await user.status())["lastAttemptedRevision"] == "v1"  # a revision of the source, not of the Component
         await user.mark_deployment_ready("slow")
         await until_applied(flux, "app", text="two", revision=2, within=15)
 

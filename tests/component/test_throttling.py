@@ -105,7 +105,7 @@ async def test_the_retry_after_of_a_source_is_shown_and_delays_no_edit_rollback_
     artifacts.put("/a", pack(CHART), etag="2")
     throttled = throttle(cluster, "artifacts.test", method, "/a", status, wait="3600")
     message = await user.until_status("Ready", f"answered {status} and asked the operator to wait", within=35)
-    until = (await user.status())["sourceWait"]["until"]
+    until = (await user.status())["sourceWait"]["until"]  # set while the source's server throttles the operator
     # About the hour of Retry-After.
     assert 3590 < (datetime.fromisoformat(until) - cluster.clock.now()).total_seconds() <= 3601
     assert f"the next attempt is at {until}" in message
@@ -113,7 +113,7 @@ async def test_the_retry_after_of_a_source_is_shown_and_delays_no_edit_rollback_
     await deploy_from_url(user, url, number=2, rollback={"history": 3})
     await until_config_map_text(user, "v2")
     await user.until_ready(revision=2)
-    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.annotate("Component", "app", {ROLLBACK: "1"})  # requests a rollback to revision 1
     await until_config_map_text(user, "v1")
     await user.delete("Component", "app")
     await user.until_gone("Component", "app", within=20)

@@ -17,7 +17,7 @@ from hooks.aruba.kinds import discover
 ROOT = Path(__file__).parents[2]
 NAMES = [kind.names for kind in discover()]
 AMBIGUOUS = {name.lower() for item in NAMES for name in (item.kind, item.plural, item.short)}
-"""Names that another API group could have. `projects.arubacloud.com` and `aruprj` are unambiguous."""
+"""Names that another API group could have. `projects.arubacloud.com` and the short name `aruprj` are unambiguous."""
 WRITE_VERBS = frozenset(
     "annotate apply autoscale create delete edit label patch replace rollout scale set taint".split()
 )

@@ -102,7 +102,7 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
             part = {**stored.header, "status": {"observedGeneration": 1}}
             assert (await stored.apply(part, "other", "/status")).status_code == 409
 
-            # `undelete` merges fields into the status, and a restore may apply all of it.
+            # The command `undelete` merges fields into the status, and a restore may apply all of it.
             merged = await merge_patch(kube, f"{stored.path}/status", {"status": {field: "second"}})
             assert merged.json()["status"] == second
             restored = await stored.apply({**stored.header, "status": first}, "restore", "/status", force="true")
@@ -127,6 +127,7 @@ async def test_an_immutable_field_can_be_edited_only_while_it_differs_from_the_c
         await server.write_status({"resourceID": "abc"})
         assert (await edit(flavorName="CSO1A2"), await edit(keyPairReference=None)) == (422, 422)
         assert await edit(vpcReference={"name": "renamed"}) == 200
+        # `differingFields` lists the fields whose value in the cloud differs from the spec.
         await server.write_status({"resourceID": "abc", "differingFields": ["flavorName"]})
         assert (await edit(flavorName="CSO1A2"), await edit(zone="ITBG-3")) == (200, 422)
         for other in crds(discover()):

@@ -79,7 +79,7 @@ async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> Non
         await create_with_policy(system, kind, on_external_delete="report")
         await delete_in_cloud(system, kind)
         await system.delete("Project", "shop")
-        await until_all_deleted(system)  # also checks that the cloud has no leftovers
+        await until_all_deleted(system)
 
 
 @pytest.mark.quick
@@ -99,7 +99,7 @@ async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
         await system.delete("CloudServer", "shop")
         await system.until(lambda: is_only_project_left(system), within=60)
         assert [row["kind"] for row in await system.resources()] == ["Project"]
-        await assert_no_rejected_writes(system)  # the cloud has accepted every write
+        await assert_no_rejected_writes(system)
 
 
 async def is_only_project_left(system: System) -> bool:

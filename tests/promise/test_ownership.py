@@ -48,7 +48,7 @@ def last_active_versions(lifecycle: History) -> list[ObjectVersion]:
 
 
 def owner(version: ObjectVersion) -> dict[str, str] | None:
-    """Returns the object's owner. Annotation and label must agree."""
+    """Returns the object's owner from the annotation `owner-references`. The label `owner-<kind>` must agree."""
     named = json.loads(version.meta.get("annotations", {}).get("arubacloud.com/owner-references", "[]"))
     labels = {k: v for k, v in version.meta.get("labels", {}).items() if k.startswith("arubacloud.com/owner-")}
     assert labels == {f"arubacloud.com/owner-{entry['kind'].lower()}": entry["uid"] for entry in named}

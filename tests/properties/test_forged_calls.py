@@ -25,8 +25,8 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
         await system.delete("Project", kinds.name("Project"))  # so that calls of a deletion are recorded too
         await system.until(system.all_gone)
         await kinds.create_subject(system, kind)
-        system.net.cut(HOOKS)  # from here on, only the forged calls reach the operator
-        system.start_hooks(MANUAL_HOOKS)  # a replica that Metacontroller does not call
+        system.net.cut(HOOKS)  # disconnects the replica that Metacontroller calls
+        system.start_hooks(MANUAL_HOOKS)  # only the forged calls reach this replica
         writes, codes = await system.writes(), Counter[int]()
         client = AsyncClient(transport=system.net, base_url=f"http://{MANUAL_HOOKS}", timeout=None)
         for path, body in mutated_calls(list(recorder.calls), count):

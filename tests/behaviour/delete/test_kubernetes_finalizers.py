@@ -103,8 +103,8 @@ def is_call_for_kind(row: Object, kind: str) -> bool:
 
 
 async def assert_new_replica_finalizes(system: System, kind: str) -> None:
-    system.start_hooks(MANUAL_HOOKS)  # a replica that only this test calls
-    caller = HookCaller(system, kind, kinds.name(kind))
+    system.start_hooks(MANUAL_HOOKS)
+    caller = HookCaller(system, kind, kinds.name(kind))  # calls that replica in Metacontroller's place
     parent = await caller.live_object()  # the live object, which Metacontroller calls the parent
     for _ in range(3):
         since = await last_call_number(system)
@@ -113,7 +113,7 @@ async def assert_new_replica_finalizes(system: System, kind: str) -> None:
         assert len(await system.calls(since)) <= 1
 
 
-@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)  # the kinds with an ID, except Project
 async def test_a_child_without_a_finalizer_is_not_deleted_yet(kind: str) -> None:
     """The Project is deleted before the operator sees that its child lost the finalizer. No resource is left."""
     async with running_system(delivery=DelayedEvents(3, PLURALS[kind])) as system:  # events come 3 s late

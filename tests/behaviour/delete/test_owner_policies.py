@@ -60,7 +60,7 @@ async def test_a_protected_owner_keeps_all_its_contents(owner_with_contents, ord
 @pytest.mark.parametrize("owner_with_contents", [database_server, key_store])
 async def test_an_orphaned_owner_keeps_its_data_and_the_access_to_it(owner_with_contents, order):
     async with running_system() as system:
-        items = owner_with_contents(**ORPHAN)
+        items = owner_with_contents(**ORPHAN)  # the annotation `delete-policy: orphan` keeps the resource
         await apply_and_wait(system, *network(), *items)
         kept = await resource_ids(system, *(item["kind"] for item in items))
         await delete_in_order(system, items, order)

@@ -1,7 +1,4 @@
-"""Tests the scenarios of scenarios.md about deletion and validation.
-
-W and a number names a fault of the Go operator on that page, which this operator does not copy.
-"""
+"""Tests deletion and validation. `go_scenario` names a scenario of Aruba's Go operator in scenarios.md."""
 
 from __future__ import annotations
 
@@ -31,7 +28,7 @@ OTHER_TENANT = "ARU-000002"
 TENANT_ERROR = f"[TenantMustMatchProject] spec.tenant is '{OTHER_TENANT}', but Project default/shop "
 
 
-@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
+@pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)  # the kinds with an ID, except Project
 @pytest.mark.go_scenario(9)
 async def test_an_object_is_deleted_while_pending(kind: str) -> None:
     """A reference is missing, so nothing was created. The object is removed at once without a DELETE."""
@@ -67,7 +64,7 @@ async def test_an_object_is_deleted_while_active(kind: str) -> None:
     assert [call["path"].rsplit("/", 1)[1] for call in history.sent("DELETE")] == [resource_id]
     [row] = [row for row in history.resources if row["id"] == resource_id]
     versions = history.of(kind, kinds.name(kind))
-    assert phase_steps(versions)[-1] == "Deleted/Synchronized"
+    assert phase_steps(versions)[-1] == "Deleted/Synchronized"  # the last phase and reason of the object
     assert row["deletedAt"].replace("Z", "+00:00") < first_in_phase(versions, "Deleted").at.isoformat()
 
 
@@ -99,7 +96,7 @@ FAILURE_CASES = [
 
 @pytest.mark.sample(4)
 @pytest.mark.parametrize(("kind", "reason"), FAILURE_CASES)
-@pytest.mark.needs_tags_or_region
+@pytest.mark.needs_tags_or_region  # leaves out the kinds whose API has no tags or region
 @pytest.mark.go_scenario(11)
 async def test_an_object_is_deleted_after_a_failed_validation(kind: str, reason: str) -> None:
     """The operator sends a DELETE only if there is a resource."""
@@ -153,13 +150,13 @@ async def test_all_mistakes_are_listed_once(kind: str) -> None:
         assert message.startswith("validation failed: [")
         assert "; [" in message
         rules = re.findall(r"\[(\w+)\] ", message)
-        assert sorted(rules) == ["TagsFit", "TenantMustMatchProject"]
+        assert sorted(rules) == ["TagsFit", "TenantMustMatchProject"]  # the names of the failed checks
 
 
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
 @pytest.mark.go_scenario(15)
 async def test_a_child_without_a_tenant_does_not_fail(kind: str) -> None:
-    """An omitted spec.tenant does not conflict with the Project's tenant, before or after the create (W16)."""
+    """An omitted spec.tenant does not conflict with the Project's tenant. In the Go operator, it does."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await kinds.create_prerequisites(system, kind)
         item = kinds.subject(kind)

@@ -11,7 +11,7 @@ import pytest
 
 from hooks.fakes.metacontroller.api import Resource
 from hooks.manifests.controllers import WEBHOOK_TIMEOUT
-from tests.behaviour.errors.test_every_refusal import RESPONSES
+from tests.behaviour.errors.test_every_refusal import RESPONSES  # error responses of the cloud, by name
 from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.backoff import assert_invalid_request_backoff
 from tests.support.checks import assert_no_duplicates, condition
@@ -23,7 +23,7 @@ from tests.support.stubbed_cloud import ObjectPerResponse
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
-pytestmark = pytest.mark.every_kind  # a test with the parameter `kind` runs for only a few kinds
+pytestmark = pytest.mark.every_kind
 
 SPECS: dict[str, Object] = {
     "VPC": {},

@@ -1,4 +1,4 @@
-"""The operator's secret_id is rotated, revoked or used up.
+"""The secret_id with which the operator logs in to Vault (AppRole) is rotated, revoked or used up.
 
 `mounts` has the API keys of two tenants in a real OpenBao, and `proxy` records the requests that it forwards there.
 """
@@ -46,7 +46,7 @@ async def test_the_secret_id_rotates_without_a_restart(
     clock, lookups, secret_id = AdjustableClock(), [], mounts.new_secret_id()
     watcher = mounted_settings(tmp_path, mounts, proxy.url, secret_id, file_name)
     source = credential_source(lambda: reloaded(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
-    assert await source.get_credential("t-100") == CREDENTIAL
+    assert await source.get_credential("t-100") == CREDENTIAL  # the API key of the tenant t-100
     (tmp_path / file_name).write_text(mounts.new_secret_id())
     mounts.revoke(secret_id)
     mounts.call("POST", "auth/token/revoke", {"token": proxy.answered[-1].token})  # forces a new login
@@ -83,7 +83,7 @@ async def test_a_revoked_secret_id_is_reported(mounts: VaultMounts, proxy: Proxy
     assert lookups[0] is LookupOutcome.REFUSED
     assert proxy.logins == 1
     (tmp_path / "role-secret").write_text(mounts.new_secret_id())
-    clock.offset += 60  # past FAILED_BACKOFF, during which the cache repeats the failure
+    clock.offset += 60  # past the backoff during which the cache repeats a failed lookup
     assert await source.get_credential("t-100") == CREDENTIAL
 
 
@@ -96,7 +96,7 @@ def test_rejected_logins_are_repeated_at_growing_intervals(mounts: VaultMounts, 
     for _ in range(1800):  # one hour, in steps of 2 s
         assert reader.look_up("t-100").outcome is LookupOutcome.REFUSED
         clock.offset += 2
-    _, longest = REFUSED_BACKOFF
+    _, longest = REFUSED_BACKOFF  # the first and the longest delay after a refused login, in seconds
     assert 1 < proxy.logins - 3600 / longest <= 6  # the first delays are shorter, which adds a few logins
 
 

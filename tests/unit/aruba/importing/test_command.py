@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS  # annotations of a Namespace
 from hooks.aruba.model.annotations import owner_tag
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, clients
@@ -249,11 +249,12 @@ def test_the_printed_steps_keep_the_existing_grants_of_the_namespaces(cloud, cap
     """`granted` lists the projects in which the Namespace may adopt, and `value` is the advised new list, if any."""
     add_database_server(cloud)
     cluster = InstalledCluster(("databases",))  # the only enabled group of kinds
-    cluster.paths[ARUBA_API] = {"resources": [{"kind": "DBaaS"}]}
+    cluster.paths[ARUBA_API] = {"resources": [{"kind": "DBaaS"}]}  # the discovery of arubacloud.com
     project = {"metadata": {"name": "mine", "namespace": "team", "uid": "1"}, "spec": {}}
     cluster.paths[f"{ARUBA_API}/projects"] = {"items": [project | {"status": {"resourceID": cloud.project}}]}
     annotations = {ADOPTION_GRANTS: granted.format(id=cloud.project)} if granted else {}
     cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"annotations": annotations}}
+    # The Namespace of the Project lets only objects in the Namespace `blue` refer to it.
     cluster.paths["/api/v1/namespaces/team"] = {"metadata": {"annotations": {REFERENCE_GRANTS: "blue"}}}
     monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
     err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err

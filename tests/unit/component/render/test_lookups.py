@@ -55,7 +55,7 @@ async def test_a_worker_is_usable_after_a_job_fails_or_is_cancelled_during_a_loo
     async def kill_worker(question):
         os.kill(worker._process.pid, signal.SIGKILL)
         await worker._process.wait()
-        return await answer_chained_lookup(question)
+        return await answer_chained_lookup(question)  # the object named N has N + 1 in `data.next`
 
     async def fail_lookup(question):  # a `question` is the query of one lookup
         return failure
@@ -106,7 +106,7 @@ class LookupChainWorker:
             name = self._job.answers[self._questions[-1]][0]["data"]["next"] if self._questions else "0"
             self._questions.append(question := ("object", "v1", "ConfigMap", "a", name, ""))
             if question not in self._job.answers:
-                return WorkerQuery(question)
+                return WorkerQuery(question)  # the next request is the answer, or None to end the job
         return self._end(RenderResult([], queries=tuple(self._questions)))
 
     def _end(self, result):
@@ -140,7 +140,7 @@ async def test_waiting_for_the_cluster_is_no_render_time():
     """Nor does it count against BORROW_SECONDS, the time for which one Namespace may occupy all workers."""
     pool = WorkerPool(workers := [LookupChainWorker(), LookupChainWorker()])
     results = await asyncio.gather(*(Renderer(pool).render("uid", chain_job(10), answering_after(2)) for _ in workers))
-    assert [result.fault for result in results] == ["", ""]
+    assert [result.fault for result in results] == ["", ""]  # `fault` is the error message of a render
     assert ([worker.jobs for worker in workers], pool.restarts) == ([1, 1], 0)
 
 

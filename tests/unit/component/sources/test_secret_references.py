@@ -43,7 +43,7 @@ async def test_the_keys_of_referenced_secrets_are_read_in_the_order_of_the_refer
 async def test_the_digest_of_a_secret_depends_only_on_the_keys_that_are_used(fields):
     versions = ({"values": b"1"}, {"values": b"2"}, {"values": b"1", "other": b""})
     first, changed, extended = [(await read({"a": data}, **fields)).digests for data in versions]
-    assert first != changed
+    assert first != changed  # `digests` has a hash of the data of each reference
     assert (first == extended) == ("valuesFrom" in fields)  # valuesFrom uses one key, and the others use all
 
 

@@ -1,4 +1,4 @@
-"""Policies in annotations: the nearest one applies. An invalid value counts as the safest one and is reported."""
+"""Policies in annotations: the object overrides its Namespace. An invalid value counts as the safest one."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ def test_the_object_overrides_its_namespace_and_the_defaults(annotation: str) ->
         assert value_of(annotation, read(on_object=winning, on_namespace=losing, defaults=losing)) == expected
         assert value_of(annotation, read({}, on_namespace=winning, defaults=losing)) == expected
         assert value_of(annotation, read({}, defaults=winning)) == expected
-        assert read(winning).invalid == ()
+        assert read(winning).invalid == ()  # `invalid` has an annotation and a message for each invalid value
     assert value_of(annotation, read({})) == (False if annotation in TRUE_VALUES else "")  # not set anywhere
 
 
@@ -107,7 +107,7 @@ def test_an_invalid_timeout_is_replaced_by_the_default_and_reported(value: str, 
 
 def test_an_adopted_resource_is_deleted_only_if_the_object_itself_says_so() -> None:
     delete = {DELETE_POLICY: "delete"}
-    assert not keeps_resource(read(delete), Origin.ADOPTED)
+    assert not keeps_resource(read(delete), Origin.ADOPTED)  # whether the resource is kept when its object is deleted
     assert keeps_resource(read({}, delete, delete), Origin.ADOPTED)
     assert keeps_resource(read({}), Origin.ADOPTED)
     assert not keeps_resource(read({}), Origin.CREATED)
