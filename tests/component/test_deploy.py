@@ -31,7 +31,7 @@ async def deploy(
     """Deploys the manifests as the command does, and returns the exit code and the message.
 
     `literal` turns templates off, and `is_mode_explicit` says that a flag asked for that. `more` goes into the spec.
-    `timeout=None` waits as long as the command does by default.
+    `timeout=None` is the command's default. A *bundle* holds the objects to write: the Component and its Blueprint.
     """
     files = {f"file-{number}.yaml": text.encode() for number, text in enumerate(manifests)}
     bundle = build_bundle("app", PackedFiles("files", files, literal=literal), values or {}, more)
@@ -148,7 +148,7 @@ async def test_templates_become_plain_text_only_on_request(user):
 async def test_deploy_does_not_wait_for_a_version_that_somebody_has_rolled_back(user):
     await user.install(config_map("a"), rollback={"history": 2})
     await deploy(user, config_map("b"))
-    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.annotate("Component", "app", {ROLLBACK: "1"})  # asks for a rollback to revision 1
     await user.until_status("Pending", "as requested")
     code, message = await deploy(user, config_map("b"))
     assert (code, "--undo" in message) == (1, True)
@@ -210,7 +210,7 @@ async def test_the_exit_code_does_not_depend_on_the_wording_of_the_message(clust
     live = await user.live("Component", "app")
     for message in ("Other words", "Cannot render the manifests. No rollback is possible: none"):  # any other wording
         live["status"]["conditions"][0]["message"] = message
-        assert has_failed(live, unchanged_for=timedelta(0)) is failed
+        assert has_failed(live, unchanged_for=timedelta(0)) is failed  # whether `deploy` stops waiting
 
 
 async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
@@ -218,7 +218,7 @@ async def test_an_earlier_rollback_is_not_the_result_of_new_files(user):
     await user.patch("Component", "app", {"spec": {"timeout": "5s"}})
     await deploy(user, web(ready_after="never"))
     bundle = build_bundle("app", PackedFiles("files", {"a.yaml": web(ready_after="1s").encode()}), {})
-    await user.patch("Component", "app", {"spec": {"digest": bundle.component["digest"]}})
+    await user.patch("Component", "app", {"spec": {"digest": bundle.component["digest"]}})  # pins the new files
     await user.until_status("Error/RolledBack", "The current version cannot be applied")
     assert not has_failed(await user.live("Component", "app"), unchanged_for=timedelta(0))
 

@@ -38,7 +38,7 @@ async def test_objects_outlast_the_pruning_and_the_deletion_as_the_annotations_o
         [with_directive(claim(f"{name}-{end}"), directive, part) for name, (directive, part, *_) in cases.items()]
         for end in "ab"  # the PVCs that end in `a` are pruned, and those in `b` are deleted with the Component
     )
-    await apply_as_flux(user, *pruned, *deleted)
+    await apply_as_flux(user, *pruned, *deleted)  # with Flux's labels and field manager
     await deploy(user, "app", *pruned, *deleted)
     await change_manifests(user, "app", *deleted)
     await delete_with_blueprint(user, "app")
@@ -60,7 +60,7 @@ async def test_objects_that_argo_deletes_only_after_a_confirmation_need_a_confir
         with_directive(config_map(name), f"{ARGO}/sync-options: Prune=confirm,Delete=confirm") for name in "ab"
     )
     await deploy(user, "app", first, second)
-    # `text` is expected in the status message, whose confirmation names an object as KIND/NAMESPACE/NAME@UID.
+    # `confirm_as_advised` sets the annotation that the message prints. It names an object as KIND/NAMESPACE/NAME@UID.
     await confirm_as_advised(user, await change_manifests(user, "app", second, text="ConfigMap/default/a@"))
     await user.until_gone("ConfigMap", "a")
     await user.delete("Component", "app")
@@ -89,7 +89,7 @@ async def test_objects_are_skipped_created_once_or_left_to_drift_as_their_annota
     await deploy(user, "app", *version("one"))
     for name in cases:
         await user.patch("ConfigMap", name, {"data": {"text": "edited"}})
-    await reapply(user, "app")
+    await reapply(user, "app")  # sets the annotation reconcile-at, and waits until the Component is Ready again
     reapplied = {name: await config_map_text(user, name) for name in cases}
     await change_manifests(user, "app", *version("two"))
     for name, (_, *texts) in cases.items():
@@ -140,14 +140,14 @@ async def test_a_reapply_resets_no_field_that_a_controller_has_filled_in(user, p
 
 async def test_a_takeover_keeps_the_replicas_of_an_autoscaler_and_runs_no_finished_job_again(user, runs) -> None:
     web, finished = deployment("web", ready_after="0s"), with_ttl(job("migrate"), seconds=10)
-    files = HELM_CHART | chart(web=web, migrate=finished)
+    files = HELM_CHART | chart(web=web, migrate=finished)  # HELM_CHART has hook Jobs and INSTALLED_CONFIG_MAP
     await apply_as_helm(user, web, INSTALLED_CONFIG_MAP, release_secret(1, "deployed", files))
     autoscaler = User(user.client, user.clock, manager="kube-controller-manager")
     await autoscaler.patch("Deployment", "web", {"spec": {"replicas": 3}})
     await user.install_files(files, values={"n": 1})
     await reapply(user, "app")
     assert (await user.live("Deployment", "web"))["spec"]["replicas"] == 3
-    assert runs.take_started() == []  # no Job has started
+    assert runs.take_started() == []  # `runs` records the Jobs and Pods that start
 
 
 async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and_the_plan_shows_it(user) -> None:
@@ -156,7 +156,7 @@ async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and
     await apply_as_helm(
         user, config_map("a", text="21600000"), release_secret(1, "deployed", files, values={"n": 21600000})
     )
-    output = await plan(user, *objects)
+    output = await plan(user, *objects)  # the output of the command `plan`
     assert output.says('data.text: "21600000" → 2.16e+07')
     await user.apply(*objects)
     message = await user.until_status("Error/TakeoverBlocked")
@@ -165,7 +165,7 @@ async def test_a_large_number_that_helm_got_as_an_integer_stops_the_takeover_and
 
 
 async def test_a_removed_field_and_a_new_object_block_a_takeover_until_the_manifests_match_the_cluster(user) -> None:
-    live = with_metadata(config_map("a"), "labels", team="shop")  # as from `commonMetadata`
+    live = with_metadata(config_map("a"), "labels", team="shop")  # as Flux's `commonMetadata` adds it
     await apply_as_flux(user, live)
     await user.deploy(config_map("a"), job("new"))
     message = await user.until_status("Error/TakeoverBlocked", "in metadata.labels.team; create Job default/new")

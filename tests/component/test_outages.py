@@ -11,7 +11,7 @@ from tests.support.component.scenarios_outages import GROUP, SCENARIOS, with_una
 from tests.support.faults import KUBE_FOR_HOOKS
 
 
-async def _is_group_up() -> bool:
+async def _is_group_up() -> bool:  # while this is false, API discovery cannot list the kinds of GROUP
     return False
 
 

@@ -29,7 +29,7 @@ def remote_cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Control
 
 async def test_rbac_decides_as_the_simulated_api_server_assumes(remote_cluster: ControlPlane) -> None:
     async with remote_cluster.client() as admin:
-        await check_rbac_responses(User(admin, SystemClock()))
+        await check_rbac_responses(User(admin, SystemClock()))  # checks the responses to a ServiceAccount's dry runs
 
 
 @pytest.mark.parametrize("name", scenarios.SCENARIOS)
@@ -79,7 +79,7 @@ async def test_the_page_on_other_operators_works(cluster: ControlPlane, tmp_path
 async def test_the_page_on_remote_clusters_works(
     cluster: ControlPlane, remote_cluster: ControlPlane, tmp_path: Path
 ) -> None:
-    (tmp_path / "admin.kubeconfig").symlink_to(remote_cluster.admin)
+    (tmp_path / "admin.kubeconfig").symlink_to(remote_cluster.admin)  # `admin` is the administrator's kubeconfig
     async with real_components(cluster, tmp_path) as user, remote_cluster.client() as admin:
         await _follow_page(cluster, tmp_path, "docs/apps/other-cluster.md")
         assert await User(admin, user.clock).get("ConfigMap", "greeting", "shop") is None

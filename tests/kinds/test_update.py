@@ -53,7 +53,7 @@ def without_owner_tag(body: Object) -> Object:
 
 
 async def change_in_console(system: System, kind: str, resource_id: str) -> None:
-    """Changes the resource long after the operator last read it."""
+    """Sets the name and the `console_properties`, which a PUT must keep, long after the operator's last read."""
     if kind_data(kind).put is None:  # the API has no PUT for this kind
         return
     await asyncio.sleep(400)  # longer than the default listing-age of 300 s
@@ -75,7 +75,7 @@ async def check_request(system: System, kind: str, field: str, before: Any, call
         repeated = {name: created[name] for name in kind_data(kind).put_copies_from_create}  # as in the create
         assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], repeated)
         return
-    action = ACTION_BY_REFERENCE_FIELD[field]
+    action = ACTION_BY_REFERENCE_FIELD[field]  # the end of the path, and the keys of the two lists in the body
     assert (call["method"], call["status"]) == ("POST", 202)
     assert call["path"].endswith(f"/{resource_id}/{action.name}")
     old_uris = set(await referenced_uris(system, field, before))
@@ -171,7 +171,6 @@ async def _is_stalled(system: System) -> bool:
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kind_data(kind).put is None])
 async def test_kinds_without_put_never_send_one(kind: str) -> None:
-    """Neither an edit nor a change in the cloud causes a PUT."""
     fields = sorted(kinds.KINDS[kind].mutable)
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await create_for_edits(system, kind, *fields)
@@ -190,9 +189,10 @@ async def test_kinds_without_put_never_send_one(kind: str) -> None:
 def refused_by_schema(kind: str, name: str, value: Any) -> bool:
     """Returns whether the CRD rejects this edit. For a reference, it rejects only an addition or a removal."""
     field = kinds.KINDS[kind].by_name[name]
-    if field.to is None:  # it is no reference
+    if field.to is None:  # `to` is the kind that a reference names
         return True
-    return field.inherited is None and None in (value, initial_value(kind, name))  # an inherited one may be omitted
+    # An `inherited` reference may be omitted, because the operator then takes it from another referenced object.
+    return field.inherited is None and None in (value, initial_value(kind, name))
 
 
 @pytest.mark.quick

@@ -18,7 +18,7 @@ from pathlib import Path
 import pytest
 
 from hooks.aruba.engine.decide.deletion_guards import GUARDS
-from tests.properties.campaign import groups, managed
+from tests.properties.campaign import groups, managed  # the variants of these names
 from tests.properties.campaign.plan import EXTRAS, FAULTS, STACKS, Plan, draw_plan
 from tests.properties.campaign.schedules import LONG_SEED_INTERVAL
 from tests.properties.data_campaign import seeds as data
@@ -30,7 +30,7 @@ from tests.properties.driver.run import VARIANTS, command_line, run
 from tests.properties.exploration import only_exhaustive  # a case that only `make exhaustive` runs
 from tests.support.databases import DBAAS_CHILD_KINDS
 from tests.support.kinds import KINDS
-from tests.support.system import SERVER_KINDS
+from tests.support.system import SERVER_KINDS  # the kinds of a server and its network
 
 ROOT = Path(__file__).parents[2]
 PLANTED = {(variant, name): fault for variant in VARIANTS for name, fault in VARIANTS[variant].planted_faults().items()}
@@ -116,7 +116,7 @@ def test_objects_survive_all_kinds_of_faults_at_once(variant, objects, seed, lef
 
 
 def test_the_key_of_another_account_proves_no_resource_absent_after_reply_and_annotations_were_lost():
-    plan = draw_plan(36377)  # a seed that found this case
+    plan = draw_plan(36377)  # in this seed, the API key belongs to another account for up to a minute
     assert {"wrong_key", "replace", "delete"} <= {*plan.faults, *plan.extras}, "the seed has another plan now"
     assert_passes("aruba", seed=36377)
 
@@ -173,5 +173,5 @@ def test_a_thousand_seeds_contain_every_kind():
 def test_the_stacks_of_the_data_campaign_contain_every_kind_that_holds_data():
     subjects = {data_stacks.ROLES[role].kind for stack in data_stacks.STACKS for role in stack.split("+")}
     assert set(DATA_KINDS) == {name for name, kind in KINDS.items() if kind.holds_data}
-    # A grant holds no data; DBaaS and KMS are in the stacks as owners.
+    # A role is a short name for an object of a stack. A grant holds no data; DBaaS and KMS are in the stacks as owners.
     assert set(DATA_KINDS) == subjects - {"DBaaSGrant"} | {"DBaaS", "KMS"}

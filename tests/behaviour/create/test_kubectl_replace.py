@@ -36,7 +36,6 @@ class Replacer:
         system.kubernetes._store.observers.append(self._on_write)  # the simulated API server calls it on each write
 
     def watch(self, item: Object, *write_numbers: int) -> None:
-        """Replaces the object after each write whose number is in `write_numbers`."""
         self.pending[item["kind"], name_of(item)] = (item, set(write_numbers))
 
     def _on_write(self, table: str, change: StoreEvent) -> None:
@@ -51,8 +50,7 @@ class Replacer:
             self._tasks.add(task)
 
     async def _replace(self, item: Object) -> None:
-        """Retries after a conflict, as a user does."""
-        while (code := await self.system.replace(item)) == 409:
+        while (code := await self.system.replace(item)) == 409:  # retries after a conflict, as a user does
             pass
         self.status_codes.append(code)
 

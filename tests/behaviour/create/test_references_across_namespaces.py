@@ -25,18 +25,17 @@ SLOW_CREATES = {
     for kind, durations in FAST.durations.items()
     if kind in kinds.WITH_STATE  # the other kinds are ready as soon as they exist
 }
-SLOW_CREATE_TIMINGS = Timings({**FAST.durations, **SLOW_CREATES})
+SLOW_CREATE_TIMINGS = Timings({**FAST.durations, **SLOW_CREATES})  # how long each operation of the cloud takes
 NAME_ANNOTATION = "arubacloud.com/resource-name"
 
 
 def move_to_other_namespace(item: Object) -> Object:
-    """Moves the object and all its references to the other Namespace."""
     item["metadata"]["namespace"] = OTHER_NAMESPACE
     return refer_to_other_namespace(item)
 
 
 def refer_to_other_namespace(item: Object) -> Object:
-    for _, found in references(item):
+    for _, found in references(item):  # the name of each field, and the reference in it
         found["namespace"] = OTHER_NAMESPACE
     return item
 
@@ -59,7 +58,6 @@ def references_as_in_messages(kind: str) -> list[str]:
 
 
 async def referenced_ids(system: System, kind: str, namespace: str) -> set[str]:
-    """Returns the IDs of the subject's references in this Namespace."""
     named, fields = references(kinds.subject(kind)), kinds.KINDS[kind].by_name  # the declared fields of the spec
     # Only the subnets of a route have `within`. A request contains their address ranges instead of their IDs.
     found = [(KIND_BY_REFERENCE_FIELD[field], target["name"]) for field, target in named if not fields[field].within]

@@ -110,7 +110,7 @@ async def test_the_operator_owns_a_pool_although_the_response_was_lost(hooks_kil
         await edit(system, KAAS, "nodePools", [MAIN_POOL, JOBS_POOL])
         await system.until(lambda: system.calls(method="PUT"), every=0.01)
         if hooks_killed:
-            system.net.cut(HOOKS)
+            system.net.cut(HOOKS)  # the webhooks become unreachable
         await asyncio.sleep(3)
         assert "jobs" in await node_counts(system, resource_id)
         await edit(system, KAAS, "nodePools", [MAIN_POOL])
@@ -199,7 +199,7 @@ async def test_a_forged_created_id_gives_the_operator_no_pool_of_an_older_cluste
         await system.annotate(KAAS, "shop", resource_id=resource_id, adoption_policy="always")
         await system.until(lambda: is_up_to_date(system, KAAS))
         uid = "copied" if evidence == "uid" else (await system.get(KAAS, "shop"))["metadata"]["uid"]
-        # The operator's records end with the object's UID.
+        # The operator writes the annotation created-id as the resource's ID and the object's UID.
         await system.annotate(KAAS, "shop", created_id=f"{resource_id} {uid}")
         await edit_and_wait(system, "nodePools", [MAIN_POOL | {"nodes": 3}])
         assert await node_counts(system, resource_id) == {"main": 3, "jobs": 1}
@@ -340,7 +340,7 @@ async def test_the_old_pool_is_kept_if_the_cloud_does_not_add_the_new_one(then: 
 async def test_plan_says_what_happens_to_a_pool() -> None:
     async with running_system() as system:
         await create_for_edits(system, KAAS)
-        renamed = await plan_report(system, kinds.subject(KAAS, nodePools=[JOBS_POOL]))
+        renamed = await plan_report(system, kinds.subject(KAAS, nodePools=[JOBS_POOL]))  # the result of `plan`
         assert "- nodePools[main] of KaaS default/shop" in renamed.lines
         assert renamed.summary.startswith("Plan: 0 to add, 1 to change, 1 to destroy. 1 of 1")
         assert [entry.get("item") for entry in renamed.data["changes"]] == [None, "nodePools[main]"]

@@ -95,7 +95,7 @@ def test_invalid_manifests_are_rejected_with_a_useful_message(local: LocalModePr
     ],
 )
 def test_an_invalid_webhook_call_is_rejected(local: LocalModeProcess, body: bytes, message: str) -> None:
-    before = len(local.get("admin", "/calls").json())
+    before = len(local.get("admin", "/calls").json())  # the requests that the simulated cloud has received
     response = local.post("hooks", "/v2/vpcs/sync", body)
     assert response.status_code == 400
     assert message in response.text
@@ -119,7 +119,7 @@ def test_kubectl_explains_fields(local: LocalModeProcess) -> None:
 def test_a_cluster_with_crds_of_another_installation_is_rejected(local: LocalModeProcess, tmp_path: Path) -> None:
     other = LocalModeProcess(tmp_path, "--kubernetes", local.endpoints["kubeconfig"])
     assert other.wait_for_exit() == 2
-    assert "CRD backups.arubacloud.com" in other.errors
+    assert "CRD backups.arubacloud.com" in other.errors  # `errors` is its stderr
     assert "use an empty cluster" in other.errors
 
 
@@ -140,9 +140,9 @@ def test_compositecontrollers_are_applied_when_their_crd_exists(tmp_path: Path) 
     local.kubectl("apply", "-f", "-", text=METACONTROLLER_CRDS)
     local.kubectl("wait", "--for=create", "compositecontroller/vpcs.arubacloud.com", "--timeout=90s")
     found = json.loads(local.kubectl("get", "compositecontrollers", "-o", "json"))["items"]
-    assert len(found) == kinds.CRD_COUNT
+    assert len(found) == kinds.CRD_COUNT  # the kinds of cloud resources, and BackupSchedule
     for item in found:
-        assert "arubacloud.com/local-session" in item["metadata"]["annotations"]
+        assert "arubacloud.com/local-session" in item["metadata"]["annotations"]  # marks what local mode installed
         for hook in item["spec"]["hooks"].values():
             assert hook["webhook"]["url"].startswith(local.endpoints["hooks"] + "/v2/")
     assert local.stop() == 0

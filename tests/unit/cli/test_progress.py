@@ -35,7 +35,7 @@ def plain_terminal(monkeypatch):
 
 
 def test_a_terminal_shows_the_count_and_erases_it(monkeypatch, capsys):
-    monkeypatch.setattr(progress, "START_DELAY", 0)
+    monkeypatch.setattr(progress, "START_DELAY", 0)  # the seconds before the line appears
     monkeypatch.setattr("sys.stderr", stderr := FakeStderr())
     with (line := progress.ProgressLine()).display():
         line.count("Components planned", 1000, total=2000)

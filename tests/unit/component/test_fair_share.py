@@ -55,8 +55,7 @@ async def test_a_cancelled_wait_occupies_no_slot():
 @pytest.mark.parametrize("delay", [0.1, 1.5, 9])
 async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(delay):
     pool, clock = WorkerPool([ScriptedWorker(), ScriptedWorker()]), asyncio.get_running_loop().time
-    # A ScriptedWorker times out on a job named "endless".
-    # A job counts for the Component's own Namespace, not for the target `namespace`.
+    # A ScriptedWorker times out on "endless". All jobs count for their Component's Namespace, `default`.
     jobs = [build_render_job({}, name="endless", namespace=f"team-{number}") for number in range(8)]
     endless = asyncio.gather(*(pool.run(job) for job in jobs), return_exceptions=True)
     await asyncio.sleep(delay)
@@ -65,7 +64,7 @@ async def test_endless_templates_of_one_namespace_leave_a_worker_to_others(delay
     assert clock() == max(delay, BORROW_SECONDS) + 0.5  # the quick job takes half a second
     first, *others = await endless
     assert first.fault.startswith("rendering took longer than 10 s")
-    assert all(isinstance(item, NamespaceBusyError) for item in others)
+    assert all(isinstance(item, NamespaceBusyError) for item in others)  # a slow job uses up their Namespace's share
 
 
 async def test_a_free_worker_starts_during_a_slow_job():

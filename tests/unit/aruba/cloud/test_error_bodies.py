@@ -37,7 +37,6 @@ def validation_error_body(errors: Any, title: str = VALIDATION_TITLE) -> Object:
 
 
 def plain_error_body(detail: str) -> Object:
-    """An error body without `errors`."""
     type_url = "https://httpstatuses.io/400"
     return {"type": type_url, "title": "Bad Request", "status": 400, "detail": detail, "traceId": TRACE}
 

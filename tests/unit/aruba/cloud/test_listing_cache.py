@@ -85,7 +85,7 @@ async def test_three_different_reads_do_not_prove_absence():
 
     harness = CloudHarness(handler)
     listing = await harness.list(since=harness.ago(seconds=0), proof=True)
-    assert (listing.complete, harness.api.count()) == (False, 9)  # MAX_ROUNDS reads of three pages
+    assert (listing.complete, harness.api.count()) == (False, 9)  # the limit of three reads, of three pages each
 
 
 @pytest.mark.field_case(39)
@@ -136,7 +136,7 @@ async def test_endless_pages_are_read_only_up_to_a_limit():
 
     harness = CloudHarness(handler, rate=100_000.0)  # so that the rate limit delays no page
     listing = await harness.list(since=harness.ago(seconds=0))
-    assert (len(ids(listing)), listing.complete) == (500, False)  # MAX_PAGES, with one row each
+    assert (len(ids(listing)), listing.complete) == (500, False)  # the limit of 500 pages, with one row each
     assert harness.api.count() == 500
 
 
@@ -254,7 +254,7 @@ async def test_a_404_gives_an_incomplete_listing_if_the_caller_needs_no_proof():
 async def test_a_response_that_is_not_a_list_is_a_failure(reply):
     harness = CloudHarness(lambda request: reply)
     failure = await harness.list(since=harness.ago(seconds=0), proof=True)
-    assert failure.cause is Cause.TECHNICAL
+    assert failure.cause is Cause.TECHNICAL  # the class of server and network errors
 
 
 async def test_rows_without_an_id_are_kept_and_invalid_rows_prevent_a_proof():
@@ -414,7 +414,7 @@ async def test_the_cache_limits_the_number_of_rows_and_their_age(monkeypatch):
     harness = CloudHarness(lambda request: Reply(200, {"total": 90, "values": [*map(resource_json, VPC_IDS[:90])]}))
     for project in ("p1", "p2", "p3"):
         await harness.list(since, path=f"/projects/{project}/providers/Aruba.Network/vpcs")
-    (connection,) = harness.cloud._connections.values()
+    (connection,) = harness.cloud._connections.values()  # `connection.listings` is the cache
     assert connection.listings.last_listing(VPCS) is None  # p1 was dropped: 3 * 90 rows exceed the limit
     assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is not None
     await asyncio.sleep(901)  # past CACHE_TTL (900 s)

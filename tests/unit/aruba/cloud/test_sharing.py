@@ -24,7 +24,7 @@ def post_call(project, collection="vpcs"):
 
 
 async def run_pass(harness, namespace, project, activity=Activity.WORKING):
-    """Sends one create as a pass of this Namespace does, or returns a failure if the Namespace's share is used up."""
+    """Sends one create as a pass of this Namespace does, unless `admit_write` fails because its share is used up."""
     call = post_call(project)
     harness.cloud.begin_pass(Requester(namespace, call.path, activity))
     return await harness.cloud.admit_write(tenant="t", deadline=harness.deadline()) or await harness.send(call)
@@ -40,12 +40,12 @@ async def start_passes(harness, projects):
 
 
 async def test_passes_beyond_the_queue_limit_return_at_once_and_their_retries_are_spread_at_the_rate():
-    harness = CloudHarness(rate=10.0)
+    harness = CloudHarness(rate=10.0)  # the rate limit, in requests per second
     responses, waiting = await start_passes(harness, ["p1"] * 60)
     assert len(waiting) == MAX_QUEUED_PER_COLLECTION
     retries_by_second = Counter(ceil(response.retry_after) for response in responses if isinstance(response, Failure))
     assert all(9 <= retries_by_second[second] <= 11 for second in (1, 2, 3, 4))  # about ten retries in each second
-    assert await run_pass(harness, namespace="b", project="p1") == Live({})  # a successful write
+    assert await run_pass(harness, namespace="b", project="p1") == Live({})  # the empty resource of a successful write
     assert harness.clock.monotonic() < 0.1  # the other Namespace did not wait
     assert await asyncio.gather(*waiting) == [Live({})] * len(waiting)
 

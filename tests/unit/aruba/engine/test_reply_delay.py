@@ -1,4 +1,9 @@
-"""Only a few replies are delayed at a time, so that Metacontroller has workers left for other objects."""
+"""Only a few replies are delayed at a time, so that Metacontroller has workers left for other objects.
+
+Metacontroller merges the events that arrive during a call, so a delayed reply saves calls while related objects change.
+The reason Synchronizing means that an object has sent its request to the cloud, and ShallSynchronize that it has not.
+RETRY_WHEN_STORED is the reply to a call whose object does not reflect the previous reply yet.
+"""
 
 from __future__ import annotations
 
@@ -80,7 +85,7 @@ async def test_a_few_calls_wait_for_polls_of_the_cloud_that_are_about_to_be_due(
     call, delayer = SyncCall.model_validate({"parent": parent}), ReplyDelayer(asyncio.sleep, replicas=1)
     reconcile = always_replying(SyncReply(status=status, resyncAfterSeconds=due_in))
     await asyncio.gather(*(delayer.reconcile_through_polls(call, reconcile) for _ in range(30)))
-    # A call waits 0.6 s at most, enough for two polls 0.25 s apart.
+    # Only MAX_POLL_WAITERS calls wait and reconcile again, for 0.6 s at most: enough for two polls 0.25 s apart.
     assert reconcile.await_count == 30 + MAX_POLL_WAITERS * extra_passes
 
 
@@ -88,7 +93,6 @@ async def test_a_few_calls_wait_for_polls_of_the_cloud_that_are_about_to_be_due(
 async def test_under_load_the_delay_is_short_only_if_the_referenced_object_has_sent_its_request(
     reason: str, busy_delay: float
 ) -> None:
-    # The reason Synchronizing means that the reference has sent its request; ShallSynchronize that it has not.
     status, delays = {"phase": "Pending"}, []
     parent = {"apiVersion": "a/v1", "kind": "VPC", "metadata": {"name": "net", "uid": "u-1"}, "status": status}
     owner = {"metadata": {}, "status": {"phase": "Creating", "conditions": [{"type": "Creating", "reason": reason}]}}
@@ -100,4 +104,4 @@ async def test_under_load_the_delay_is_short_only_if_the_referenced_object_has_s
 
     delayer, reply = ReplyDelayer(sleep, replicas=1), SyncReply(status=status, resyncAfterSeconds=30)
     await asyncio.gather(*(delayed_reply(delayer, call, reply) for _ in range(MAX_WAITING_WORKERS)))
-    assert (delays[0], delays[-1]) == (SHORT_DELAY, busy_delay * BUSY_FACTOR)  # before and after the workers are busy
+    assert (delays[0], delays[-1]) == (SHORT_DELAY, busy_delay * BUSY_FACTOR)  # busy: a third of the workers wait

@@ -22,7 +22,7 @@ OVERLAY = {f"app/{CONFIG_FILE}": "includedKustomizations: [../base]", "app/kusto
 
 
 def texts(files: Files, **spec: object) -> list[str]:
-    """Renders the files, and returns `data.text` of each object."""
+    """Returns `data.text` of each rendered object. In a `config_map_template`, it is the result of the pipeline."""
     return [obj["data"]["text"] for obj in render_objects(files, **spec)]
 
 
@@ -110,7 +110,7 @@ def test_a_fail_in_notes_txt_refuses_bad_values_but_does_not_stop_an_upgrade():
     files = chart(a=config_map_template(".Release.IsUpgrade"), B=config_map_template(".Release.IsUpgrade", "b")) | {
         "templates/NOTES.txt": notes
     }
-    upgrade = build_render_job(files)._replace(release=2)  # .Release.Revision
+    upgrade = build_render_job(files)._replace(release=2)  # `release` is the value of .Release.Revision
     assert [obj["data"]["text"] for obj in run_render_job(upgrade).objects] == ["true", "true"]
     assert "NOTES.txt, line 1: give the password" in render_error(files, values={"bad": True})
 
