@@ -54,7 +54,7 @@ def test_each_remedy_is_followed_by_a_test():
     assert [remedy.name for remedy in remedies() if remedy not in followed] == []
 
 
-def test_advice_that_depends_on_the_tool_is_followed_for_each_tool():  # the tool, or applier, applies the objects
+def test_advice_that_depends_on_the_tool_is_followed_for_each_tool():  # `shown_for`: all possible tools (appliers)
     followed = {(case.remedy, tool) for case in cases() for tool in case.tools}
     wanted = {(remedy, tool) for remedy in remedies() if remedy.depends_on_applier for tool in remedy.shown_for}
     assert sorted((remedy.name, tool) for remedy, tool in wanted - followed) == []
@@ -66,7 +66,7 @@ def test_the_names_of_remedies_are_unique():
 
 def test_advice_that_destroys_data_says_so_first():
     for remedy in remedies():
-        says_so = re.match(r"To (delete|overwrite|discard)\b[^,]*\bdata\b", remedy.action)
+        says_so = re.match(r"To (delete|overwrite|discard)\b[^,]*\bdata\b", remedy.action)  # the advice in words
         assert says_so or not remedy.destroys_data, remedy.name
 
 

@@ -118,7 +118,7 @@ def test_the_example_is_the_minimal_sample(kind):
     (block,) = re.findall(r"```yaml\n(.*?)```", page(kind), re.DOTALL)
     example, minimal = yaml.safe_load(block), samples(CATALOG[kind])["minimal"]
     assert "sample" not in example["metadata"]["name"]
-    for name in page_guidance.example_of(CATALOG[kind]).optional_fields:
+    for name in page_guidance.example_of(CATALOG[kind]).optional_fields:  # fields that it takes from the full sample
         del example["spec"][name]
     assert (example["kind"], example["spec"]) == (kind, shorten_references(CATALOG[kind], minimal["spec"]))
 
@@ -128,7 +128,7 @@ def test_fields_of_cloud_kinds_link_to_the_pages_that_explain_them():
     assert "| [increase only](common.md#reading-the-tables) |" in page("BlockStorage")
     assert "| [`vpcReference`](../manifests.md#references) |" in page("Subnet")
     assert "| [`nodePools[].autoscaling.min`](../../cloud/kubernetes.md#" in page("KaaS")
-    for key, target in page_guidance.FIELD_LINKS.items():
+    for key, target in page_guidance.FIELD_LINKS.items():  # a key is "field" or "Kind.field"
         kind, field = key.split(".", 1) if key[0].isupper() else ("", key)
         text = page(kind) if kind else "".join(ARUBA_PAGES.values())
         assert re.search(rf"\[`{field}[.\w]*`\]\({re.escape(target)}\)", text.replace("[]", "")), key

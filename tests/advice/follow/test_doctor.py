@@ -58,7 +58,7 @@ async def damaged_installation(
         AsyncClient(transport=InstalledCluster()) as webhook_client,  # scripted responses
     ):
         source = source_class(kube, tool, operator)
-        source.values = values
+        source.values = values  # arguments of --set, for a chart
         await _prepare(source)
         await source.apply_again()
         await (run_line(damage or "true", kube) if isinstance(damage, str) else damage(source))  # "": no damage
@@ -75,7 +75,7 @@ async def damaged_installation(
 
         async def take_manual_steps(advice: Advice) -> None:
             for step in (await message()).advice:
-                source.follow(step)
+                source.follow(step)  # edits the chart values or the kustomization as the advice says
                 source.extra = [item for item in map(partial(_edit_as_advised, step), source.extra) if item]
                 if step.command and step != advice:
                     await run(step.command_line)
@@ -99,7 +99,7 @@ async def _prepare(source: ManifestSource) -> None:
     await apply_as_tool(
         source.kube, *metacontroller_crds(ARUBA), schemaless_crd("helm.toolkit.fluxcd.io", "v2", "HelmRelease")
     )
-    release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease"}
+    release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease"}  # `Tool.HELM` means this release
     await apply_as_tool(source.kube, release | {"metadata": {"name": "ops", "namespace": "flux"}})
     if isinstance(source, KustomizationSource):
         crd_folder, _ = OVERLAYS[source.operator]
@@ -158,7 +158,7 @@ NO_METACONTROLLER_CRD = (
     "Metacontroller's CRD|CompositeController .* is missing",
 )
 SET_OBSERVE_MODE = "kubectl -n component-system set env deployment/component-operator-hooks COMPONENT_MODE=observe"
-# Each row: remedy, title, source, operator, damage (a command line or a function), and a pattern for the finding.
+# Each row: remedy, title, source (chart or overlay), operator, damage (command or function), pattern of the finding.
 MAIN_CASES = [
     damage_case(remedies.CHANGE_VALUES, "observe", ChartSource, "component", "", "mode is observe",
         tools=(*BY_HAND, Tool.HELM, *GITOPS), values=("options.mode=observe",)),

@@ -65,7 +65,7 @@ async def test_tree_and_why_respect_namespaces_and_explain_wrong_names(output_of
 async def test_why_names_the_child_that_holds_up_a_deletion(output_of):
     async with running_system() as system:
         await system.apply_until_active(project(), vpc())
-        await system.set_quirks(neverSettle="VPC")  # its operations never finish
+        await system.set_quirks(neverSettle="VPC")  # the cloud never finishes an operation on a VPC
         await system.delete("Project", "prj-a")
         await system.until(lambda: system.calls(method="DELETE"))
         await system.annotate("VPC", "net-a", suspend="true")

@@ -68,7 +68,7 @@ async def test_a_stack_with_a_missing_boot_volume_can_be_deleted() -> None:
 @pytest.mark.parametrize("namespaces", [["default"], ["net", "apps"]], ids=["one namespace", "two namespaces"])
 @pytest.mark.sample(1)
 async def test_deleting_the_project_deletes_everything_in_order(namespaces: list[str]) -> None:
-    """The operator deletes the children first and sends the parent's DELETE when all of them are gone."""
+    """Children are deleted before their owner. `phase_conditions` are all conditions except Ready and Stalled."""
     async with running_system() as system:
         items = spread_over_namespaces(stack_of("full"), namespaces)
         await apply_all(system, items, seeded_rng(21))

@@ -77,7 +77,7 @@ async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_pr
 async def test_a_restart_while_all_lists_are_empty_recreates_nothing(kind: str) -> None:
     """A new replica without a cache must not recreate anything, even with the policy `recreate`."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
-        item = await create_in_nonempty_project(system, kind)
+        item = await create_in_nonempty_project(system, kind)  # an empty project could really be gone
         await system.annotate(kind, kinds.name(kind), on_external_delete="recreate")
         await asyncio.sleep(5)
         since = await last_call_number(system)

@@ -74,7 +74,7 @@ async def test_a_create_on_a_slow_network_causes_few_webhook_calls() -> None:
 async def test_a_hundred_passes_of_an_active_object_change_nothing(kind: str) -> None:
     """The passes span several readings of the cloud. Only the time until the next pass may differ."""
     async with manual_calls(kind, settled=True, environ={"ARUBA_LISTING_AGE": "20s"}) as caller:  # settled: is Active
-        await caller.write_status((await caller.sync()).status)
+        await caller.write_status((await caller.sync()).status)  # `caller` takes Metacontroller's place
         before, since = await caller.live_object(), await last_call_or_login_number(caller.system)
         bodies = set()
         for _ in range(100):

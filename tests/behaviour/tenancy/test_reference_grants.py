@@ -28,7 +28,7 @@ pytestmark = [pytest.mark.every_kind("SecurityRule"), pytest.mark.field_case(84)
 
 GUEST_NAMESPACE, HOST_NAMESPACE = "team-green", "default"  # the guest's objects refer to the host's objects
 DENIED = "ReferenceNotPermitted"
-POLICY_GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}
+POLICY_GRANTED = {"ARUBA_REFERENCE_POLICY": "granted"}  # a reference to another Namespace needs the annotation
 POLICY_SAME_TENANT = {"ARUBA_REFERENCE_POLICY": "same-tenant"}
 TAGGED_CHILDREN = [kind for kind in kinds.WITH_EDITABLE_TAGS if kind != "Project"]
 
@@ -36,7 +36,7 @@ TAGGED_CHILDREN = [kind for kind in kinds.WITH_EDITABLE_TAGS if kind != "Project
 async def apply_without_permission(system: System, kind: str) -> Object:
     """Creates the subject in team-green, without permission for its references. Waits for the reason `DENIED`."""
     await kinds.create_prerequisites(system, kind)
-    await system.apply(in_namespace(kinds.subject(kind), GUEST_NAMESPACE))
+    await system.apply(in_namespace(kinds.subject(kind), GUEST_NAMESPACE))  # its references still name the host
     return await until_subject_has_reason(system, kind, DENIED, GUEST_NAMESPACE)
 
 
@@ -78,7 +78,7 @@ async def test_the_message_reveals_nothing_about_the_other_object(kind: str) -> 
         await system.apply(*kinds.prerequisites(kind))
         await asyncio.sleep(60)
         assert await system.status(kind, kinds.name(kind), GUEST_NAMESPACE) == before
-        await system.set_quirks(neverSettle="Project")  # its operations never finish
+        await system.set_quirks(neverSettle="Project")  # the cloud never finishes an operation on a Project
         await system.delete("Project", "shop")
         await asyncio.sleep(60)
         assert await system.status(kind, kinds.name(kind), GUEST_NAMESPACE) == before

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.real_time
 
 
 async def outcomes_during(reader: VaultReader, seconds: float, every: float = 0.1) -> set[LookupOutcome]:
-    """Reads a tenant's credentials again and again for so many seconds. Returns the outcomes that occurred."""
+    """Reads the credentials of the tenant t-100 repeatedly for so many seconds. Returns the outcomes."""
     clock, result = SystemClock(), set()
     end = clock.monotonic() + seconds
     while clock.monotonic() < end:
@@ -33,7 +33,7 @@ async def test_a_token_is_replaced_at_the_end_of_its_life(mounts: VaultMounts, p
     assert await outcomes_during(mounts.reader(proxy.url), seconds=5) == {LookupOutcome.OK}
     assert proxy.count_responses(403) <= 1
     assert 2 <= proxy.logins <= 4
-    assert len(proxy.paths("renew-self")) <= 5
+    assert len(proxy.paths("renew-self")) <= 5  # the requests whose path contains this text
 
 
 @pytest.mark.field_case(72)
@@ -98,7 +98,7 @@ async def test_a_new_policy_of_the_role_applies_after_some_minutes(mounts: Vault
     """A token keeps the policies of its login. A token without permission is replaced when it is a few minutes old."""
     clock = AdjustableClock()
     reader = mounts.reader(proxy.url, clock)
-    mounts.allow("t-200")  # and no longer t-100
+    mounts.allow("t-200")  # the role may now read only this tenant's secret
     assert reader.look_up("t-100").outcome is LookupOutcome.DENIED
     mounts.call("PUT", "sys/policies/acl/late", {"policy": f'path "{mounts.mount}/data/*" {{capabilities = ["read"]}}'})
     mounts.configure_role(token_policies=[mounts.policy, "late"])

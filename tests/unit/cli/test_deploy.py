@@ -21,7 +21,7 @@ from tests.support.helm_set import ERROR_BY_ARGUMENT, VALUES, VALUES_BY_ARGUMENT
 
 CHART = {"app/Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}", "app/templates/a.yaml": config_map("a")}
 LARGE_SUBCHARTS = dict.fromkeys(["app/charts/a.tgz", "app/charts/b.tgz"], pack(CHART | {"app/big": bytes(17 << 20)}))
-"""Two packed subcharts of 17 MiB each, which together exceed the limit of 32 MiB."""
+"""Two subcharts as gzipped tar archives, each 17 MiB when unpacked, which together exceed the limit of 32 MiB."""
 
 
 class Deployed(NamedTuple):
@@ -58,7 +58,7 @@ def deploy(tmp_path, monkeypatch, capsys):
 
 @pytest.mark.parametrize("line", [*VALUES_BY_ARGUMENT, *ERROR_BY_ARGUMENT], ids=lambda line: line[:20])
 def test_the_option_set_is_parsed_as_helm_does(line, tmp_path):
-    """Each --set adds its values to those of the file `VALUES`, or fails with its error."""
+    """The tables give for each --set argument the values that it adds to the YAML text `VALUES`, or its error."""
     (file := tmp_path / "values.yaml").write_text(VALUES)
     if line in VALUES_BY_ARGUMENT:
         # The arguments are the values of -f, --set, --set-string and --set-file.

@@ -57,7 +57,7 @@ async def test_patch_get_list_and_delete():
     meta = created["metadata"]
     target = FencedObject("vpcs", "team-blue", "net-a", meta["uid"], meta["resourceVersion"])
     patched = await kube.patch_metadata(target, {"arubacloud.com/x": "1"}, {}, deadline)
-    assert isinstance(patched, Patched)
+    assert isinstance(patched, Patched)  # `raw` is the object that the PATCH returned
     assert patched.raw["metadata"]["annotations"] == {"arubacloud.com/x": "1"}
     second_patch = await kube.patch_metadata(target, {"arubacloud.com/x": "2"}, {}, deadline)
     assert isinstance(second_patch, Stale)
@@ -65,7 +65,7 @@ async def test_patch_get_list_and_delete():
     assert await kube.get_object("vpcs", "team-blue", "net-z", deadline) is None
     found = await kube.list_objects("vpcs", "side=left", deadline)
     assert [item["metadata"]["name"] for item in found] == ["net-a"]
-    assert isinstance(await kube.delete("vpcs", "team-blue", "net-a", "another", deadline), Stale)
+    assert isinstance(await kube.delete("vpcs", "team-blue", "net-a", "another", deadline), Stale)  # a wrong UID
     assert await kube.delete("vpcs", "team-blue", "net-a", meta["uid"], deadline) is None
     assert await kube.get_object("vpcs", "team-blue", "net-a", deadline) is None
 
@@ -123,7 +123,7 @@ async def test_concurrent_reads_of_an_object_share_a_request_but_never_one_that_
 async def test_label_selectors_share_one_list_request_only_while_the_kind_has_few_objects(unselected, requests):
     """With few objects, each round needs one list. With many, one list finds that out, then each selector needs one."""
     kube, client, deadline = await _start_api()
-    for number in range(unselected):
+    for number in range(unselected):  # OBJECTS_PER_REQUEST further objects in a list cost as much as a request
         await _create(client, f"a-{number}")
     for side in ("left", "right"):
         await _create(client, side, labels={"side": side})

@@ -39,7 +39,7 @@ async def test_no_later_failure_hides_that_a_create_got_a_401(later_failure, bod
 
     def refuse(_request):
         if later_failure == "no token":
-            harness.keycloak.override = Reply(503)
+            harness.keycloak.override = Reply(503)  # Keycloak is the server that issues tokens
         elif later_failure == "no connection":
             harness.net.cut("login")  # the host that issues tokens becomes unreachable
         else:
@@ -113,7 +113,7 @@ async def test_a_write_is_not_sent_if_its_credential_arrives_too_late():
 
 
 async def test_a_write_is_not_sent_if_the_rate_limit_delays_it_too_long():
-    harness = CloudHarness(rate=1.0)
+    harness = CloudHarness(rate=1.0)  # requests per second
     await harness.send()
     assert_not_sent_in_time(await harness.send(leave_within=0.5))
     assert harness.api.count() == 1

@@ -13,7 +13,7 @@ VALID = re.compile(r"[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?")
 IDS = ("66a10244f62b99c686572a9f", "66a10244f62b99c686572aa0")
 
 
-def kubernetes_names(*rows):
+def kubernetes_names(*rows):  # each row is a cloud resource that `import` has found
     named = assign_names(rows)
     return [named[row.key] for row in rows]
 

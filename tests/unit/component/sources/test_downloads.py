@@ -25,7 +25,7 @@ ARCHIVE = pack(FILES)
 DIGEST = digest_of(ARCHIVE)
 
 
-class ServerWithCache(ArtifactServer):
+class ServerWithCache(ArtifactServer):  # `put` serves an archive, and `downloads` has the path of each GET
     def __init__(self, size=archive.MAX_UNPACKED_BYTES):  # the capacity of the cache, in unpacked bytes
         net = Loopback({})
         super().__init__(net)
@@ -42,7 +42,7 @@ class ServerWithCache(ArtifactServer):
             await asyncio.sleep(seconds)
             yield ARCHIVE[-1:]
 
-        self.answers["/a"] = StreamingResponse(chunks())
+        self.answers["/a"] = StreamingResponse(chunks())  # the response for this path
 
 
 @pytest.mark.real_time
@@ -107,11 +107,11 @@ async def test_a_wrong_digest_is_refused_and_remembered_for_a_while():
     server = ServerWithCache()
     server.put("/a", pack({"b": ""}))
     refused = await server.files()
-    assert refused.cause is FaultCause.REFUSED
+    assert refused.cause is FaultCause.REFUSED  # the source is wrong, as opposed to unreachable
     assert f"not {DIGEST}" in refused.text
     server.put("/a", ARCHIVE)
     assert await server.files() == refused
-    await asyncio.sleep(REFUSAL_TTL + 1)
+    await asyncio.sleep(REFUSAL_TTL + 1)  # for REFUSAL_TTL, a refused archive is not tried again
     assert await server.files() == FILES
     assert "cannot be checked" in (await server.files(digest="blake3:00")).text
 

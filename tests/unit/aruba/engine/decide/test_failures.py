@@ -20,7 +20,7 @@ EXPECTED_RULES = {
     Cause.TRANSIENT: (("CloudRefused", False, 300.0), ("DeleteRefused", False, 300.0)),  # any other 4xx
     Cause.ACCOUNT: (("AccountOrBilling", False, 300.0), ("AccountOrBilling", False, 300.0)),
     Cause.IN_USE: (("DependencyInUse", False, 30.0), ("InUse", True, 300.0)),  # held by another resource
-    Cause.NOT_VISIBLE: (("TenantUnreadable", False, 60.0), ("TenantUnreadable", False, 60.0)),
+    Cause.NOT_VISIBLE: (("TenantUnreadable", False, 60.0), ("TenantUnreadable", False, 60.0)),  # the tenant looks empty
     Cause.THROTTLED: (("Throttled", False, 60.0), ("Throttled", False, 60.0)),
     Cause.CREDENTIALS: (("CredentialsUnavailable", False, 120.0), ("CredentialsUnavailable", False, 120.0)),
     Cause.FORBIDDEN: (("Forbidden", False, 300.0), ("Forbidden", False, 300.0)),
@@ -62,7 +62,7 @@ def delay(
     previous = SimpleNamespace(refused_since=began, condition=lambda _: {"reason": rule.reason})
     parent = SimpleNamespace(metadata=SimpleNamespace(uid="uid"))
     ctx = SimpleNamespace(now=EPOCH, goal=goal, edited=edited, previous=previous, parent=parent, is_down=is_down)
-    return plan_retry(ctx, failure, rule, began).delay
+    return plan_retry(ctx, failure, rule, began).delay  # `parent` is the object; `previous`, its last status
 
 
 @pytest.mark.parametrize("cause", Cause)

@@ -11,7 +11,7 @@ from hooks.aruba.model.annotations import owner_tag
 from tests.unit.aruba.engine.builders import (
     CATALOG,
     UID,
-    cloud_resource,
+    cloud_resource,  # its first argument is `properties`, and keywords set `metadata`
     linked_resource,  # a cloud resource with these URIs in `linkedResources`
     object_under_test,  # an object with the spec of its kind's sample, in which `spec` replaces fields
     ref,
@@ -64,7 +64,7 @@ def test_when_two_values_differ(kind: str, name: str, desired: Any, actual: Any,
 
 
 def test_unset_fields_have_no_desired_value() -> None:
-    """An empty value is different: it asks for the value in the cloud to be emptied."""
+    """An empty value, in contrast, asks to empty the value in the cloud. `references` is the resolved spec."""
     assert desired_values(CATALOG["Project"], object_under_test("Project").references) == {
         "tags": None,
         "description": None,
