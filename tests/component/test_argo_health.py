@@ -1,4 +1,4 @@
-"""The health check for Argo CD in docs/operate/gitops.md, with the statuses that the operator writes."""
+"""The health check for Argo CD in docs/operate/gitops.md, which `health` runs on the statuses of Components."""
 
 from __future__ import annotations
 

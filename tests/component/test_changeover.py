@@ -1,4 +1,8 @@
-"""Tests the migration from SAP's operator: our operator first only observes, then takes over, and can hand back."""
+"""Tests the migration from SAP's operator: our operator first only observes, then takes over, and can hand back.
+
+A *forecast* is an Event of the mode `observe` that says what the operator would do. An unchanged Component gets one
+every `FORECAST_INTERVAL`. The recorded Component is at revision 2. `sap.DEPENDENTS` has its objects' kinds by name.
+"""
 
 from __future__ import annotations
 
@@ -35,10 +39,7 @@ APP = ("Component", "app")
 async def observing_saps_component(
     edit: Callable[[Object], object] = lambda _component: None,
 ) -> AsyncIterator[tuple[ComponentSystem, AppUser]]:
-    """Runs the operator in the mode `observe` with the objects recorded from SAP's operator.
-
-    `edit` changes the recorded Component first.
-    """
+    """Runs the operator in the mode `observe` on objects recorded from SAP's operator. `edit` edits the Component."""
 
     def prepare(item: Object) -> None:
         if item["kind"] == "Component":
@@ -57,7 +58,7 @@ async def observing_saps_component(
 
 
 async def leave_observe_mode(cluster: ComponentSystem) -> None:
-    await cluster.restart_hooks()
+    await cluster.restart_hooks()  # with the default settings
     cluster.requests.clear()
     await asyncio.sleep(60)
 
@@ -86,7 +87,7 @@ async def hand_back(cluster: ComponentSystem) -> int:
 async def test_the_takeover_writes_no_dependent_and_a_reapply_changes_nothing() -> None:
     async with observing_saps_component() as (cluster, user):
         before, status = await sap.dependents(user), await user.status()
-        assert (await sap.forecasts(user))[-1] == "Would change nothing"  # the Events of the mode `observe`
+        assert (await sap.forecasts(user))[-1] == "Would change nothing"
         await leave_observe_mode(cluster)
         assert written_names(cluster) == set()
         await asyncio.sleep(4000)  # longer than the reapply interval of one hour
@@ -111,7 +112,6 @@ async def test_a_change_after_the_takeover_writes_only_the_affected_objects() ->
 
 
 async def test_the_digests_of_saps_operator_are_kept_if_the_first_pass_fails() -> None:
-    """The recorded Component is at revision 2, and no new revision starts."""
     async with observing_saps_component() as (cluster, user):
         await user.delete("Secret", "values")
         await leave_observe_mode(cluster)

@@ -28,7 +28,7 @@ async def cluster_resource_version(user: User) -> str:
 
 @pytest.mark.quick
 async def test_the_operator_does_what_the_plan_says(user) -> None:
-    await check_plans_of_a_lifecycle(user)
+    await check_plans_of_a_lifecycle(user)  # a rollout, an update, a refused update and a pruning
 
 
 async def test_a_plan_writes_nothing_and_keeps_generated_values(user) -> None:
@@ -82,8 +82,8 @@ async def test_a_plan_follows_dependencies_and_finds_missing_ones_and_cycles(use
 
 
 async def test_a_long_chain_of_dependencies_is_searched_for_cycles_with_one_list_request(user, monkeypatch) -> None:
-    monkeypatch.setattr("hooks.component.controllers.dependencies.MAX_SINGLE_READS", 1)
-    lists, original = [], PlannedKube.list_objects
+    monkeypatch.setattr("hooks.component.controllers.dependencies.MAX_SINGLE_READS", 1)  # beyond it, a pass lists
+    lists, original = [], PlannedKube.list_objects  # PlannedKube is a plan's view of the cluster
     monkeypatch.setattr(PlannedKube, "list_objects", lambda *given: lists.append(given) or original(*given))
     source = {"blueprint": {"name": "app"}}
     chain = [component(f"c{n}", sourceRef=source, dependencies=[{"name": f"c{n - 1}"}] if n else []) for n in range(6)]

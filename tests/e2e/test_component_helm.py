@@ -108,7 +108,7 @@ SHOP_CHART = chart(
 
 
 class ShopRelease(AdminShell):
-    """The release `shop` in a Namespace of its own."""
+    """The release `shop` in a Namespace of its own, with an administrator's shell. `node` is the fake kubelet."""
 
     def __init__(self, cluster: ControlPlane, folder: Path, user: AppUser, node: Kubelet) -> None:
         super().__init__(cluster, folder)
@@ -121,7 +121,7 @@ class ShopRelease(AdminShell):
     async def live(self, kind: str, name: str = "shop") -> Object:
         return await self.user.live(kind, name, self.namespace)
 
-    def hook_runs(self) -> list[str]:  # the name of the hook Pod of each run
+    def hook_runs(self) -> list[str]:  # the Pod's name for each run. Only the hook Pods are finite (meant to end)
         return [run.owner.removeprefix("Pod/") for run in self.node.finite_runs(self.namespace)]
 
     async def passwords(self) -> list[str]:
@@ -214,7 +214,7 @@ async def test_admission_webhooks_and_tokens_are_applied_late(cluster: ControlPl
 
 
 async def test_a_component_does_what_helm_does(cluster: ControlPlane, tmp_path: Path) -> None:
-    """Compares nine generated histories. `make compare-histories` compares more."""
+    """Plays nine generated release histories (the seeds 1 to 9) with both Helm and a Component."""
     results = await compare_histories(cluster, tmp_path, range(1, 10), at_once=9)
     if reports := [result.difference for result in results if result.difference]:
         pytest.fail("\n\n".join(reports), pytrace=False)

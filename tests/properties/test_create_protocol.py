@@ -2,6 +2,7 @@
 
 The *mark* is the annotation create-pending, which records the *intent* to create, and then each attempt. No create is
 repeated in the *window* of 60 seconds after an attempt. A *tick* is the model's unit of time, 15 seconds.
+`decide` chooses the next `Step` of a pass from a `Situation`, which holds all that the pass has observed.
 """
 
 from __future__ import annotations
@@ -42,7 +43,7 @@ def force_step(step: Step, applies: Callable[[Situation], bool]) -> Replace:
 
 
 def accept_older_listing(mark: CreateMark) -> tuple[str, Replace]:
-    """Lets a listing from two ticks too early prove absence, after an EXPIRED window or a REFUSED create."""
+    """Lets a listing from two ticks too early prove absence, after the window (EXPIRED) or a REFUSED create."""
     older = wrong_result(lambda since, ctx: since - 2 * TICK if since and ctx.create_mark is mark else since)
     return "aruba.engine.observe.freshness:fresh_since_by_tag", older
 
@@ -96,7 +97,7 @@ def test_the_engine_never_duplicates_loses_or_takes_a_resource(start: str) -> No
     assert states > {"new": 100_000, "copied in the console": 400}.get(start, 1000)  # the search did not end early
 
 
-@pytest.mark.parametrize("rule", Rules._fields)  # each field switches one safeguard of the model
+@pytest.mark.parametrize("rule", Rules._fields)  # each field turns one safeguard of the model on or off
 def test_the_search_finds_a_violation_if_a_safeguard_outside_of_decide_is_disabled(rule: str) -> None:
     _, violation = search("new", decide_by_engine, Rules(**{rule: False}))
     assert violation is not None
@@ -105,6 +106,6 @@ def test_the_search_finds_a_violation_if_a_safeguard_outside_of_decide_is_disabl
 @pytest.mark.usefixtures("_uncached_decisions")
 @pytest.mark.parametrize(("start", "target", "replace"), FAULTS.values(), ids=FAULTS)
 def test_with_a_fault_in_the_engine_the_search_finds_a_violation(start: str, target: str, replace: Replace) -> None:
-    with plant(target, replace):
+    with plant(target, replace):  # replaces the engine's function within this block
         _, violation = search(start, decide_by_engine, Rules())
     assert violation is not None

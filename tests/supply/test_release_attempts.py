@@ -1,5 +1,6 @@
 """Tests a release that fails at any step, and the release of a fix after it. skopeo and gh are in-memory fakes.
 
+To *promote* is to give the version's tags to a commit's images and charts, and to publish the release page on GitHub.
 tests/e2e/test_release.py runs the same steps with skopeo and a real registry.
 """
 
@@ -43,9 +44,9 @@ class FakeRelease:
         self.promote()
 
     def build(self):
-        for architecture, self.machine in MACHINES.items():
+        for architecture, self.machine in MACHINES.items():  # such as "amd64" and "x86_64"
             image = {"architecture": architecture, "config": {"Labels": {registry.REVISION_LABEL: self.commit}}}
-            for _, name, _ in OPERATORS:
+            for _, name, _ in OPERATORS:  # the name of an operator's chart and image
                 (self.root / f"{name}-{VERSION}.image.oci.tar").write_text(json.dumps(image))
             publish.push_images(self.root, VERSION, REGISTRY_PATH, base=None, find=None, archives=self.root)
         publish.publish_charts(self.root, VERSION, REGISTRY_PATH, self.root / "publish")
@@ -117,9 +118,8 @@ def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path
             release.release("fix")
             assert release.visible() == expected["fix"], call
     assert call > release.calls  # the loop has ended because every call has had its failure
-    assert (
-        failures_after_publishing == 2 + only_response_lost
-    )  # the calls for the final tag, and the one that publishes
+    # Two calls for the final tag follow the call that publishes the page, which counts if only its response is lost.
+    assert failures_after_publishing == 2 + only_response_lost
 
 
 @pytest.mark.parametrize("page", ["published", "a draft, because the tag was deleted", "deleted"])

@@ -33,7 +33,6 @@ def slow_deletion(*names: str) -> Timings:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(5)
 async def test_the_object_stays_until_its_resource_is_gone(kind: str) -> None:
-    """The operator sends one DELETE and keeps the object until a read shows that the resource is gone."""
     async with running_system(timings=slow_deletion(kind)) as system:
         await kinds.create_subject(system, kind)
         before = len(await system.events())
@@ -127,7 +126,7 @@ def test_paths_with_invalid_segments_are_rejected(invalid_id: str) -> None:
         for part in (*kind.collection.placeholders, "own"):  # the IDs of the parents, and the resource's own
             ids = dict.fromkeys((*kind.collection.placeholders, "own"), "0123456789abcdef01234567") | {part: invalid_id}
             with pytest.raises(ValueError, match="is not valid in the path"):
-                paths.item_path(kind.collection.at(ids), ids["own"])
+                paths.item_path(kind.collection.at(ids), ids["own"])  # `at` fills the IDs into the path
 
 
 @pytest.mark.quick
@@ -214,10 +213,7 @@ async def _remove_by_force(system: System, kind: str, name: str) -> None:
 @pytest.mark.not_for_restore_kinds
 @pytest.mark.field_case(57)
 async def test_a_resource_that_is_deleted_outside_of_kubernetes_is_not_replaced_until_it_is_gone(kind: str) -> None:
-    """While the resource is `Deleting`, the operator creates nothing. If it comes back, the object is Ready again.
-
-    When it is gone, the annotation on-external-delete decides.
-    """
+    """If a `Deleting` resource comes back, the object is Ready again. If it is gone, on-external-delete decides."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         resource = await kinds.create_subject(system, kind)
         since = await last_call_number(system)

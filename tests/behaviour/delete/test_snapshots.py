@@ -15,7 +15,7 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.field_case(31)
 
-RETRIES_AT = ". The operator retries at"
+RETRIES_AT = ". The operator retries at"  # begins the part of a message that changes with each attempt
 LIST_FAILURES: dict[str, Object] = {
     "500": {"status": 500, "body": {"title": "Internal Server Error"}},
     "403": {"status": 403, "body": {"title": "Forbidden"}},
@@ -26,7 +26,6 @@ LIST_FAILURES: dict[str, Object] = {
     "request lost": {"drop": "before"},
     "slow": {"delay": 40},
 }
-"""Ways in which the list of snapshots can fail."""
 
 
 async def create_volumes(system: System, *volumes: str) -> str:
@@ -46,10 +45,7 @@ async def create_snapshot(system: System, name: str, volume_name: str = "shop") 
 
 
 async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
-    """The volume's snapshots are on later pages, after those of another volume.
-
-    The operator sends no DELETE and names them. The deletion finishes when a person has deleted all of them.
-    """
+    """Another volume's snapshots fill the first pages. The DELETE waits until a person deletes those of `shop`."""
     async with running_system() as system:
         volume = await create_volumes(system, "other-volume")
         for number in range(4):

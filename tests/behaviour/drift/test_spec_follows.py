@@ -19,7 +19,7 @@ async def change_in_console_and_spec(system: System, kind: str, field: str, memb
     resource_id, since = await kinds.create_subject(system, kind), await last_call_number(system)
     await system.admin("POST", f"resources/{resource_id}", {"properties": {member: value}})
     await system.annotate(kind, kinds.name(kind), reconcile_at="now")  # triggers a read of the cloud
-    await system.until(lambda: kinds.has_ready_reason(system, kind, "ChangeRefused"))
+    await system.until(lambda: kinds.has_ready_reason(system, kind, "ChangeRefused"))  # the drift cannot be undone
     message = await subject_message(system, kind)
     assert "Set the spec to the cloud's value" in message
     assert [word for word in ("restore the old", "delete") if word in message.lower()] == []

@@ -3,6 +3,7 @@
 Runs and copies are numbered by their day in July 2026. `schedule()` is named `nightly` and keeps two copies. `stem` is
 the schedule's name in the names of its copies. Within `RESYNC_SECONDS` seconds, every object gets a pass.
 `reason_and_message` reads a schedule's Ready reason and status message. *Saved objects* are a backup of the cluster.
+`create_schedule` first creates the *source*: the volume or database that is copied.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.shop import resource_ids, until_all_ready
 from tests.support.system import running_system
 
-pytestmark = pytest.mark.kinds(*KINDS, "DBaaSBackup")
+pytestmark = pytest.mark.kinds(*KINDS, "DBaaSBackup")  # with `KINDS`, BackupSchedule and Snapshot are started
 
 
 async def has_no_resources(system, *of_kinds):
@@ -55,7 +56,7 @@ async def new_cluster(first):
 
 async def restore(system, *manifests, saved=()):
     """Follows the guide to restoring a cluster: allows the adoption, and applies manifests and saved objects."""
-    await system.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
+    await system.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")  # in any project
     await system.apply(*deepcopy(manifests))
     await apply_saved_objects(list(saved), system)
     await asyncio.sleep(90)
@@ -89,7 +90,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
         await run_on_july_days(first, 2, 3)
         saved = deepcopy(await first.objects())
         await run_on_july_days(first, 4)
-        await lose_cluster(first)  # suspends all its objects
+        await lose_cluster(first)  # suspends all its objects, and returns them as saved objects
         await databases.delete_in_console(first, "BlockStorage")
         await databases.delete_in_console(first, "DBaaS")
         backups, dumps = await resource_ids(first, "Backup"), await resource_ids(first, "DBaaSBackup")
@@ -114,6 +115,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
             assert await copy_names(second, "DBaaSBackup") == copy_names_of_days(3, 4, 6, 7, stem="dumps")
             assert backups | dumps < await resource_ids(first, "Backup") | await resource_ids(first, "DBaaSBackup")
             assert "of an earlier source" in (await reason_and_message(second, name="dumps"))[1]
+            # The cloud itself deletes a Backup 30 days later than the schedule's retention needs it.
             assert "deletes the first of these copies at 2026-08-05" in (await reason_and_message(second))[1]
 
 
@@ -305,7 +307,7 @@ async def test_deleting_a_namespace_deletes_the_copies_only_together_with_their_
             await asyncio.sleep(RESYNC_SECONDS)
             assert len(await resource_ids(system, "Backup")) == 1
             assert len(await resource_ids(system, "BlockStorage")) == 1
-            await system.annotate("BlockStorage", "shop", namespace="team", allow_delete="shop")
+            await system.annotate("BlockStorage", "shop", namespace="team", allow_delete="shop")  # a confirmation
         await system.until(lambda: has_no_resources(system, "BlockStorage"), within=900)
 
 
@@ -370,6 +372,7 @@ async def test_an_existing_volume_is_renamed_or_restored_although_its_source_bac
             await restore(
                 second, kinds.subject("Project"), cloud_object("BlockStorage", "data", spec, moved_from="shop"), lost
             )
+            # NotRestored: the cloud has no resource to adopt, and the policy `restore` forbids an empty new one.
             assert await ready_reasons(second, "BlockStorage") == {"data": "Available", "lost": "NotRestored"}
             assert (await second.status("BlockStorage", "data"))["resourceID"] == volume_id
 
@@ -389,7 +392,7 @@ async def test_a_renamed_schedule_takes_over_the_copies_of_the_old_schedule_only
         await run_on_july_days(system, 2)
         await rename_schedule(system, "nightly", "daily")
         await run_on_july_days(system, 3)
-        assert (await reason_and_message(system))[0] == "Moved"
+        assert (await reason_and_message(system))[0] == "Moved"  # the new schedule has taken over
         assert await schedule_labels(system) == dict.fromkeys(
             copy_names_of_days(3, stem="daily") + copy_names_of_days(2), "daily"
         )

@@ -2,7 +2,8 @@
 
 `resize` sets `resizePolicy: Replace` and a flavor, by default `NEW_FLAVOR`. `assert_only_server` asserts that the cloud
 has exactly one server, with the given flavor, and returns its ID. The last manifest of `stack()` is the server.
-Without a reason, `until_server_has_reason` waits for `Available`.
+Without a reason, `until_server_has_reason` waits for `Available`. With `ResizeBlocked`, a requested resize waits
+for an obstacle to end. With `ChangeRefused`, the flavors differ, but that does not count as a request to resize.
 """
 
 from __future__ import annotations
@@ -53,7 +54,7 @@ async def attach_volume_outside_spec(system: System) -> None:
 
 async def attach_hidden_volume(system: System) -> None:
     """Attaches a volume that the spec does not name, on a cloud that does not show a server's volumes."""
-    await system.set_quirks(serverLinks="null")
+    await system.set_quirks(serverLinks="null")  # the server's `linkedResources` is null
     await attach_volume_outside_spec(system)
 
 
@@ -115,7 +116,7 @@ async def test_a_linux_flavor_for_windows_or_a_missing_user_data_secret_blocks_t
         items = stack(flavorName=NEW_FLAVOR, userDataFrom={"secretKeyRef": {"name": "init", "key": "text"}})
         next(item for item in items if item["spec"].get("bootable"))["spec"]["image"] = "WS22-001_W2K22_1_0"  # Windows
         await system.apply(*items)
-        # "Iw==" is "#" in base64.
+        # USER_DATA is the type of Secrets with user data. "Iw==" is "#" in base64.
         secrets, secret = "/api/v1/namespaces/default/secrets", {"type": USER_DATA, "data": {"text": "Iw=="}}
         await system.kube.post(
             secrets, json={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, **secret}
@@ -228,7 +229,7 @@ async def test_a_server_of_the_go_operator_is_resized_only_by_a_later_edit() -> 
         ids = await create_orphaned_resources(system, *stack())
         system.net.cut(HOOKS)  # the webhooks are unreachable
         for item in stack(flavorName=NEW_FLAVOR, resizePolicy="Replace"):
-            await apply_go_object(system, ACTIVE, item, ids)  # as the Go operator left it
+            await apply_go_object(system, ACTIVE, item, ids)  # as the Go operator left it in the phase Active
         start_webhooks(system)
         assert (await until_server_has_reason(system, "ChangeRefused"))["resourceID"] == ids[SERVER]
         await resize(system, OLD_FLAVOR)
@@ -255,6 +256,7 @@ async def test_a_cluster_restored_from_before_the_resize_does_not_replace_the_se
             )
             for item in saved if source == "etcd" else ():  # hands the objects to the new installation
                 await other.annotate(item["kind"], item["metadata"]["name"], installation="this")
+            # Ambiguous: a resource may be this object's, but nothing proves it.
             await until_server_has_reason(other, "ChangeRefused" if source == "objects" else "Ambiguous")
             assert assert_only_server(system, NEW_FLAVOR) == new
 
@@ -276,7 +278,7 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
         # The exit codes are those without and with --detailed-exitcode, where 2 means changes.
         assert (result.data["problems"], exit_codes(result)) == ([], (0, 2))
         assert assert_only_server(system, OLD_FLAVOR) == old_id
-        await system.set_quirks(serverLinks="null", backLinks="null")  # the cloud hides what is attached
+        await system.set_quirks(serverLinks="null", backLinks="null")  # no resource shows what is attached to it
         assert (await plan_report(system, *items)).data["problems"] == []
         await system.delete("BlockStorage", "shop-data")
         await resize(system)

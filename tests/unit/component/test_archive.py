@@ -1,4 +1,4 @@
-"""Archives as tools write them, and hostile ones."""
+"""Archives as tools write them, and hostile ones. `unpack` returns the files by path, or an error message."""
 
 from __future__ import annotations
 
@@ -14,11 +14,10 @@ from hooks.component.archive import MIB, unpack
 from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
 from tests.support.artifacts import pack, tar_entry
 
-VALID_ARCHIVE = pack({"a": "1", "b": "2"})
+VALID_ARCHIVE = pack({"a": "1", "b": "2"})  # a gzipped tar archive of these files
 UNCOMPRESSED = gzip.decompress(VALID_ARCHIVE)
 CHART = {"c/Chart.yaml": "name: c"}
 ZEROS = gzip.compress(bytes(MIB)) * 400
-"""400 MiB of zeros, compressed."""
 
 
 def header(content=b"", **fields):

@@ -12,7 +12,7 @@ A, B = {"name": "a", "v": 1}, {"name": "b", "v": 2}  # list items, which the dif
 
 
 def redactor_with_secrets() -> Redactor:
-    found = Redactor()
+    found = Redactor()  # hides the values of each Secret that `learn` has registered
     found.learn(secret("s", word="sesame", pin="42", long="correct-horse-battery-staple", pem="AAAA1\nBBBB2\n"))
     return found
 
@@ -39,7 +39,7 @@ def test_each_change_becomes_a_line_of_the_diff(old, new, lines):
     )
 
 
-def test_a_secret_shows_only_its_keys():
+def test_a_secret_shows_only_its_keys():  # LAST_APPLIED is kubectl's annotation last-applied-configuration
     old = secret("s", a="1", b="2") | {"metadata": {"annotations": {LAST_APPLIED: "a copy"}}}
     lines = diff_lines(old, secret("s", a="3", c="4"), Redactor())
     assert list(lines) == ["~ data.a: (hidden)", "- data.b: (hidden)", "+ data.c: (hidden)"]

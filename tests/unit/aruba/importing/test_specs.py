@@ -1,4 +1,8 @@
-"""Specs of imported resources: allowed values, references by name, and values from related resources."""
+"""Specs of imported resources: allowed values, references by name, and values from related resources.
+
+`shop()` returns the cloud resources of a small project by ID: p1 is the project, c1 the server, b1 its boot volume, and
+so on. `import_shop_with` adds or replaces resources. `RULE`, `BOOT` and `SERVER` are the properties of r1, b1 and c1.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +36,7 @@ def test_a_whole_project_is_imported():
     result = import_resources(shop())
     assert result.skipped == ()
     assert set(manifests(result)) == set(shop())  # both are dicts by resource ID
-    assert imported_spec(result, "c1") == {  # c1 is the ID of the server in `shop()`, a small project
+    assert imported_spec(result, "c1") == {
         "region": "ITBG-Bergamo",
         "projectReference": ref("project-p1"),
         "zone": "ITBG-2",
@@ -67,8 +71,7 @@ def test_annotations_have_the_id_and_the_cloud_name_if_it_differs():
     assert result["k1"]["metadata"]["annotations"] == {"arubacloud.com/resource-id": "k1"}
 
 
-# The properties that the cloud shows, and the fields of the imported spec.
-PROTOCOL_AND_PORT_CASES = [
+PROTOCOL_AND_PORT_CASES = [  # the properties that the cloud shows, and the fields of the imported spec
     ({"protocol": "ANY", "port": None}, {"protocol": "ALL"}),
     ({"protocol": "any"}, {"protocol": "ALL"}),
     ({"protocol": "ICMP", "port": None}, {"protocol": "ICMP"}),
@@ -162,4 +165,4 @@ def test_a_server_without_an_address_and_data_volumes():
 
 
 def test_the_paths_of_these_tests_match_the_kinds():
-    assert all(CATALOG[kind].collection.has(path) for kind, path in PATHS.items())
+    assert all(CATALOG[kind].collection.has(path) for kind, path in PATHS.items())  # PATHS: each kind's collection
