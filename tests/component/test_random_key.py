@@ -221,21 +221,30 @@ async def test_a_checksum_of_a_stable_password_and_a_setting_changes_without_a_c
         await user.until_ready(revision=revision)
 
 
-def looked_up_passwords(*names: str) -> str:
+def looked_up_passwords(*names: str, value: str = "randAlpha 9") -> str:
     """Each user keeps the password that a lookup finds, so only a new user calls the random function."""
     found = '{{ $data := (lookup "v1" "Secret" "default" "db").data | default dict }}'
-    entry = "  {{ . }}: {{ if hasKey $data . }}{{ get $data . }}{{ else }}{{ randAlpha 9 | b64enc }}{{ end }}"
+    entry = "  {{ . }}: {{ if hasKey $data . }}{{ get $data . }}{{ else }}{{ " + value + " | b64enc }}{{ end }}"
     users = " ".join(f'"{name}"' for name in names)
     return secret_with(found, "data:", f"{{{{- range list {users} }}}}", entry, "{{- end }}")
+
+
+async def test_each_new_user_gets_another_password_than_those_that_a_lookup_keeps(user) -> None:
+    names, before = ("word", "guest", "vendor"), {}
+    for count in (1, 2, 3):
+        await user.install_files(chart(db=looked_up_passwords(*names[:count])), as_revision=count)
+        data = (await user.live("Secret", "db"))["data"]
+        assert len(set(data.values())) == count
+        assert before.items() < (before := data).items()
 
 
 @pytest.mark.parametrize(
     ("old", "new"),
     [
-        (looked_up_passwords("word"), looked_up_passwords("word", "guest")),
+        tuple(looked_up_passwords(*names, value="randAlpha 9 | sha256sum") for names in (["word"], ["word", "guest"])),
         (passwords_template("word"), passwords_template("guest")),
     ],
-    ids=["beside the old user", "in place of the old user"],
+    ids=["transformed, beside the old user", "in place of the old user"],
 )
 async def test_an_upgrade_does_not_give_a_new_user_the_password_of_another(user, old, new) -> None:
     await user.install_files(chart(db=old))

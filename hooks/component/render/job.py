@@ -22,6 +22,7 @@ UNAVAILABLE = "Unavailable"
 TRACE_FILE = "place"
 IN_KUSTOMIZE = "kustomize"
 """Written to `TRACE_FILE` while kustomize runs."""
+Redrawn = tuple[tuple[str, str], ...]
 
 
 class RenderJob(NamedTuple):
@@ -86,6 +87,8 @@ class RenderJob(NamedTuple):
     """Replaces the version of the chart, as long as only its build metadata differs."""
     chart_digest: str = ""
     """Replaces the build metadata of every version."""
+    redrawn: Redrawn = ()
+    """Results of random functions that are in use elsewhere, each with the text from which its substitute follows."""
 
 
 def health_check_job(checks: Checks, component_namespace: str) -> RenderJob:

@@ -1,4 +1,4 @@
-"""Stops an upgrade that would change a generated password, or give it to another account, with the same seed.
+"""Keeps an upgrade from changing a generated password, or from giving it to another account, with the same seed.
 
 A random value follows from the position of its call. So a new key, another entry in a loop, or a call that a `lookup`
 makes unnecessary shifts the later values.
@@ -10,11 +10,13 @@ import re
 from base64 import b64decode, b64encode
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
+from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
@@ -23,7 +25,8 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
-from hooks.component.model.status import Key
+from hooks.component.model.status import Key, OperationType
+from hooks.component.render.job import Redrawn
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET
 from hooks.kube.dynamic import ClusterClient
 
@@ -42,31 +45,61 @@ Place = tuple[Key, str]
 """An object, and a key of its data."""
 
 
-async def check_passwords_unchanged(
+class Reuse(NamedTuple):
+    """A generated value that `place` would get, although the live key `source` has it."""
+
+    place: Place
+    source: Place
+    value: bytes
+    is_looked_up: bool
+    """The source keeps the value through a `lookup`, so its own call no longer runs, or no longer counts."""
+
+
+async def protect_passwords(
     component: Component,
-    desired: Mapping[Key, Dependent],
-    random_values: Iterable[str],
+    desired: Desired,
     render_reseeded: RenderReseeded,
+    render_redrawn: Callable[[Redrawn], Awaitable[Desired | Fault | KubeFailure]],
     client: ClusterClient,
     deadline: Deadline,
-) -> Fault | KubeFailure | None:
-    """Refuses both kinds of change until one confirmation allows them. `render_reseeded` renders with another seed."""
-    results = [text.encode() for text in random_values if len(text) >= MIN_PASSWORD_LENGTH]
-    changes = await _find_replaced(component, desired, results, render_reseeded, client, deadline)
+) -> Desired | Fault | KubeFailure:
+    """Draws another value where a lookup has kept the first one. Any other change or reuse needs a confirmation."""
+    reuses = await _find_reused(component, desired, render_reseeded, client, deadline)
+    if isinstance(reuses, KubeFailure):
+        return reuses
+    results = _results(desired)
+    avoidable = [reuse for reuse in reuses if reuse.is_looked_up and reuse.value in results]
+    if avoidable:
+        redrawn = await render_redrawn(tuple((reuse.value.decode(), _describe(reuse.place)) for reuse in avoidable))
+        if not isinstance(redrawn, Desired):
+            return redrawn
+        desired, renewed_places = redrawn, {reuse.place for reuse in avoidable}
+        reuses = [reuse for reuse in reuses if reuse.place not in renewed_places]
+    changes = await _find_replaced(component, desired.objects, _results(desired), render_reseeded, client, deadline)
     if isinstance(changes, KubeFailure):
         return changes
-    cause = f"the upgrade would generate another value for {list_first(list(changes))}" if changes else ""
-    if not changes:
-        changes = await _find_reused(component, desired, results, render_reseeded, client, deadline)
-        if isinstance(changes, KubeFailure):
-            return changes
-        cause = f"the upgrade would use a generated value again, for {list_first(list(changes))}" if changes else ""
+    change = "generate another value for" if changes else "use a generated value again, for"
+    changes = changes or {
+        f"{_describe(place)} (as in {_describe(source)})": desired.objects[place[0]].digest
+        for place, source, *_ in reuses
+    }
     confirmation = Confirmation("new-passwords", sorted(changes.items()))
     if not changes or confirmation.is_given(component):
-        return None
-    cause += ", because a call of a random function is new, has moved, or is in a changed text of tpl"
+        return desired
+    cause = (
+        f"the upgrade would {change} {list_first(list(changes))}, because a call of a random function is new, has "
+        "moved, or is in a changed text of tpl"
+    )
     keep = component.advisor.for_component(remedies.PASS_VALUES)
     return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
+
+
+def _results(desired: Desired) -> list[bytes]:
+    return sorted(text.encode() for text in desired.rendered.random_values if len(text) >= MIN_PASSWORD_LENGTH)
+
+
+def _describe(place: Place) -> str:
+    return f"{place[1]} in {place[0]}"
 
 
 async def _find_replaced(
@@ -102,26 +135,28 @@ async def _find_replaced(
 
 
 async def _find_reused(
-    component: Component,
-    desired: Mapping[Key, Dependent],
-    results: Sequence[bytes],
-    render_reseeded: RenderReseeded,
-    client: ClusterClient,
-    deadline: Deadline,
-) -> dict[str, str] | KubeFailure:
-    """Describes the keys of Secrets that would get the generated value of another key, each with its version.
+    component: Component, desired: Desired, render_reseeded: RenderReseeded, client: ClusterClient, deadline: Deadline
+) -> list[Reuse] | KubeFailure:
+    """Finds the keys of Secrets that would get the generated value of another key.
 
     A chart may put one value in several places. Then all of them change with the seed. A renamed Secret keeps its keys.
     """
+    objects, results = desired.objects, _results(desired)
     digests = {item.key: item.digest for item in component.status.inventory if _is_secret(item.key)}
-    wanted = _secret_texts({key: holder.body for key, holder in desired.items()})
-    edited = {place: text for place, text in wanted.items() if desired[place[0]].digest != digests.get(place[0])}
-    unique = [value for value in results if len(value) >= MIN_UNIQUE_LENGTH]
-    written = [(place, value) for place, text in edited.items() for value in unique if value in text]
-    found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in digests if written)
+    wanted = _secret_texts(objects)
+    edited = {place: text for place, text in wanted.items() if objects[place[0]].digest != digests.get(place[0])}
+    # The whole text counts too, because a template may have transformed the result.
+    written = [
+        (place, value) for place, text in edited.items() for value in dict.fromkeys((*results, text)) if value in text
+    ]
+    written = [(place, value) for place, value in written if results and len(value) >= MIN_UNIQUE_LENGTH]
+    is_restored = not component.status.inventory and desired.operation.type is not OperationType.INSTALL
+    keys = [key for key in (objects if is_restored else digests) if written and _is_secret(key)]
+    found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
     if isinstance(found, KubeFailure):
         return found
-    live, changes = _secret_texts({Key.of(obj): obj for obj in found if obj}), {}
+    live = {(Key.of(obj), name): text for obj in found if obj for name, text in _contents(obj).items()}
+    reuses = []
     for place, value in written:
         sources = [source for source, text in live.items() if value in text]
         if not sources or place in sources:
@@ -129,22 +164,20 @@ async def _find_reused(
         if remaining := [source for source in sources if value in wanted.get(source, b"")]:
             if isinstance(probe := await render_reseeded(), KubeFailure):
                 return probe
-            reseeded = _secret_texts({key: holder.body for key, holder in probe.items()})
-            is_looked_up = all(value in reseeded.get(source, b"") for source in remaining)
-            is_reused = is_looked_up and value not in reseeded.get(place, b"")
-        else:
-            is_reused = all(name != place[1] for _, name in sources)
-        if is_reused:
-            changes[f"{place[1]} in {place[0]} (as in {sources[0][1]} of {sources[0][0]})"] = desired[place[0]].digest
-    return changes
+            reseeded = _secret_texts(probe)
+            if value not in reseeded.get(place, b"") and all(value in reseeded.get(one, b"") for one in remaining):
+                reuses.append(Reuse(place, remaining[0], value, is_looked_up=True))
+        elif value in results and all(name != place[1] for _, name in sources):
+            reuses.append(Reuse(place, sources[0], value, is_looked_up=False))
+    return reuses
 
 
 def _is_secret(key: Key) -> bool:
     return key[:2] == (SECRET.group, SECRET.kind)
 
 
-def _secret_texts(objects: Mapping[Key, Raw]) -> dict[Place, bytes]:
-    secrets = ((key, obj) for key, obj in objects.items() if _is_secret(key))
+def _secret_texts(objects: Mapping[Key, Dependent]) -> dict[Place, bytes]:
+    secrets = ((key, obj.body) for key, obj in objects.items() if _is_secret(key))
     return {(key, name): text for key, obj in secrets for name, text in _contents(obj).items()}
 
 

@@ -187,8 +187,9 @@ async def _render_source(
     raw, now = component.raw, ports.clock.now()
     # The other renders must not displace the real one from the cache.
     cache_key = component.uid + "/other" * (read_seed is probe_seed) + "/hidden" * (is_hidden is not None)
+    cache_key += "/redrawn" * bool(inputs.redrawn)
     try:
-        job = build_job(raw, source.files, secrets, now)
+        job = build_job(raw, source.files, secrets, now)._replace(redrawn=inputs.redrawn)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
         access = target, ports, deadline, read_seed, component.redactor
         resolver = QueryResolver(raw, source.files, *access, owner, release, is_hidden)

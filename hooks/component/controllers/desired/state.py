@@ -10,7 +10,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import ReadSeed
-from hooks.component.controllers.desired.passwords import check_passwords_unchanged
+from hooks.component.controllers.desired.passwords import protect_passwords
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.render_guards import (
     check_complete,
@@ -34,6 +34,7 @@ from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import Key, Operation, OperationType
 from hooks.component.render.files import files_below, resolve_path
+from hooks.component.render.job import Redrawn
 from hooks.component.render.process import RenderResult
 
 Render = Callable[[Operation | None, ReadSeed], Awaitable[Desired | Fault | KubeFailure]]
@@ -48,12 +49,14 @@ async def render_desired(
     attempt = Attempt(inputs.digest, inputs.source.status)
     status = stored_status | attempt_fields(stored_status, attempt, ports.clock.now())
 
-    async def render(continued: Operation | None, seed: ReadSeed) -> Desired | Fault | KubeFailure:
+    async def render(
+        continued: Operation | None, seed: ReadSeed, redrawn: Redrawn = ()
+    ) -> Desired | Fault | KubeFailure:
         """Renders once. `continued` is an operation that continues even if the values or files have changed."""
         digest_field = {"processingDigest": inputs.digest}
         extra = {"operation": continued.model_dump(mode="json") | digest_field} if continued else {}
         for_templates = component._replace(raw=component.raw | {"status": status | extra})
-        return await render_and_validate(for_templates, inputs, target, ports, deadline, seed)
+        return await render_and_validate(for_templates, inputs._replace(redrawn=redrawn), target, ports, deadline, seed)
 
     last = last_operation(component.status)
     if last is None:
@@ -74,9 +77,11 @@ async def render_desired(
     if lacks_fingerprint and find_unknown_seed_objects(component, _password_holders(desired)):
         desired = await _preserve_passwords(component, desired, render, seed, target, deadline)
     elif seed.fingerprint == seed.expected_fingerprint:
-        values, reseed = desired.rendered.random_values, partial(_render_reseeded, render, desired.operation)
-        refusal = await check_passwords_unchanged(component, desired.objects, values, reseed, target.client, deadline)
-        desired = refusal or desired
+        reseed, redraw = (
+            partial(_render_reseeded, render, desired.operation),
+            partial(render, desired.operation, seed.read),
+        )
+        desired = await protect_passwords(component, desired, reseed, redraw, target.client, deadline)
     return desired._replace(seed_fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
 
 

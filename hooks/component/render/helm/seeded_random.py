@@ -89,19 +89,24 @@ class RandomFunctions:
             self._calls[call] += 1
         call = f"{call} {self._calls[call]}"
         message = f"{call} renewal {self._job.renewal}" if call in self._job.renewed else call
-        stream = RandomStream(hmac.digest(self._context.ask("seed"), message.encode(), "sha256"))
+        stream = self._stream(message)
         if name.startswith(("rand", "uuid")):
-            return self._recording(call, partial(_SIMPLE_FUNCTIONS[name], stream))
+            return self._recording(call, _SIMPLE_FUNCTIONS[name], stream)
         if name in _SIMPLE_FUNCTIONS:
             return partial(_SIMPLE_FUNCTIONS[name], stream)
         from hooks.component.render.helm.certificates import CertificateIssuer  # noqa: PLC0415 - as above
 
         return CertificateIssuer(stream, self._job, self._context).functions()[name]
 
-    def _recording(self, call: str, function: Callable[..., Any]) -> Callable[..., Any]:
-        @wraps(function)
+    def _stream(self, message: str) -> RandomStream:
+        return RandomStream(hmac.digest(self._context.ask("seed"), message.encode(), "sha256"))
+
+    def _recording(self, call: str, function: Callable[..., Any], stream: RandomStream) -> Callable[..., Any]:
+        @wraps(partial(function, stream))
         def record(*arguments: Any) -> Any:
-            result = function(*arguments)
+            result = function(stream, *arguments)
+            if purpose := dict(self._job.redrawn).get(str(result)):
+                result = function(self._stream(f"{call} for {purpose}"), *arguments)
             self._context.random_results[call] = str(result)
             return result
 
