@@ -34,10 +34,10 @@ def is_rule_write(scope: Any) -> bool:
     return scope["method"] != "GET" and "securityrules" in scope["path"].lower()
 
 
-def refusal(status: int, field: str = "") -> Object:
+def refusal(status: int, field: str = "", title: str = "Refused") -> Object:
     """Returns the `then` of a fault rule that rejects a request, with an error for `field` if that is given."""
     errors = [{"field": field, "message": "no"}] if field else []
-    return {"status": status, "body": {"title": "Refused", "status": status, "errors": errors}}
+    return {"status": status, "body": {"title": title, "status": status, "errors": errors}}
 
 
 @asynccontextmanager
@@ -217,7 +217,9 @@ async def targets(system: System) -> list[str]:
 
 
 # With `oneRulePerPort`, the cloud refuses a second rule with the same direction, protocol and port in a group.
-@pytest.mark.parametrize("then", [None, refusal(409), refusal(400)], ids=["field", "conflict", "no field"])
+@pytest.mark.parametrize(
+    "then", [None, refusal(409), refusal(400, title="The rule already exists")], ids=["field", "conflict", "no field"]
+)
 async def test_the_old_rule_is_deleted_first_if_its_port_blocks_the_new_rule(then: Object | None) -> None:
     async with running_rule(deleted_first=1, oneRulePerPort=True, uniqueNames=True) as (system, old_id):
         await system.inject_faults(*([{"match": RULE_CREATES, "then": then}] if then else []))
@@ -257,15 +259,17 @@ async def test_after_the_old_rule_is_deleted_the_create_is_retried_each_minute_a
         ({"target": NARROW_TARGET}, refusal(403)),
         ({"target": NARROW_TARGET}, refusal(400, field="Target.Value")),
         ({"port": 443}, refusal(400, field="Port")),
+        ({"target": NARROW_TARGET}, refusal(400, title="Quota exceeded")),
     ],
-    ids=["billing", "busy", "forbidden", "invalid target", "another port"],
+    ids=["billing", "busy", "forbidden", "invalid target", "another port", "quota"],
 )
 async def test_a_create_refused_without_a_port_conflict_keeps_the_old_rule(spec: Object, then: Object) -> None:
     async with running_rule(oneRulePerPort=True) as (system, old_id):
         await system.inject_faults({"match": RULE_CREATES, "then": then})
         await edit(system, **spec)
         await asyncio.sleep(420)  # longer than the five minutes after which the old rule could be deleted first
-        assert f"has not deleted the replaced resource {old_id}" in (await system.status(*RULE))["message"]
+        assert f"replaced resource {old_id}" in (await system.status(*RULE))["message"]
+        assert await targets(system) == ["0.0.0.0/0"]
 
 
 async def test_the_old_rule_is_deleted_first_only_after_consecutive_conflicts_in_a_ready_group() -> None:

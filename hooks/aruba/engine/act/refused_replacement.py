@@ -7,8 +7,8 @@ replaced resources have the values in `Replace.unique`. An object waits for the 
 unless they wait in a circle (protocol §16.2).
 
 Another refusal, an edit or a reference that is not ready restarts the time until an obstacle is deleted. A refusal that
-names another member, such as the target, deletes nothing. After the DELETE, the create is repeated at least every
-minute.
+names another member, such as the target, deletes nothing. Nor does one without a member, unless its text suggests a
+duplicate. After the DELETE, the create is repeated at least every minute.
 """
 
 import re
@@ -41,6 +41,7 @@ DELETE_FIRST_AFTER = timedelta(minutes=2)
 DELETE_FIRST_IF_UNCLEAR_AFTER = timedelta(minutes=5)
 """The same for a refusal that names no field, which is also how the cloud says that something is not ready."""
 _MENTIONS_NAME = re.compile(r"\bname\b", re.IGNORECASE)
+_MENTIONS_DUPLICATE = re.compile(r"\b(name|port|already|duplicate|conflict|overlap)", re.IGNORECASE)
 
 
 class RefusedReplacement:
@@ -79,6 +80,11 @@ class RefusedReplacement:
             return self._name_missing_members(own)
         if obstacle.own is None or (self._records[obstacle.own.id.lower()].deleted_at and obstacle.own not in ready):
             return self._explain(f"{obstacle.text}, so the operator waits until it is deleted")
+        if grace_period == DELETE_FIRST_IF_UNCLEAR_AFTER and not _MENTIONS_DUPLICATE.search(refusal.text):
+            advice = (
+                f"{obstacle.text}, but the cloud does not say that it is in the way. If it is, delete it in the cloud"
+            )
+            return refusal._replace(advice=advice)
         return await self._delete_when_due(obstacle.text, obstacle.own, grace_period)
 
     def _name_missing_members(self, own: list[Live]) -> Failure:

@@ -86,7 +86,7 @@ def with_replacement_note(assessment: Assessment, report: PassReport) -> PassRep
     if assessment.observation.ready is not None or old.id in report.message:
         return report
     note = f"The operator has not deleted the replaced resource {old.id}"
-    if assessment.deleted_first is not None:
+    if old.deleted_at is not None:
         note = f"The replaced resource {old.id} may be deleted already. To get its values back, revert the edit"
     return report._replace(message=f"{report.message}. {note}")
 
