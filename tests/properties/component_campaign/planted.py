@@ -85,7 +85,7 @@ TRANSITION_FAULTS = {
     ),
     "an object that its own lookup finds is pruned": PlantedFault(
         "component.controllers.desired.own_objects:_with_created_once",
-        wrong_result(lambda _, __, rendered, *___: rendered),
+        wrong_result(lambda _result, _component, _owner, rendered, *_: rendered),
         seed=105,
         finding="only a lookup has removed it",
     ),
