@@ -30,7 +30,7 @@ from hooks.kube.transport import JSON
 COPIED_STATUS_FIELDS = frozenset({"origin", "account", "installation", "appliedSpec", "defaultedFields"})
 COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
 RESUME_TIMEOUT = 10.0
-"""Seconds to wait for the end of the suspension. It lasts if the user has suspended the object or its Namespace."""
+"""Seconds to wait until the new object resumes. It does not resume if the user has suspended it or its Namespace."""
 
 
 async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
@@ -76,7 +76,7 @@ async def _copy_status(
         )
         if isinstance(response, KubeFailure) and response.permanent:
             return False
-        if live.suspended:  # such a pass confirms no request
+        if live.suspended:  # a suspended object does not acknowledge `reconcile-at`
             await objects.cluster.clock.sleep(1)
         else:
             await objects.annotate(new, objects.reconcile_annotation(new.key))

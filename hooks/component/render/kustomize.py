@@ -112,7 +112,7 @@ def apply_post_build(objects: list[dict[str, Any]], changes: dict[str, Any], tra
     if not changes or not objects:
         return objects
     _write_trace(trace)
-    # Kustomize refuses two objects of one name, such as a Helm hook and an ordinary object. Each takes a turn instead.
+    # Kustomize refuses two objects with one name, such as a Helm hook and an ordinary object, so each gets its own run.
     by_name: dict[tuple[str, ...], list[dict[str, Any]]] = {}
     for obj in objects:
         api_version, kind, namespace, name = _identity(obj)

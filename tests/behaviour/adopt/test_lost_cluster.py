@@ -129,7 +129,7 @@ async def test_a_restored_connection_secret_is_taken_over():
 @pytest.mark.parametrize("source", SOURCES)
 @pytest.mark.sample(1)
 async def test_a_renamed_volume_comes_back_with_its_backup(source):
-    """The resource in the cloud still has the volume's old name, and so does the reference of the Backup."""
+    """The cloud resource and the Backup's reference both still use the volume's old name."""
     async with running_system() as first:
         await apply_and_wait(first, PROJECT, *volume_and_backup())
         manifests = [PROJECT, renamed(VOLUME, "files", moved_from="shop"), BACKUP]

@@ -1,4 +1,4 @@
-"""Tests that while the deletion of a volume or database waits, so does the deletion of its backups.
+"""Tests that backups are not deleted while the deletion of their volume or database waits.
 
 A *copy* is a backup or a snapshot, and its *source* is the volume or database from which it was made.
 """

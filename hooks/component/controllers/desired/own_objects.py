@@ -95,7 +95,7 @@ async def _with_created_once(
 
 
 def _refuse_pruning(component: Component, rendered: RenderResult, required: Container[Key]) -> RenderResult:
-    """Stops a render that omits objects without which it fails, unless it looks up their future successor."""
+    """Refuses to prune objects that the templates require, unless the templates also look up an object that is new."""
     inventory, lookups = component.status.inventory, _lookups(rendered)
     applied = {item.key for item in inventory if item.lastAppliedAt}
     keys = (set(_possible_keys(manifest, component)) for manifest in _without_hooks(rendered))

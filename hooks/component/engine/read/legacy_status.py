@@ -98,7 +98,7 @@ def convert_hook_records(
     found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
     migrated = not last.digest  # then a patch can have given a hook any policy
     needed = (item for item in found if item.is_needed)
-    # An object with data that a new chart has turned into a hook would otherwise be pruned.
+    # A PVC that a new chart has turned into a hook would otherwise be pruned.
     kept = (item for item in needed if migrated or item.reconcilePolicy in _HOOK_POLICIES or item.kind == PVCS.kind)
     return [_convert_hook_record(item, last) for item in kept]
 
