@@ -20,6 +20,7 @@ from tests.support.component.runs import (
     with_ttl,
 )
 from tests.support.component.scenarios_protection import live_uid
+from tests.support.component.scenarios_transitions import stateful_set
 from tests.support.component.user import config_map, crd_manifest
 from tests.support.faults import inject
 from tests.support.rendering import chart, config_map_template
@@ -136,12 +137,17 @@ async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
     assert len(await user.list_secrets()) == 1  # only the Secret `key`
 
 
-async def test_an_object_that_becomes_a_hook_is_not_pruned(user) -> None:
-    await user.install_files(chart(claim=PVC, a=config_map("a")))
-    before = await live_uid(user, "PersistentVolumeClaim", "data")
-    await user.deploy_files(chart(claim=with_helm_annotations(PVC, hook=INSTALL_AND_UPGRADE), a=config_map("a")))
+@pytest.mark.parametrize(
+    ("kind", "text"),
+    [("PersistentVolumeClaim", PVC), ("StatefulSet", stateful_set("data"))],
+    ids=["PVC", "StatefulSet"],
+)
+async def test_an_object_with_data_that_becomes_a_hook_is_not_pruned(user, kind, text) -> None:
+    await user.install_files(chart(data=text, a=config_map("a")))
+    before = await live_uid(user, kind, "data")
+    await user.deploy_files(chart(data=with_helm_annotations(text, hook=INSTALL_AND_UPGRADE), a=config_map("a")))
     await user.until_ready(revision=2)
-    assert await live_uid(user, "PersistentVolumeClaim", "data") == before
+    assert await live_uid(user, kind, "data") == before
 
 
 async def test_a_hook_guarded_by_a_lookup_runs_although_an_earlier_hook_creates_the_secret(user, runs) -> None:

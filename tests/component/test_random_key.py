@@ -183,8 +183,12 @@ ENCODED_PASSWORD = "  word: {{ randAlpha 9 | b64enc }}"
             secret_with("stringData:", *(f"  {key}: a{{{{ randAlpha 20 | sha256sum }}}}" for key in keys))
             for keys in (["word"], ["analytics", "word"])
         ),
+        (
+            secret_with("stringData:", "  word: password={{ randAlpha 9 }}"),
+            secret_with("stringData:", "  a: {{ randAlpha 5 }}", "  word: password = {{ randAlpha 9 }}"),
+        ),
     ],
-    ids=["new entry", "removed entry", "new call of randAlpha", "inside a changed text of tpl", "hashed value"],
+    ids=["new entry", "removed entry", "new call", "inside a changed text of tpl", "hashed value", "changed label"],
 )
 async def test_an_upgrade_that_would_change_a_generated_password_needs_a_confirmation(user, old, new) -> None:
     await user.install(old)
@@ -203,6 +207,22 @@ async def test_a_config_map_needs_a_confirmation_to_change_a_generated_value_but
     await user.until_ready(revision=2)
     await user.deploy(config_map("a", text="log=debug id={{ randAlpha 10 }}"))
     await user.until_status("Error", "would generate another value for text in ConfigMap default/a")
+
+
+async def test_a_second_line_with_the_same_label_needs_no_confirmation(user) -> None:
+    for count in (1, 2):
+        await user.deploy(secret_with("stringData:", "  word: |", *["    key={{ randAlpha 9 }}"] * count))
+        await user.until_ready(revision=count)
+
+
+async def test_a_chart_that_fails_with_other_random_values_does_not_change_a_hashed_password(user) -> None:
+    """The guard renders with another seed to find transformed values. Here, only the real seed passes the check."""
+    first, hashed = "  first: {{ $first := randAlpha 9 }}{{ $first }}", "  word: a{{ randAlpha 20 | sha256sum }}"
+    await user.install(secret_with("stringData:", first, hashed))
+    expected = (await user.live("Secret", "db"))["data"]["first"]
+    check = f'{{{{ if ne (b64enc $first) "{expected}" }}}}{{{{ fail "unexpected value" }}}}{{{{ end }}}}'
+    await user.deploy(secret_with("stringData:", first, check, "  a: {{ randAlpha 5 }}", hashed))
+    await user.until_status("Error", "would generate another value for word in Secret default/db")
 
 
 async def test_a_hash_or_certificate_follows_its_arguments_without_a_confirmation(user) -> None:

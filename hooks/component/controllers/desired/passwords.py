@@ -22,7 +22,7 @@ from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model import remedies
+from hooks.component.model import kinds, remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
 from hooks.component.model.status import Key, OperationType
@@ -41,6 +41,7 @@ PASSWORD_HOLDERS = {(resource.group, resource.kind): resource for resource in (S
 MIN_UNIQUE_LENGTH = 8
 """A random value of this length does not stand in a second place by chance."""
 RenderReseeded = Callable[[], Awaitable[Mapping[Key, Dependent] | KubeFailure]]
+"""Renders with another seed. If the templates fail, there are no objects, and every value counts as generated."""
 Place = tuple[Key, str]
 """An object, and a key of its data."""
 
@@ -112,7 +113,7 @@ async def _find_replaced(
 ) -> dict[str, str] | KubeFailure:
     """Describes the keys of Secrets and ConfigMaps that would get another generated value, each with its version."""
     # If the manifests show every result, all else that depends on the seed, such as a checksum, only follows them.
-    reseeded: Mapping[Key, Dependent] | KubeFailure | None = {} if _are_all_shown(results, desired) else None
+    reseeded: Mapping[Key, Dependent] | KubeFailure | None = desired if _are_all_shown(results, desired) else None
     results = [*results, *map(b64encode, results)]
     changes: dict[str, str] = {}
     for item in component.status.inventory:
@@ -128,7 +129,7 @@ async def _find_replaced(
                 continue
             if isinstance(reseeded := await render_reseeded() if reseeded is None else reseeded, KubeFailure):
                 return reseeded
-            other = _contents(reseeded[item.key].body).get(name, new) if item.key in reseeded else new
+            other = _contents(reseeded[item.key].body).get(name, b"") if item.key in reseeded else b""
             if any(_replaces_value(old, new, value) for value in (*results, *_derived_words(new, other))):
                 changes[f"{name} in {item.key}"] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
     return changes
@@ -157,23 +158,25 @@ async def _find_reused(
         return found
     live = {(Key.of(obj), name): text for obj in found if obj for name, text in _contents(obj).items()}
     reuses = []
+    probe: Mapping[Key, Dependent] | KubeFailure | None = None
     for place, value in written:
         sources = [source for source, text in live.items() if value in text]
         if not sources or place in sources:
             continue
         if remaining := [source for source in sources if value in wanted.get(source, b"")]:
-            if isinstance(probe := await render_reseeded(), KubeFailure):
+            if isinstance(probe := await render_reseeded() if probe is None else probe, KubeFailure):
                 return probe
             reseeded = _secret_texts(probe)
-            if value not in reseeded.get(place, b"") and all(value in reseeded.get(one, b"") for one in remaining):
-                reuses.append(Reuse(place, remaining[0], value, is_looked_up=True))
+            is_kept = all(value in reseeded.get(source, b"") for source in remaining)
+            if value not in reseeded.get(place, b"") and (is_kept or not reseeded):
+                reuses.append(Reuse(place, remaining[0], value, is_looked_up=is_kept))
         elif value in results and all(name != place[1] for _, name in sources):
             reuses.append(Reuse(place, sources[0], value, is_looked_up=False))
     return reuses
 
 
 def _is_secret(key: Key) -> bool:
-    return key[:2] == (SECRET.group, SECRET.kind)
+    return key[:2] == kinds.SECRET
 
 
 def _secret_texts(objects: Mapping[Key, Dependent]) -> dict[Place, bytes]:
@@ -193,10 +196,19 @@ def _derived_words(text: bytes, reseeded: bytes) -> set[bytes]:
 
 
 def _replaces_value(old: bytes, new: bytes, generated: bytes) -> bool:
-    """Whether the generated value follows a label in `new`, such as `password=`, that has another value in `old`."""
+    """Whether the generated value in `new` takes the place of another value in `old`.
+
+    It does if it follows a label, such as `password=`, that had another value. The label may have changed too, so a new
+    value also replaces a word of its length that is gone.
+    """
     before, found, _ = new.partition(generated)
     label = before.rpartition(b"\n")[2][-LABEL_LENGTH:]
-    return bool(found and old) and label in old and label + generated not in old
+    if not found or set(old.splitlines()) <= set(new.splitlines()):
+        return False
+    if label in old:
+        return label + generated not in old
+    lost_words = set(_WORD.findall(old)) - set(_WORD.findall(new))
+    return generated not in old and any(len(word) == len(generated) for word in lost_words)
 
 
 def _contents(obj: Raw) -> dict[str, bytes]:

@@ -11,8 +11,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
 from hooks.component.engine.read.digest import ONCE_DIGEST, component_digest
 from hooks.component.engine.read.sap_digest import sap_digest
+from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.policies import ReconcilePolicy
-from hooks.component.model.resources import PVCS
 from hooks.component.model.status import (
     HookResult,
     HookRun,
@@ -98,8 +98,8 @@ def convert_hook_records(
     found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
     migrated = not last.digest  # then a patch can have given a hook any policy
     needed = (item for item in found if item.is_needed)
-    # A PVC that a new chart has turned into a hook would otherwise be pruned.
-    kept = (item for item in needed if migrated or item.reconcilePolicy in _HOOK_POLICIES or item.kind == PVCS.kind)
+    # An object with data that a new chart has turned into a hook would otherwise be pruned.
+    kept = (item for item in needed if migrated or item.reconcilePolicy in _HOOK_POLICIES or may_hold_data(item.key))
     return [_convert_hook_record(item, last) for item in kept]
 
 
