@@ -119,4 +119,10 @@ TRANSITION_FAULTS = {
         seed=21,
         finding="the upgrade has not succeeded",
     ),
+    "an edit of a template may change passwords": PlantedFault(
+        "component.controllers.desired.passwords:protect_passwords",
+        wrong_result(lambda _result, _component, desired, *_: desired),
+        seed=1,
+        finding="the password of",
+    ),
 }

@@ -11,6 +11,7 @@ from collections.abc import Callable
 from hooks.common.clock import Random
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from tests.properties.component_campaign.system import check_reapply
+from tests.properties.component_campaign.transitions.chart_edits import edit_logins, turn_into_hook
 from tests.properties.component_campaign.transitions.harness import TransitionHarness
 from tests.properties.component_campaign.transitions.observer import IN_FLIGHT_SECONDS
 from tests.properties.component_campaign.transitions.source import (
@@ -28,7 +29,7 @@ class UserActions:
     """Calls `arm_faults` before each step, so that faults accompany it."""
 
     def __init__(self, harness: TransitionHarness, arm_faults: Callable[[], None], volume_rng: Random) -> None:
-        self._volume_rng = volume_rng  # only for `_replace_by_hand` and `_revert_growth`
+        self._volume_rng = volume_rng  # only for the last step before the deletion
         self._harness = harness
         self._arm_faults = arm_faults
         self._rng = harness.rng
@@ -49,6 +50,10 @@ class UserActions:
             await self._sleep(self._rng.choice((0.0, 2.0, 30.0, 70.0)))
         if step := self._volume_rng.choice((None, None, self._replace_by_hand, self._revert_growth)):
             await step()
+        elif self._harness.is_chart:
+            await self._repair_and_check()
+            self._arm_faults()
+            await self._volume_rng.choice((edit_logins, edit_logins, turn_into_hook))(self._harness, self._volume_rng)
         if self._rng.random() < 0.6:
             await self._repair_and_check()
         self._arm_faults()

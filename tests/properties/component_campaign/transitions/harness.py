@@ -11,7 +11,15 @@ from hooks.common.clock import Random
 from hooks.component.model.names import API_VERSION, CONFIRM
 from tests.properties.component_campaign.system import COMPONENTS_TABLE
 from tests.properties.component_campaign.transitions.observer import Request, VolumeObserver
-from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Version, Volume, draw_volume, is_kept
+from tests.properties.component_campaign.transitions.source import (
+    NAMESPACE,
+    PVC,
+    Logins,
+    Version,
+    Volume,
+    draw_volume,
+    is_kept,
+)
 from tests.properties.driver.result import Log, until_no_problem
 from tests.support.component.app import advised_confirmation
 from tests.support.component.running import ComponentSystem
@@ -58,9 +66,10 @@ class TransitionHarness:
         user = User(self.cluster.client, self.cluster.clock, manager=manager) if manager else self.kubectl
         await user.apply(manifest | {"metadata": manifest["metadata"] | {"namespace": NAMESPACE}})
 
-    async def publish(self, volumes: dict[str, Volume], broken: bool = False) -> None:
+    async def publish(self, volumes: dict[str, Volume], broken: bool = False, logins: Logins | None = None) -> None:
         """Writes the next version of the source."""
-        before, version = self.observer.request, Version(self.version.number + 1, volumes, self.is_chart, broken)
+        before = self.observer.request
+        version = Version(self.version.number + 1, volumes, self.is_chart, broken, logins)
         edited = {name for name, volume in volumes.items() if volume.replicas != self.known[name].replicas}
         added = volumes.keys() - before.version.volumes.keys()
         self.known |= volumes

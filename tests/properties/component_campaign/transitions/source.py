@@ -47,9 +47,11 @@ class Volume(NamedTuple):
     hidden_by: str = ""
     """The volume is rendered unless a lookup finds the PVC `itself`, or the Secret `LOOKUP_TARGET`."""
     moved: bool = False
+    is_hook: bool = False
 
     def manifest(self) -> Object:
         annotations = dict([self.keep] if self.keep else []) | ({UPDATE_POLICY: "recreate"} if self.recreate else {})
+        annotations |= {"helm.sh/hook": "pre-install,pre-upgrade"} if self.is_hook else {}
         meta = {"name": self.name, "annotations": annotations, "labels": {"edition": str(self.edition)}}
         if self.moved:
             return {"apiVersion": "v1", "kind": PVC, "metadata": {"name": self.name, "annotations": {MOVED: "true"}}}
@@ -76,6 +78,26 @@ class Volume(NamedTuple):
         return _unless_found("Secret", LOOKUP_TARGET, text) if self.hidden_by else text
 
 
+class Logins(NamedTuple):
+    """A Secret with a generated password for each account. Each value is the `label`, followed by the password."""
+
+    accounts: tuple[str, ...]
+    is_hashed: bool
+    is_looked_up: bool
+    """An account keeps the value that a lookup finds, so only a new one calls the random function."""
+    label: str = "password="
+
+    def template(self) -> str:
+        password = "(randAlpha 12 | sha256sum)" if self.is_hashed else "(randAlpha 12)"
+        value = f'{{{{ print "{self.label}" {password} | b64enc }}}}'
+        if self.is_looked_up:
+            found = f'(lookup "v1" "Secret" "{NAMESPACE}" "logins" | dig "data" . "")'
+            value = f"{{{{ with {found} }}}}{{{{ . }}}}{{{{ else }}}}{value}{{{{ end }}}}"
+        names = " ".join(map(json.dumps, self.accounts))
+        loop = f"{{{{- range list {names} }}}}\n  {{{{ . }}}}: {value}\n{{{{- end }}}}\n"
+        return "apiVersion: v1\nkind: Secret\nmetadata: {name: logins}\ndata:\n" + loop
+
+
 class Version(NamedTuple):
     """One state of the source. A `broken` version has a hook that fails or a Deployment that never starts."""
 
@@ -83,9 +105,11 @@ class Version(NamedTuple):
     volumes: dict[str, Volume]
     is_chart: bool
     broken: bool = False
+    logins: Logins | None = None
 
     def files(self) -> dict[str, str]:
         templates = {name: volume.template() for name, volume in self.volumes.items()}
+        templates |= {"logins": self.logins.template()} if self.logins else {}
         level = "{{ .Values.level }}" if self.is_chart else "{{ .level }}"
         templates["settings"] = json.dumps(self.settings(level))
         if not self.is_chart:
