@@ -92,7 +92,8 @@ async def _check_impersonation(
     cluster: ApiClient, account: tuple[str, str], items: list[Raw], default: str, setup: OperatorSetup
 ) -> list[Finding]:
     """Checks the ServiceAccounts that Components use in this cluster."""
-    local = [item for item in items if not dig(item, "spec", "kubeConfig")]
+    leaving = await _find_deleting_namespaces(cluster, items)  # nobody can create an account or a role there
+    local = [item for item in items if not dig(item, "spec", "kubeConfig") and meta(item)["namespace"] not in leaving]
     used = {(meta(item)["namespace"], dig(item, "spec", "serviceAccountName") or default) for item in local}
     accounts = sorted(item for item in used if OBJECT_NAME.fullmatch(item[1]))
     if not accounts:
@@ -106,6 +107,12 @@ async def _check_impersonation(
         message = f"Components use ServiceAccounts that do not exist: {list_first(absent)}"
         findings.append(warn(message, "create them with their roles, or correct spec.serviceAccountName"))
     return findings
+
+
+async def _find_deleting_namespaces(cluster: ApiClient, components: list[Raw]) -> set[str]:
+    names = sorted({meta(item)["namespace"] for item in components if meta(item).get("deletionTimestamp")})
+    live = await run_concurrently(cluster.get(f"/api/v1/namespaces/{name}") for name in names)
+    return {name for name, raw in zip(names, live, strict=True) if dig(raw, "metadata", "deletionTimestamp")}
 
 
 def _allow_namespaces(setup: OperatorSetup, used: list[str]) -> Step:

@@ -117,7 +117,7 @@ class Installer:
             protected = _operator_namespaces(PlannedInstallation(item, values), found)
             secret_access.check_secret_namespaces(request.choices.databases_in, protected)
             listed = dig(values, "rbac", "namespaces") or ()
-            await team_namespaces.check_namespaces_exist(self._cluster, listed, request.choices.restrict_to)
+            await team_namespaces.check_namespaces_usable(self._cluster, listed, request.choices.restrict_to)
         await metacontroller.check_crd(self._cluster)
         return [await self._with_memory(target, chosen_by[target.installation.chart], objects) for target in targets]
 

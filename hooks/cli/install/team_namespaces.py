@@ -10,15 +10,23 @@ from hooks.common.kube_types.objects import Raw
 _CONTENT_FIELDS = frozenset({"f:rules", "f:subjects", "f:roleRef"})
 
 
-async def check_namespaces_exist(cluster: ApiClient, listed: Sequence[str], created: Sequence[str]) -> None:
-    """Raises `CommandError` if the chart would put a Role into a Namespace that is gone, and is not `created`."""
-    missing = [name for name in listed if name not in created and not await api.read(cluster, _namespace_path(name))]
-    if not missing:
+async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], created: Sequence[str]) -> None:
+    """Raises `CommandError` if the chart would put a Role into a Namespace that is being deleted, or is gone.
+
+    The command itself creates the missing Namespaces in `created`.
+    """
+    found = {name: await api.read(cluster, _namespace_path(name)) for name in listed}
+    deleting = [name for name, live in found.items() if live and meta(live).get("deletionTimestamp")]
+    missing = [name for name, live in found.items() if not live and name not in created]
+    if deleting:
+        problem, advice = f"{deleting[0]}, which is being deleted", "Wait until it is gone"
+    elif missing:
+        problem, advice = f"{missing[0]}, which does not exist", f"To create it, add --restrict-to {missing[0]}"
+    else:
         return
-    advice = f"To create it, add --restrict-to {missing[0]}"
-    if remaining := ",".join(name for name in listed if name not in missing):
+    if remaining := ",".join(name for name in listed if name not in (*deleting, *missing)):
         advice += f". To give it up, add --operator component --set 'rbac.namespaces={{{remaining}}}'"
-    raise CommandError(f"the value rbac.namespaces lists the Namespace {missing[0]}, which does not exist. {advice}")
+    raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {advice}")
 
 
 async def has_account(cluster: ApiClient, namespace: str, account: str) -> bool:

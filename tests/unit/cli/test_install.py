@@ -13,6 +13,7 @@ from hooks.__main__ import main
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.marks import SECRETS_ROLE  # the ClusterRole for passwords and connection Secrets
 from hooks.cli import uninstall
+from hooks.cli.doctor.component import _check_impersonation
 from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
 from hooks.cli.install import api_key, metacontroller, secret_access
 from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
@@ -20,6 +21,7 @@ from hooks.cli.install.helm import Release, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation  # the state of an operator
 from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
+from hooks.cli.install.team_namespaces import check_namespaces_usable
 from hooks.cli.install.values import Choices, choose_values, raise_memory
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import ARUBA, COMPONENT  # the Helm charts of the two operators
@@ -189,6 +191,21 @@ async def test_the_first_restrict_to_is_refused_while_components_need_the_operat
     await check_restriction(cluster, allowed=["blog"], protected=set())
     with pytest.raises(CommandError, match=cause):
         await check_restriction(cluster, allowed=["blog"], protected=set(), is_first=True)
+
+
+DELETING_NAMESPACE = {"/namespaces/blog": {"metadata": {"name": "blog", "deletionTimestamp": "now"}}}
+
+
+async def test_a_namespace_that_is_being_deleted_is_refused_before_it_can_fail_the_release():
+    cluster = FakeCluster(DELETING_NAMESPACE)
+    with pytest.raises(CommandError, match=r"blog, which is being deleted.*--set 'rbac.namespaces={shop}'"):
+        await check_namespaces_usable(cluster, listed=["blog", "shop"], created=["blog", "shop"])
+
+
+async def test_the_final_check_asks_for_no_permission_in_a_namespace_that_is_being_deleted():
+    web = {"metadata": {"name": "web", "namespace": "blog", "deletionTimestamp": "now"}}
+    operator = "component-system", "component-operator-hooks"
+    assert await _check_impersonation(FakeCluster(DELETING_NAMESPACE), operator, [web], "deployer", setup=None) == []
 
 
 NO_WORKLOADS = {"/deployments": [], "/statefulsets": []}
