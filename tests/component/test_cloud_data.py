@@ -363,6 +363,18 @@ async def test_objects_of_another_namespace_without_a_resource_do_not_affect_a_d
         await platform.remove()
 
 
+async def test_an_owner_reference_from_another_namespace_does_not_affect_a_deletion() -> None:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
+        await platform.deploy(PROJECT)
+        uid = (await platform.user.live("Project", "shop"))["metadata"]["uid"]
+        foreign = yaml.safe_load(disk("theirs", {f"{ARUBA}deletion-protection": "true"}))
+        owner = {"apiVersion": "example.com/v1", "kind": "Unknown", "name": "shop", "uid": uid}
+        foreign["metadata"] |= {"namespace": "other", "ownerReferences": [owner]}
+        await platform.user.apply(manifest("Namespace", "other"), foreign)
+        await platform.remove()
+        assert await platform.cloud_kinds() == []
+
+
 async def test_another_namespace_cannot_redirect_a_reference_with_moved_from() -> None:
     async with running_both_operators() as platform:
         await platform.deploy(*NETWORK, dbaas(), name="server")
@@ -537,6 +549,15 @@ async def test_a_rollback_keeps_the_current_database_password_also_in_the_secret
         data = {key: b64decode(text) for key, text in (await platform.user.live("Secret", "app"))["data"].items()}
         assert data == {"url": b"mysql://shop:New-example-34!@db", "note": b"Old"}  # `note` has no password
         assert await platform.system.writes(since) == []
+
+
+async def test_a_rollback_keeps_the_password_of_a_database_user_in_another_component() -> None:
+    async with running_both_operators() as platform:
+        *first_secrets, database_user = user_with_secrets("Old-example-12!")
+        await platform.deploy(*first_secrets, **HISTORY)
+        await platform.deploy(*NETWORK, dbaas(), database_user, name="server")
+        await platform.deploy(*user_with_secrets("New-example-34!")[:-1], **HISTORY)
+        assert "Secret default/login keeps the present password" in await platform.roll_back()
 
 
 async def test_a_rollback_warns_if_it_restores_a_secret_with_another_name_and_an_earlier_password() -> None:

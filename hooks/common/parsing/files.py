@@ -14,7 +14,8 @@ def read_file(name: str | Path) -> bytes:
     try:
         return sys.stdin.buffer.read() if name == STDIN else Path(name).read_bytes()
     except OSError as error:
-        raise InvalidFileError(f"cannot read {name}: {error.strerror}") from None
+        cause = "it is a URL, so download it first" if "://" in str(name) else error.strerror
+        raise InvalidFileError(f"cannot read {name}: {cause}") from None
 
 
 def read_files(names: Iterable[str | Path]) -> dict[str, bytes | InvalidFileError]:

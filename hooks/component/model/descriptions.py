@@ -72,6 +72,11 @@ class Kinds:
         return frozenset(target for pair in references if "." in (target := target_kind(*pair))[0])
 
     @cached_property
+    def followers(self) -> frozenset[GroupKind]:
+        """The kinds whose external resources get each new password from a Secret."""
+        return frozenset(kind for kind in self if any(reference.follows for reference in self[kind].uses))
+
+    @cached_property
     def related(self) -> frozenset[GroupKind]:
         """The custom kinds whose deletion depends on other objects, or on a setting that their operator reads."""
         found: set[GroupKind] = set()

@@ -144,6 +144,8 @@ class FileCollector(NamedTuple):
             self.tree.update(self.load([path, *(posixpath.join(path, name) for name in KUSTOMIZATION_FILES)]))
         if _URL.match(entry) or (_GIT.match(entry) and path not in self.tree):
             problem = "is a remote address: copy its files into the source"
+            if path is not None and kustomization_in(self.tree, path):
+                problem = "is a remote address for kustomize: write ./ in front of it"
         elif path is None:
             problem = ""
         elif path not in self.tree and not kustomization_in(self.tree, path):

@@ -88,6 +88,11 @@ def test_a_missing_path_is_named(option, tmp_path, capsys):
     assert capsys.readouterr().err == "render: cannot read absent: No such file or directory\n"
 
 
+def test_a_url_is_not_reported_as_a_missing_file(tmp_path, capsys):
+    assert render(tmp_path, "1", "-f", "https://charts.example/values.yaml") == 2
+    assert "it is a URL, so download it first" in capsys.readouterr().err
+
+
 @pytest.mark.parametrize("option", ["--kube-version=new", "--api-versions=Menu", "--revision=0"])
 def test_an_invalid_option_is_refused(option, tmp_path):
     with pytest.raises(SystemExit, match="2"):

@@ -23,7 +23,7 @@ from hooks.component.engine.observe.remains import Remains, find_remains
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import claim_names, config_sources, values_at
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
+from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, SECRET, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
 from hooks.component.model.names import RESTART_POLICY
 from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import ClusterClient
@@ -233,10 +233,14 @@ class RelatedReader:
 async def prepare_rollback(
     snapshot: Snapshot, inventory: Collection[Item], resources: ApiResources, client: ClusterClient, deadline: Deadline
 ) -> RollbackManifests | KubeFailure:
-    """Returns the manifests that a rollback applies. It lists the kinds of the missing objects that have a resource."""
-    missing = find_missing(snapshot)
-    namespaces = sorted({key.namespace for key in missing} - {""})
-    others = await list_kinds({key[:2] for key in missing}, namespaces, resources, client, deadline)
+    """Returns the manifests that a rollback applies.
+
+    It lists the kinds of the missing objects that have a resource, and those that may take a password from a Secret.
+    """
+    missing, secrets = find_missing(snapshot), [key for key in snapshot.live if key[:2] == SECRET]
+    namespaces = sorted({key.namespace for key in (*missing, *secrets)} - {""})
+    wanted = {key[:2] for key in missing} | (snapshot.policies.kinds.followers if secrets else frozenset())
+    others = await list_kinds(wanted, namespaces, resources, client, deadline)
     return others if isinstance(others, KubeFailure) else adapt_to_rollback(snapshot, inventory, others.objects)
 
 

@@ -57,7 +57,10 @@ class RollbackManifests(NamedTuple):
 
 
 def adapt_to_rollback(snapshot: Snapshot, inventory: Collection[Item], others: Mapping[Key, Raw]) -> RollbackManifests:
-    """The dependents are those of the earlier revision. `others` may have the resources of those that are missing."""
+    """The dependents are those of the earlier revision.
+
+    `others` may have the resources of those that are missing, or take their passwords from the Component's Secrets.
+    """
     dependents, live, kinds, now = snapshot.dependents, snapshot.live, snapshot.policies.kinds, snapshot.now
     left_ids = {record.key: record.id for record in snapshot.policies.left_resources}
     holders = _find_holders(snapshot, left_ids, others)
@@ -65,7 +68,7 @@ def adapt_to_rollback(snapshot: Snapshot, inventory: Collection[Item], others: M
     taken = {old: holder for old, holder in holders.items() if old not in renamed}
     targets = renamed | {old: holder for old, holder in taken.items() if holder.namespace == old.namespace}
     former, adapted, left = {new: old for old, new in renamed.items()}, {}, {}
-    passwords = set(_followed_values(live, kinds, now))
+    passwords = set(_followed_values(live, others, kinds, now))
     for stored in dependents.values():
         if holder := taken.get(stored.key):
             name = holder if stored.key in targets else "an object of another Namespace"
@@ -155,14 +158,17 @@ def _keep_instructions(dependent: Dependent, live: Raw, kinds: Kinds) -> Depende
     return dependent._replace(body=body, ignored=tuple(ignored))
 
 
-def _followed_values(live: Mapping[Key, Raw], kinds: Kinds, now: datetime) -> Iterator[bytes]:
+def _followed_values(
+    live: Mapping[Key, Raw], others: Mapping[Key, Raw], kinds: Kinds, now: datetime
+) -> Iterator[bytes]:
     """Yields the passwords and keys that external resources have got from Secrets of the Component."""
-    for key, obj in live.items():
+    for key, obj in {**others, **live}.items():
         for reference in (reference for reference in kinds[key[:2]].uses if reference.follows):
             found = assess_readiness(obj, now)
             has_failed = isinstance(found, ReadinessResult) and found.readiness is Readiness.FAILED
             for value in () if has_failed else field_values(obj, reference.field):
-                secret = live.get(referenced_key(key, reference, value) or key)
+                source = referenced_key(key, reference, value) or key
+                secret = live.get(source) if key in live or source.namespace == key.namespace else None
                 if data := value_at(secret, "data", str(value_at(value, "key"))):
                     yield b64decode(data)
 

@@ -64,7 +64,8 @@ class Relations:
             if key[:2] in kinds.related and not is_deleting(obj) and key not in self.successors:
                 self._add_references(key, obj)
                 owners = (by_uid.get(owner["uid"]) for owner in obj["metadata"].get("ownerReferences") or ())
-                self.parents[key].update(filter(None, owners))
+                # As in Kubernetes, an owner in another Namespace does not count.
+                self.parents[key].update(owner for owner in owners if owner and owner.namespace in ("", key.namespace))
                 for parent in self.parents[key]:
                     self.parts[parent].add(key)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import posixpath
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from string import whitespace
 from typing import Any
 
@@ -39,6 +39,8 @@ _NOTES_WRAPPER = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "Is
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
 """The templates that can render an object."""
 _CRDS = re.compile(r"(charts/[^/]+/)*crds/")
+_REJECTING_KEYWORDS = ("oneOf", "not", "if", "unevaluatedProperties", "unevaluatedItems")
+_KEYWORDS_WITH_NAMES = ("properties", "patternProperties", "definitions", "$defs")
 _SCHEMA_DRAFT_URL = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
 _KNOWN_EVENTS = EVENTS | ROLLBACK_EVENTS | TEST_EVENTS
 
@@ -185,17 +187,26 @@ def _without_external_refs(path: str, content: bytes) -> bytes:
         refers = key in ("$ref", "$dynamicRef", "$recursiveRef", "$schema") and isinstance(value, str)
         return refers and not value.startswith("#") and not _SCHEMA_DRAFT_URL.fullmatch(value)
 
-    def without(is_dropped: Callable[[str, Any], bool]) -> Any:
-        return json.loads(text, object_pairs_hook=lambda pairs: dict(pair for pair in pairs if not is_dropped(*pair)))
-
     try:
         text = normalize_text(content)
-        schema = without(is_external)
+        schema = json.loads(
+            text, object_pairs_hook=lambda pairs: dict(pair for pair in pairs if not is_external(*pair))
+        )
         if schema != json.loads(text):
-            schema = without(lambda key, value: key in ("oneOf", "not", "if") or is_external(key, value))
+            schema = _without_rejecting_keywords(schema)
     except ValueError as error:
         raise BadInput(f"{path} is not valid JSON: {error}") from None
     return json.dumps(schema).encode()
+
+
+def _without_rejecting_keywords(schema: Any, has_names: bool = False) -> Any:
+    """`has_names` says that the keys are names, such as those of properties, and not keywords."""
+    if not isinstance(schema, dict):
+        return list(map(_without_rejecting_keywords, schema)) if isinstance(schema, list) else schema
+    kept = (key for key in schema if has_names or key not in _REJECTING_KEYWORDS)
+    return {
+        key: _without_rejecting_keywords(schema[key], not has_names and key in _KEYWORDS_WITH_NAMES) for key in kept
+    }
 
 
 def translate_annotations(

@@ -75,6 +75,7 @@ REFUSED = {
     "plugins that need themselves": (kustomization("transformers: [.]"), "remove this cycle"),
     "file that looks like a URL": (kustomization("resources: ['http:a']", **{"http:a": ""}), "is a remote address"),
     "git": (kustomization("resources: ['git@example.org:a/b.git']"), "is a remote address"),
+    "folder that looks like git": (kustomization("resources: [a@b]", **{"a@b/Kustomization": ""}), "write ./ in front"),
     "external plugin": (
         kustomization("generators: [p]", p="{apiVersion: a/v1, kind: Run, metadata: {name: a}}"),
         "does not run plugins such as Run",
@@ -172,6 +173,19 @@ def test_a_values_schema_loads_no_referenced_file_or_url(tmp_path):
         "allOf": [{"$ref": (tmp_path / "schema.json").as_uri()}, {"$ref": URL}],
     }
     assert render_objects(chart() | {"values.schema.json": json.dumps(schema)}) == []
+
+
+@pytest.mark.parametrize(
+    "schema",
+    [
+        {"$schema": "https://json-schema.org/draft/2020-12/schema", "unevaluatedProperties": False},
+        {"properties": {"if": {}, "global": {}}, "additionalProperties": False},
+    ],
+    ids=["unevaluatedProperties", "property with the name of a keyword"],
+)
+def test_a_values_schema_does_not_become_stricter_without_its_references(schema):
+    files = {"values.schema.json": json.dumps(schema | {"allOf": [{"$ref": URL}]}), "values.yaml": "if: 1"}
+    assert render_objects(chart() | files) == []
 
 
 def test_the_gateway_answers_only_with_its_secret():
