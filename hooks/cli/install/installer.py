@@ -144,7 +144,8 @@ class Installer:
         closing = [] if installation.version else missing_team_options(values)
         protected = _operator_namespaces(target, found)
         is_first = not dig(installation.values, "options", "defaultServiceAccount")
-        await check_restriction(self._cluster, values["rbac"]["namespaces"], protected, closing, is_first=is_first)
+        allowed, aggregates = values["rbac"]["namespaces"], bool(values["rbac"].get("aggregate"))
+        await check_restriction(self._cluster, allowed, protected, closing, is_first=is_first, aggregates=aggregates)
         return with_closed(values, closing)
 
     async def _with_metacontroller(

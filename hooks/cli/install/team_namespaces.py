@@ -18,15 +18,15 @@ async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], cre
     found = {name: await api.read(cluster, _namespace_path(name)) for name in listed}
     deleting = [name for name, live in found.items() if live and meta(live).get("deletionTimestamp")]
     missing = [name for name, live in found.items() if not live and name not in created]
-    if deleting:
-        problem, advice = f"{deleting[0]}, which is being deleted", "Wait until it is gone"
-    elif missing:
-        problem, advice = f"{missing[0]}, which does not exist", f"To create it, add --restrict-to {missing[0]}"
-    else:
+    if not (deleting or missing):
         return
-    if remaining := ",".join(name for name in listed if name not in (*deleting, *missing)):
-        advice += f". To give it up, add --operator component --set 'rbac.namespaces={{{remaining}}}'"
-    raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {advice}")
+    problem = f"{deleting[0]}, which is being deleted" if deleting else f"{missing[0]}, which does not exist"
+    steps = [] if deleting else [f"To create it, add --restrict-to {missing[0]}"]
+    # An empty list would give the operator permissions in all Namespaces.
+    remaining = ",".join(name for name in listed if name not in (*deleting, *missing))
+    purpose = "To give it up" if remaining else "To replace it by another Namespace"
+    steps.append(f"{purpose}, add --operator component --set 'rbac.namespaces={{{remaining or 'NAMESPACE'}}}'")
+    raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {'. '.join(steps)}")
 
 
 async def has_account(cluster: ApiClient, namespace: str, account: str) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import io
 import sys
+from functools import partial
 
 import pytest
 import yaml
@@ -191,6 +192,24 @@ async def test_the_first_restrict_to_is_refused_while_components_need_the_operat
     await check_restriction(cluster, allowed=["blog"], protected=set())
     with pytest.raises(CommandError, match=cause):
         await check_restriction(cluster, allowed=["blog"], protected=set(), is_first=True)
+
+
+async def test_the_first_restrict_to_is_refused_for_a_kind_that_the_role_admin_cannot_write():
+    def cluster_with(group, kind):
+        inventory = [{"group": group, "version": "v1", "kind": kind, "namespace": "blog"}]
+        web = {"metadata": {"name": "web", "namespace": "blog"}, "status": {"inventory": inventory}}
+        read_all = {"apiGroups": ["*"], "resources": ["*"], "verbs": ["get"]}
+        admin = {"rules": [read_all, {"apiGroups": [""], "resources": ["secrets"], "verbs": ["patch"]}]}
+        served = {"resources": [{"name": f"{kind.lower()}s", "kind": kind}]}
+        return FakeCluster({"/components": [web], "/clusterroles/admin": admin, "/v1": served})
+
+    restrict = partial(check_restriction, allowed=["blog"], protected=set(), is_first=True)
+    await restrict(cluster_with("", "Secret"))
+    await restrict(cluster_with("core.cs.sap.com", "Blueprint"), aggregates=True)
+    with pytest.raises(CommandError, match=r"blog/web, because the role admin cannot write the kind ResourceQuota\."):
+        await restrict(cluster_with("", "ResourceQuota"), aggregates=True)
+    with pytest.raises(CommandError, match=r"--set rbac\.aggregate=true"):
+        await restrict(cluster_with("core.cs.sap.com", "Blueprint"))
 
 
 DELETING_NAMESPACE = {"/namespaces/blog": {"metadata": {"name": "blog", "deletionTimestamp": "now"}}}
