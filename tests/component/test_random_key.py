@@ -115,6 +115,14 @@ async def test_a_new_component_does_not_overwrite_a_password_that_it_finds(user)
     assert await password(user) != before
 
 
+async def test_a_new_component_needs_no_confirmation_for_a_password_that_it_never_updates(user) -> None:
+    await user.apply(PASSWORD_TEMPLATE.replace("{{ randAlphaNum 20 }}", "old"))
+    before = await password(user)
+    annotations = "annotations: {kustomize.toolkit.fluxcd.io/ssa: IfNotPresent}"
+    await user.install(PASSWORD_TEMPLATE.replace("name: db", f"name: db, {annotations}"))
+    assert await password(user) == before
+
+
 async def test_a_copied_fingerprint_does_not_reveal_the_password_of_another_component(user) -> None:
     before = await deploy_password(user)
     other = component("other")  # it claims to be `app`, restored from a backup

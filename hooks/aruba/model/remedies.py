@@ -195,7 +195,7 @@ ADOPT_UNTAGGED = Remedy(
 RECREATE = Remedy(
     "recreate",
     "The resource was deleted in the cloud",
-    "To create a new resource without the old data or address, now and while the annotation remains",
+    "To create a new resource, without any deleted data, now and while the annotation remains",
     annotations={keys.ON_EXTERNAL_DELETE: "recreate"},
     once=True,
 )

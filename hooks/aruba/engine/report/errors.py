@@ -230,12 +230,14 @@ def _report_record_lost(assessment: Assessment) -> PassReport:
 def _report_lost(assessment: Assessment) -> PassReport:
     never_seen = assessment.situation.history is History.CREATED
     event = "was created, but the cloud never showed it" if never_seen else "was deleted in the cloud"
-    loss = (
-        "its data or address would be lost"
-        if assessment.kind.source is None
-        else ("it would contain the current data instead of the original data")
-    )
-    cause = "it may still appear" if never_seen else loss
+    if never_seen:
+        cause = "it may still appear"
+    elif assessment.kind.source is not None:
+        cause = "it would contain the current data instead of the original data"
+    elif assessment.kind.stateless:
+        cause = "somebody may have deleted it on purpose. A new one uses the same volumes and address"
+    else:
+        cause = "its data or address would be lost"
     text = f"The resource {assessment.previous.resource_id} {event}"
     text += f". The operator does not create a new one, because {cause}"
     report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, "", "ExternallyDeleted", stalled=True)
@@ -251,8 +253,11 @@ def _advise_on_loss(assessment: Assessment, text: str) -> Message:
         text += ". If it has a backup, restore the data from there"
         if assessment.kind.collection.by_name:  # such a backup can only overwrite an existing resource
             text += ": suspend its BackupSchedule, note the name of a good copy, and create a new resource for it"
+            text += ". If its server is lost too, download the copy instead"
         elif seeds := [f"spec.{field.name}" for field in assessment.kind.references if field.seed]:
             text += f": create a {assessment.kind} with another name, and name the copy in {' or '.join(seeds)}"
+        else:
+            text += f": download the backup, because it cannot be restored into a new {assessment.kind}"
     return Message(
         f"{text}. If you no longer need it, delete the object", (remedies.RECREATE.advise(assessment.subject),)
     )

@@ -91,7 +91,7 @@ async def check_overwrites(
     if isinstance(resources, KubeFailure):
         return resources
     at_risk: dict[Key, Raw] = {}
-    for dependent in dependents:
+    for dependent in (dependent for dependent in dependents if not dependent.create_only):
         key, body = dependent.key, _lasting_fields(dependent.body)
         other_body = _lasting_fields(variant.body) if (variant := reseeded.get(key)) else None
         if body != other_body and (resource := resources.find_any_version(key.group, key.kind, dependent.version)):

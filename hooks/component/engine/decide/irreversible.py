@@ -202,7 +202,8 @@ def _describe_differences(stored: Dependent, adapted: Dependent, live: Raw) -> I
         elif stored.key[:2] == SECRET:
             yield from [f"the present password in {pointer[1]}"] * (wanted != current)
         elif is_custom(stored.key) and wanted is not None and not _is_within(wanted, current):
-            yield ".".join(pointer) + (f" ({current})" if isinstance(current, str | int) else "")
+            shown = "empty" if current in (None, []) else current
+            yield ".".join(pointer) + (f" ({shown})" if isinstance(shown, str | int) else "")
 
 
 def _is_within(wanted: Any, live: Any) -> bool:
