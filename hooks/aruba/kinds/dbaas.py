@@ -74,7 +74,8 @@ class DBaaSStatus(CommonStatus):
 def to_request(properties: Raw) -> Raw:
     """Converts references to plain URIs, and adds the flag that the API requires for autoscaling."""
     network = {name: raw_at(to, "uri") or to for name, to in properties.get("networking", {}).items()}
-    scaling = {"enabled": True, **properties["autoscaling"]} if properties.get("autoscaling") else None
+    given = properties.get("autoscaling")
+    scaling = {"enabled": all(given.values()), **given} if given else None  # it cannot be on with a number of 0
     if scaling and not scaling["enabled"]:
         scaling = {"enabled": False}
     return without_none({**properties, "networking": network, "autoscaling": scaling})

@@ -22,6 +22,9 @@ can carry it, but drift goes unnoticed. `make exhaustive` omits each member of e
 an object. If the subnet of a tunnel or the mirror of a peering shows neither a name nor a link, it blocks the deletion
 of its Project, and the message gives its ID.
 
+A list's `total` must be correct, or nothing is created. If a DBaaS hides whether autoscaling is on, set
+`spec.autoscaling`; if a KaaS hides `ha`, set `spec.highAvailability`. Otherwise a change guesses them.
+
 A hidden `apiServerAccessProfile` of a KaaS looks like an API server without restrictions. A change could then clear an
 allow-list that the spec does not have, so keep the list in `spec.apiServer`. `probe --managed` exits with 1 if the
 cloud hides the profile or a part of it.

@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from hooks.aruba.kinds.dbaas import to_request
 from tests.support import kinds
 from tests.support.edits import cloud_value, create_for_edits, edit, is_up_to_date
 from tests.support.manifests import ref
@@ -70,3 +71,8 @@ async def test_only_the_annotation_of_the_object_itself_recreates_a_lost_resourc
         await system.annotate(kind, "shop", on_external_delete="recreate")
         await system.until(system.all_active)
         assert len(await kinds.create_requests(system, kind)) == 2
+
+
+def test_an_edit_does_not_turn_on_autoscaling_that_the_cloud_shows_only_as_zeros() -> None:
+    shown = {"autoscaling": {"availableSpace": 0, "stepSize": 0}}
+    assert to_request(shown)["autoscaling"] == {"enabled": False}

@@ -82,3 +82,14 @@ async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
         await system.patch("CloudServer", "shop", {"spec": {"keyPairReference": None}})
         await until_status(system, "CloudServer", "Active", "Available", stalled=False, within=5)
         assert await system.calls(method="DELETE") == []
+
+
+@pytest.mark.kinds("Backup")
+async def test_a_volume_is_backed_up_although_the_cloud_ignores_its_growth() -> None:
+    async with running_system() as system:
+        await system.set_quirks(volumeGrowth="ignored")
+        backup = await kinds.create_prerequisites(system, "Backup")
+        await system.patch("BlockStorage", kinds.name("BlockStorage"), {"spec": {"sizeGB": 100}})
+        await kinds.until_message(system, "BlockStorage", "took longer than", within=3600)
+        await system.apply(backup)
+        await until_status(system, "Backup", "Active", "Available", stalled=False, within=300)

@@ -12,6 +12,7 @@ from hooks.aruba.model.long_form import ReferencedName, long_form
 from hooks.aruba.model.moves import parse_name
 from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
+from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.object_meta import ObjectMeta
@@ -101,7 +102,15 @@ class OtherObject:
     @property
     def ready(self) -> bool:
         """Whether a request may contain its ID."""
-        return self.phase == Phase.ACTIVE and bool(self.id) and not self.deleting and not self.managed_by
+        is_usable = self.phase == Phase.ACTIVE or self._has_only_timed_out
+        return is_usable and bool(self.id) and not self.deleting and not self.managed_by
+
+    @property
+    def _has_only_timed_out(self) -> bool:
+        """Whether its resource works, although a change did not end in time. That must not stop its backups."""
+        if self.phase != Phase.FAILED or self.reason != "Timeout" or self.is_status_outdated:
+            return False
+        return classify_state(States.SHOWN, str(self.status.get("cloudState") or "")) is StateClass.READY
 
     @property
     def progressing(self) -> bool:
