@@ -9,6 +9,7 @@ import pytest
 from tests.behaviour.errors.test_recovery import phase_reason_and_stalled  # Stalled is a condition
 from tests.support import kinds
 from tests.support.checks import is_active_and_ready
+from tests.support.edits import is_up_to_date
 from tests.support.system import System, running_system
 from tests.support.types import Object
 
@@ -92,4 +93,4 @@ async def test_a_volume_is_backed_up_although_the_cloud_ignores_its_growth() -> 
         await system.patch("BlockStorage", kinds.name("BlockStorage"), {"spec": {"sizeGB": 100}})
         await kinds.until_message(system, "BlockStorage", "took longer than", within=3600)
         await system.apply(backup)
-        await until_status(system, "Backup", "Active", "Available", stalled=False, within=300)
+        await system.until(lambda: is_up_to_date(system, "Backup"))
