@@ -137,6 +137,15 @@ async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
     assert len(await user.list_secrets()) == 1  # only the Secret `key`
 
 
+async def test_a_delete_policy_spares_the_data_that_a_pvc_had_before_it_became_a_hook(user) -> None:
+    await user.install_files(chart(data=PVC, a=config_map("a")))
+    before = await live_uid(user, "PersistentVolumeClaim", "data")
+    hook = with_helm_annotations(PVC, hook=INSTALL_AND_UPGRADE, hook_delete_policy="hook-succeeded")
+    for revision in (2, 3):
+        await user.install_files(chart(data=hook, a=config_map("a", text=str(revision))), as_revision=revision)
+        assert await live_uid(user, "PersistentVolumeClaim", "data") == before
+
+
 @pytest.mark.parametrize(
     ("kind", "text"),
     [("PersistentVolumeClaim", PVC), ("StatefulSet", stateful_set("data"))],

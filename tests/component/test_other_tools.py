@@ -13,7 +13,7 @@ from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.runs import with_ttl
 from tests.support.component.scenarios_protection import change_manifests, delete_with_blueprint, deploy, live_uid
 from tests.support.component.scenarios_transitions import PVC, apply_as_flux, reapply, with_metadata
-from tests.support.component.user import User, blueprint, component, config_map
+from tests.support.component.user import User, blueprint, component, config_map, secret
 from tests.support.rendering import chart
 
 FLUX, ARGO = "kustomize.toolkit.fluxcd.io", "argocd.argoproj.io"
@@ -53,6 +53,16 @@ async def test_a_label_against_pruning_that_kubectl_has_added_outlasts_updates(u
     await change_manifests(user, "app", config_map("a", text="new"))
     await delete_with_blueprint(user, "app")
     assert await config_map_text(user, "a") == "new"
+
+
+async def test_a_key_that_kubectl_has_added_to_a_secret_outlasts_updates(user) -> None:
+    await deploy(user, "app", yaml.safe_dump(secret("keys", old="1", edited="1")))
+    await user.patch("Secret", "keys", {"data": secret("keys", added="only copy", edited="2")["data"]})
+    for value in ("3", "4"):
+        await change_manifests(user, "app", yaml.safe_dump(secret("keys", edited=value)))
+        assert (await user.live("Secret", "keys"))["data"] == secret("keys", added="only copy", edited=value)["data"]
+    await change_manifests(user, "app", yaml.safe_dump(secret("keys")))
+    assert list((await user.live("Secret", "keys"))["data"]) == ["added"]
 
 
 async def test_objects_that_argo_deletes_only_after_a_confirmation_need_a_confirmation_here_too(user) -> None:

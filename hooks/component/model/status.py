@@ -212,7 +212,7 @@ class Item(ApiModel):
     due: bool = False
     """The reconcile-at annotation changed or a rollback ended, and the object has not been reapplied yet."""
     adopted: bool = False
-    """The object existed before the Component adopted it. Without spec.rollback, set only for Namespaces."""
+    """The object existed before the Component adopted it. Without spec.rollback, only for Namespaces and hooks."""
     since: datetime | None = None
     """When the object stopped being needed."""
     settled: bool = False

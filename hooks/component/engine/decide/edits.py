@@ -25,6 +25,7 @@ from hooks.component.engine.decide.managed_fields import (
     KUBECTL_PREFIX,
     PRE_TAKEOVER_MANAGER,
     PROTECTION_MANAGER,
+    added_secret_keys,
     foreign_metadata,
 )
 from hooks.component.engine.read.annotations import applied_digest
@@ -89,6 +90,7 @@ def find_edits(
         kept = foreign_metadata(live, part, instructions)
         overwritten = (manifest["metadata"].get(part) or {}) if manifest else {}
         exempt |= {("f:metadata", f"f:{part}", f"f:{name}") for name in kept if name not in overwritten}
+    exempt |= {("f:data", step) for step in added_secret_keys(live, manifest)} if manifest else set()
     edits = [
         edit
         for entry in filter(_may_be_edit, entries)

@@ -18,7 +18,7 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
-from hooks.component.engine.decide.protection import may_delete_hook
+from hooks.component.engine.decide.protection import loses_data, may_delete_hook
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.kstatus import CURRENT, ReadinessResult, in_progress
@@ -175,7 +175,14 @@ class _HookPlanner:
             reconcile=ReconcilePolicy.ONCE if installs else ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE,
             apply_order=weight + (-HOOK_WAVE if event.name.startswith("pre-") else HOOK_WAVE),
         )
-        return build_record(as_wave).model_copy(update={"hook": run})
+        return build_record(as_wave).model_copy(update={"hook": run, "adopted": self._has_older_data(hook, previous)})
+
+    def _has_older_data(self, hook: Dependent, previous: Item | None) -> bool:
+        """Says whether the object has data from before it became a Helm hook, which no delete policy may delete."""
+        live = self._snapshot.live.get(hook.key)
+        if live is None or not loses_data(live, self._snapshot.policies.kinds):
+            return False
+        return names.HOOK not in annotations_of(live) or bool(previous and previous.adopted)
 
     def _advance_hooks(self) -> Plan | None:
         """Plans the first Helm hook that has not succeeded. Returns None once all have succeeded and are cleaned up."""

@@ -2,7 +2,8 @@
 
 Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, of Helm and
 Flux, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. The exceptions
-are protections and the instructions to other operators: no update removes those that the manifests have not set.
+are protections, the instructions to other operators, and the keys that kubectl has added to a Secret: no update removes
+those that the manifests have not set.
 
 The operator also takes fields that conflict with the new manifest (`exclusive_fields`), from any manager.
 """
@@ -15,15 +16,17 @@ from functools import reduce
 from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
 from hooks.component.engine.decide.exclusive_fields import FieldPath, find_displaced
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import PROTECTING_KEYS, requires_confirmation
+from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DELETE_POLICY, SAP_OPERATOR_NAME
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
+from hooks.component.model.status import Key
 
 KUBECTL_PREFIX = "kubectl"
 """The prefix of the managers whose fields `ssa-override` takes over."""
@@ -41,6 +44,7 @@ _, FLUX_NAME_LABEL = FLUX_KUSTOMIZATION
 REMOVED_VERSION_ERROR = "invalid group/version"
 """Part of the error that every apply gets while an entry names a version that the CRD no longer has."""
 _PARTS = ("labels", "annotations")
+_SECRET_PARTS = ("data", "stringData")
 
 
 def prepare_managed_fields(live: Raw, dependent: Dependent, served: ApiResources | None = None) -> list[Raw] | None:
@@ -183,15 +187,25 @@ def reclaim_fields(live: Raw, dependent: Dependent) -> list[Raw] | None:
 
 
 def _with_protection(entries: list[Raw], template: Raw, live: Raw, dependent: Dependent) -> list[Raw]:
-    """Gives foreign labels and annotations a second manager, because an apply removes no field that is shared."""
+    """Gives the fields that must stay a second manager, because an apply removes no field that is shared."""
     kept = {f"f:{part}": foreign_metadata(live, part, dependent.instructions, dependent.body) for part in _PARTS}
-    protected: Raw = {part: {f"f:{name}": {} for name in names} for part, names in kept.items() if names}
-    if not protected:
+    metadata: Raw = {part: {f"f:{name}": {} for name in names} for part, names in kept.items() if names}
+    parts = {"f:metadata": metadata, "f:data": added_secret_keys(live, dependent.body)}
+    if not (protected := {step: fields for step, fields in parts.items() if fields}):
         return entries
     earlier = [entry for entry in entries if entry.get("manager") == PROTECTION_MANAGER]
-    owned = reduce(merge_fields, map(_fields_at, earlier), {"f:metadata": protected})
+    owned = reduce(merge_fields, map(_fields_at, earlier), protected)
     protecting = {**template, "manager": PROTECTION_MANAGER, "operation": "Update", "fieldsV1": owned}
     return [*(entry for entry in entries if entry not in earlier), protecting]
+
+
+def added_secret_keys(live: Raw, manifest: Raw) -> Raw:
+    """Returns the fields of the keys that kubectl has added to a Secret, which may be their only copy."""
+    entries = (live["metadata"].get("managedFields") or ()) if Key.of(manifest)[:2] == SECRET else ()
+    of_kubectl = [entry for entry in entries if str(entry.get("manager", "")).startswith(KUBECTL_PREFIX)]
+    wanted = {f"f:{name}" for part in _SECRET_PARTS for name in dict_at(manifest, part)}
+    written = (step for entry in of_kubectl for part in _SECRET_PARTS for step in _fields_at(entry, part))
+    return {step: {} for step in written if step != "." and step not in wanted}
 
 
 def _preserve_scale_and_restart(entries: list[Raw], live: Raw) -> list[Raw]:

@@ -202,7 +202,7 @@ def may_delete_hook(
     if is_kept or (policies.orphan and own_policies[-1] is not DeletePolicy.DELETE):
         return False
     if finished:
-        return kind not in policies.kinds.containers
+        return kind not in policies.kinds.containers and not item.adopted
     return kind != STATEFUL_SET and kind not in policies.kinds.referenced and not loses_data(live, policies.kinds, pvcs)
 
 
