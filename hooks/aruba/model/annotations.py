@@ -12,6 +12,7 @@ from enum import Enum, auto
 from functools import lru_cache
 from typing import NamedTuple
 
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.kind import Collection
 from hooks.aruba.model.live import ANY_OWNER_TAG
 from hooks.aruba.model.paths import is_id
@@ -256,6 +257,8 @@ def mark_adopted(meta: ObjectMeta, resource_id: str, location: ResourceLocation,
     if tag:
         tag_record = f"{tag} {meta.uid}" if tag != owner_tag(meta.uid) else None
         identity = {**mark_created(meta, resource_id), OWNER_TAG: tag_record}
+    elif created_id(meta) not in ("", resource_id, strip_id_suffix(resource_id)):
+        identity |= {CREATED_ID: None, OWNER_TAG: None}  # they describe a resource that is gone, and would prevail
     return {ADOPTING: None, **location.to_annotations(meta), **identity}
 
 

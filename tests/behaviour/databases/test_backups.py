@@ -189,3 +189,14 @@ async def test_a_plan_marks_the_deletion_of_a_backup_as_irreversible() -> None:
         await create_dbaas(system, database(), backup())
         report = await plan_report(system, backup(), delete=True)
         assert [(change["kind"], change.get("irreversible")) for change in report.data["changes"]] == [(BACKUP, True)]
+
+
+async def test_no_backup_is_made_of_a_namesake_that_has_just_replaced_the_database() -> None:
+    async with running_system() as system:
+        await create_dbaas(system, database())
+        await asyncio.sleep(100)  # longer than the setting propagation-window (60 s)
+        await delete_in_console(system, "DBaaSDatabase")
+        await create_in_console(system, "DBaaSDatabase")
+        await system.apply(backup())
+        await until_reason_message(system, "DBaaSDatabase", "Ambiguous")
+        assert await kinds.create_requests(system, BACKUP) == []

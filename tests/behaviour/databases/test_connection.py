@@ -24,7 +24,7 @@ from tests.support.databases import (
     valid_password,
 )
 from tests.support.faults import forbid, matching
-from tests.support.manifests import ref
+from tests.support.manifests import cloud_object, ref
 from tests.support.manual_calls import HookCaller
 from tests.support.second_cluster import restore_status
 from tests.support.system import HOOKS, System, running_system
@@ -327,3 +327,19 @@ async def test_another_namespace_gets_no_kubeconfig_unless_it_may_adopt(may_refe
             await system.annotate("Namespace", "other", allow_adoption_in=old["status"]["projectID"])
             await until_reason_message(system, KAAS, "Available", name="by-id", namespace="other")
             assert await secret_values(system, "by-id", "other") == {"value": await kubeconfig(system, cluster_id)}
+
+
+@pytest.mark.kinds("DBaaSRestore", *DBAAS_CHILD_KINDS)
+async def test_the_secret_gets_a_new_password_after_a_restore_has_created_the_database_again() -> None:
+    async with running_system() as system:
+        await system.set_quirks(restoreRecreatesDatabase=True)
+        await create_grant(system)
+        await system.apply_until_active(kinds.subject("DBaaSBackup"))
+        first_id = (await system.status("DBaaSDatabase", "shop"))["resourceID"]
+        await system.annotate("DBaaSDatabase", "shop", allow_restore="undo")
+        references = {"backupReference": ref("shop"), "databaseReference": ref("shop")}
+        await system.apply(cloud_object("DBaaSRestore", "undo", references))
+        await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
+        assert (await system.status("DBaaSDatabase", "shop"))["resourceID"] != first_id
+        await set_password(system, valid_password(2))
+        await until_secret_value(system, "password", valid_password(2), within=60)

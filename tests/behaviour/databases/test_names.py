@@ -89,6 +89,19 @@ async def test_a_database_that_a_person_has_created_again_is_kept(is_reported_be
         assert (await cloud_names(system), await kinds.deleted_paths(system)) == (["shop"], [])
 
 
+async def test_a_database_that_a_person_has_created_again_is_adopted_as_advised() -> None:
+    async with running_system() as system:
+        await create_dbaas(system, database())
+        await asyncio.sleep(400)  # longer than the settings propagation-window and create-window
+        await delete_in_console(system, "DBaaSDatabase")
+        await create_in_console(system, "DBaaSDatabase")
+        [new_id] = re.findall("resource-id=([^']+)", await until_reason_message(system, "DBaaSDatabase", "Ambiguous"))
+        await allow_any_adoption(system)
+        await system.annotate("DBaaSDatabase", "shop", resource_id=new_id)
+        status = (await system.until_reason("DBaaSDatabase", "shop", "Available", within=5))["status"]
+        assert (status["resourceID"], status["origin"], status.get("message", "")) == (new_id, "Adopted", "")
+
+
 async def test_database_names_are_case_sensitive() -> None:
     async with running_system() as system:
         await create_dbaas(system)

@@ -8,6 +8,7 @@ from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.fingerprint import UNSENT, Fingerprint
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.secrets import advise_confirmation, rotated_key
+from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.marks import CONNECTION, At
 from hooks.aruba.model.moves import moved_from
@@ -91,7 +92,9 @@ def _matches_resource(assessment: Assessment, other: OtherObject) -> bool:
     other_ids[kind.names.singular] = other.id
     by_name = assessment.kind.collection.by_name
     same_name = by_name is None or assessment.references.resource_name(assessment.kind) == assessment.name
-    return same_name and all(str(other_ids[key]).lower() == ids[key].lower() for key in other_ids.keys() & ids.keys())
+    # A database that a restore has created again has another suffix, but the same values in the Secret.
+    pairs = ((strip_id_suffix(str(other_ids[key])), strip_id_suffix(ids[key])) for key in other_ids.keys() & ids.keys())
+    return same_name and all(theirs.lower() == ours.lower() for theirs, ours in pairs)
 
 
 def value_version(assessment: Assessment, key: Accepted | Download) -> str:

@@ -111,7 +111,7 @@ def _ownership_by_name(ctx: Context, live: Live) -> Ownership:
     if live.name != ctx.name:
         return Ownership.OTHERS
     if recorded:
-        new = ctx.create_mark is CreateMark.RECENT or _fits_attempt_time(ctx, live)  # RECENT needs no cloud clock
+        new = ctx.create_mark is CreateMark.RECENT or fits_attempt_time(ctx, live)  # RECENT needs no cloud clock
         return Ownership.OURS if recorded == live.name and new else Ownership.UNPROVEN
     mark_lost = ctx.create_mark is CreateMark.MISSING and ctx.previous.intent_recorded
     return Ownership.UNPROVEN if mark_lost else Ownership.OTHERS
@@ -122,7 +122,7 @@ def is_from_lost_request(ctx: Context, live: Live) -> bool:
 
     If names are not unique, the resource must also show its creation time, and all the values of the request.
     """
-    if ctx.previous.resource_id or live.name != ctx.name or not _fits_attempt_time(ctx, live):
+    if ctx.previous.resource_id or live.name != ctx.name or not fits_attempt_time(ctx, live):
         return False
     lost = ctx.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED)
     if ctx.kind.collection.by_name:
@@ -183,7 +183,7 @@ def creation_tag(ctx: Context, live: Live) -> str:
     return ctx.owner_tag if has_saved_id or (restored and (in_own_server or not ctx.kind.holds_data)) else ""
 
 
-def _fits_attempt_time(ctx: Context, live: Live) -> bool:
+def fits_attempt_time(ctx: Context, live: Live) -> bool:
     created, attempt = parse_time(live.meta("creationDate")), ctx.attempt.at
     if created is None or attempt is None:
         return attempt is not None
@@ -220,7 +220,7 @@ def _may_have_lost_its_tags(ctx: Context, live: Live) -> bool:
     response_lost = not ctx.previous.resource_id and ctx.create_mark is CreateMark.EXPIRED
     attempted = response_lost and ctx.attempt.at is not None
     if ctx.kind.collection.cloud_names and not ctx.previous.resource_id and ctx.create_mark is CreateMark.REFUSED:
-        return _fits_attempt_time(ctx, live)  # the refused request may have created it anyway
+        return fits_attempt_time(ctx, live)  # the refused request may have created it anyway
     return attempted and (ctx.kind.collection.cloud_names or _is_newer_than_attempt(ctx, live))
 
 

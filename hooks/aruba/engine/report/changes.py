@@ -9,6 +9,7 @@ from hooks.aruba.engine.decide.step import MAX_CHANGE_BACKOFF, is_change_given_u
 from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
 from hooks.aruba.engine.observe.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.ownership import fits_attempt_time
 from hooks.aruba.engine.observe.rotation import secret_error
 from hooks.aruba.engine.observe.values import value_pairs
 from hooks.aruba.engine.read.bindings import lost_references
@@ -222,7 +223,14 @@ def _source_notes(assessment: Assessment) -> Iterator[str]:
 
 def _recovery_notes(assessment: Assessment) -> Iterator[str]:
     may_be_sent = assessment.create_mark in (CreateMark.RECENT, CreateMark.EXPIRED) and assessment.attempt.at
-    if assessment.kind.collection.by_name and assessment.origin is Origin.ADOPTED and may_be_sent:
+    live, is_adopted = assessment.observation.live, assessment.origin is Origin.ADOPTED
+    if (
+        assessment.kind.collection.by_name
+        and is_adopted
+        and may_be_sent
+        and live
+        and fits_attempt_time(assessment, live)
+    ):
         yield (
             "the response to the create request was lost, and somebody else may have created this resource at the "
             "same time. The resource is therefore kept if only this object is deleted, as an adopted one is"
