@@ -33,6 +33,12 @@ async def delete(harness: DataHarness, entry: Entry) -> None:
     await harness.cluster.system.admin("DELETE", f"resources/{harness.observer.resource(entry).id}")
 
 
+async def replace_by_namesake(harness: DataHarness, entry: Entry) -> None:
+    harness.observer.allow_deletion(entry)
+    await delete(harness, entry)
+    await _create(harness, entry, {})
+
+
 async def _create(harness: DataHarness, entry: Entry, properties: dict[str, object]) -> None:
     harness.log(f"create {entry} in the console")
     harness.git.entries[entry.role] = entry

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from copy import deepcopy
 
 from tests.properties.data_campaign import console, renames, restores
@@ -41,6 +42,35 @@ async def recreate_source(harness: CopiesHarness) -> None:
     for entry in lost:
         await harness.cluster.annotate(harness.git.manifest(entry), {"on-external-delete": None})
     await harness.settle()
+
+
+async def reload_database(harness: CopiesHarness) -> None:
+    """A person drops the database and creates it again, as when loading a dump. A run starts before the next read."""
+    git, cluster = harness.git, harness.cluster
+    parts = [entry for entry in git.subtree(git.source) if entry is not git.source]  # its grants
+    await harness.wait_and_check(seconds=70.0)  # until the cloud can no longer be late in showing the database
+    for entry in parts:
+        harness.observer.allow_deletion(entry)
+    await console.replace_by_namesake(harness, git.source)
+    for schedule in git.schedules:
+        await cluster.annotate(git.schedule_manifest(schedule), {"run-at": "after-reload"})
+    await harness.wait_and_check(seconds=20.0)
+    await cluster.annotate(git.manifest(git.source), {"reconcile-at": "after-reload"})
+
+    async def advised_ids() -> list[str]:
+        status = await cluster.system.status(git.source.kind, git.source.name, git.namespace)
+        return re.findall("resource-id=([^']+)", status.get("message", ""))
+
+    async def find_problem() -> str | None:
+        return None if await advised_ids() else "wrong status: the database does not say how to adopt its namesake"
+
+    await harness.until(find_problem)
+    [new_id] = await advised_ids()
+    await cluster.annotate_namespace(git.namespace, {"allow-adoption-in": "*"})
+    await cluster.annotate(git.manifest(git.source), {"resource-id": new_id})
+    git.source.adopted, harness.lost = True, parts
+    await harness.until_ready(git.manifest(git.source))
+    await recreate_source(harness)
 
 
 async def lose_cluster(harness: CopiesHarness, with_source: bool = False) -> None:

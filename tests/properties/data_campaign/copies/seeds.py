@@ -40,6 +40,8 @@ def draw_plan(seed: int) -> Plan:
     episodes = rng.choices(list(EPISODES), list(EPISODES.values()), k=count)
     if rng.random() < 0.05:  # no other episode expects adopted resources
         episodes[-1] = "delete_adopted_project"
+    elif kind == "DBaaSBackup" and rng.random() < 0.2:
+        episodes.append("reload_database")
     return Plan(kind, tuple(faults), tuple(episodes))
 
 
