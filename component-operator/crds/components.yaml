@@ -989,8 +989,8 @@ spec:
                           reapplied yet.
                         type: boolean
                       adopted:
-                        description: The object existed before the Component adopted it. Without spec.rollback, set only
-                          for Namespaces.
+                        description: The object existed before the Component adopted it. Without spec.rollback, only for
+                          Namespaces and hooks.
                         type: boolean
                       since:
                         description: When the object stopped being needed.
