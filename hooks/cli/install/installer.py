@@ -107,7 +107,7 @@ class Installer:
             ]
             if not chooses_metacontroller(choices.values):
                 values = await self._with_metacontroller(PlannedInstallation(item, values), others, workloads)
-            if item.chart.has_team_accounts and request.choices.restrict_to:
+            if item.chart.has_team_accounts:
                 values = await self._separate_teams(PlannedInstallation(item, values), found)
             targets.append(PlannedInstallation(item, values))
         objects = [
@@ -141,6 +141,11 @@ class Installer:
     async def _separate_teams(self, target: PlannedInstallation, found: list[ChartInstallation]) -> Raw:
         """Checks `--restrict-to`, and closes the options for teams, unless the operator has run with them before."""
         installation, values = target
+        if not self._request.choices.restrict_to:
+            are_values_lost = installation.owns_crds and not installation.release and installation.saved_values is None
+            if are_values_lost and dig(values, "options", "defaultServiceAccount") is None:
+                await team_namespaces.check_no_restriction_is_lost(self._cluster)
+            return values
         closing = [] if installation.version else missing_team_options(values)
         protected = _operator_namespaces(target, found)
         is_first = not dig(installation.values, "options", "defaultServiceAccount")

@@ -3,9 +3,11 @@
 from collections.abc import Sequence
 
 from hooks.cli.install import api
+from hooks.cli.install.values import DEPLOYER
 from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
+from hooks.component.model.names import API_VERSION
 
 _CONTENT_FIELDS = frozenset({"f:rules", "f:subjects", "f:roleRef"})
 
@@ -27,6 +29,22 @@ async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], cre
     purpose = "To give it up" if remaining else "To replace it by another Namespace"
     steps.append(f"{purpose}, add --operator component --set 'rbac.namespaces={{{remaining or 'NAMESPACE'}}}'")
     raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {'. '.join(steps)}")
+
+
+async def check_no_restriction_is_lost(cluster: ApiClient) -> None:
+    """Raises `CommandError` if a Namespace with Components has the ServiceAccount that `--restrict-to` creates.
+
+    `helm uninstall` deletes the values. Without them, a new release would give those Components all permissions.
+    """
+    components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
+    namespaces = sorted({meta(item)["namespace"] for item in components})
+    if teams := [name for name in namespaces if await has_account(cluster, name, DEPLOYER)]:
+        options = " ".join(f"--restrict-to {name}" for name in teams)
+        raise CommandError(
+            f"the Namespace {teams[0]} has Components and the ServiceAccount {DEPLOYER}, so an earlier release may "
+            f"have restricted them. Its values are gone. To restrict them again, add {options}. To give all Components "
+            "the permissions of a cluster administrator, add --operator component --set options.defaultServiceAccount="
+        )
 
 
 async def has_account(cluster: ApiClient, namespace: str, account: str) -> bool:
