@@ -98,8 +98,8 @@ class _CloudSearch:
         if not isinstance(of_other_kinds, list):
             return of_other_kinds
         missing = tuple(CloudCopy(row, record.time) for row in unclaimed if (record := self._own_record(row)))
-        times = {copy.object.id: copy.time for copy in facts.copies}
-        managed = tuple(CloudCopy(row, times[row.id]) for row in rows if row.id in times)
+        times = {copy.object.id.lower() or awaited_id(copy.object): copy.time for copy in facts.copies}
+        managed = tuple(CloudCopy(row, times[row.id.lower()]) for row in rows if row.id.lower() in times)
         others = [row for row in unclaimed if not (self._own_record(row) or self._is_new(row))]
         found = CloudCopies(managed + missing, missing, (*others, *of_other_kinds), self._parents["project"])
         return (self._with_gone(facts, rows) if listing.complete else facts)._replace(cloud=found)

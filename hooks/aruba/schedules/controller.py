@@ -9,7 +9,7 @@ from typing import NamedTuple, Protocol
 
 from hooks.aruba.engine.act.outcome import patch_other
 from hooks.aruba.engine.read.policies import EngineSettings
-from hooks.aruba.model.annotations import SCHEDULE_LABEL
+from hooks.aruba.model.annotations import SCHEDULE_LABEL, SCHEDULED_FOR
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.ports import CloudPort, Ports
@@ -18,6 +18,7 @@ from hooks.aruba.schedules.decide import (
     build_copy,
     due_run,
     is_paused,
+    outlived_copies,
     reason_to_keep,
     recovered_objects,
     release_annotations,
@@ -129,6 +130,7 @@ class _SchedulePass(NamedTuple):
         run_failure = await self._create(build_copy(schedule, facts, run)) if run else None
         kept: dict[str, str] = {}
         failure = await self._take_over(schedule, facts) or await self._recover(schedule, facts, now)
+        failure = failure or await self._exempt_from_retention(list(outlived_copies(schedule, facts)))
         for copy in () if failure else surplus_copies(schedule, facts, now):
             result = reason_to_keep(copy, facts) or await self._delete(copy, facts)
             if not isinstance(result, str):
@@ -158,6 +160,13 @@ class _SchedulePass(NamedTuple):
             if failure := await self._create(manifest):
                 return failure
         return None
+
+    async def _exempt_from_retention(self, copies: list[ScheduledCopy]) -> Stale | KubeFailure | None:
+        """Records this before anything is deleted, because the newer copies that show it will be deleted in turn."""
+        for copy in copies:
+            if failure := await patch_other(copy.object, {SCHEDULED_FOR: None}, {}, self.kube, self.deadline):
+                return failure
+        return Stale("copies have left the retention") if copies else None
 
     async def _create(self, manifest: Raw) -> KubeFailure | None:
         """Creates the object of a copy, unless another pass has done so."""

@@ -20,7 +20,7 @@ from hooks.aruba.model.copy_record import has_copy_name, namespace_digest, recor
 from hooks.aruba.model.naming import MAX_NAME_LENGTH
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.states import StateClass, States, classify_state
-from hooks.aruba.schedules.observe import CloudCopy, CopyState, ScheduledCopy, ScheduleFacts
+from hooks.aruba.schedules.observe import CopyState, ScheduledCopy, ScheduleFacts, awaited_id
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.times import format_time
@@ -118,20 +118,34 @@ def recovered_objects(schedule: Schedule, facts: ScheduleFacts) -> Iterator[Raw]
         manifest["metadata"]["annotations"] |= {RESOURCE_ID: copy.row.id, ADOPTION_POLICY: "restore"}
         if RESOURCE_NAME in manifest["metadata"]["annotations"]:
             manifest["metadata"]["annotations"][RESOURCE_NAME] = copy.row.name
-        if _has_outlived_retention(schedule, facts, copy):
-            del manifest["metadata"]["annotations"][SCHEDULED_FOR]
         shown = actual_values(schedule.kind, copy.row)
         manifest["spec"] |= {field: shown[field] for field in ("region", "zone", "retentionDays") if shown.get(field)}
         del manifest["spec"]["tags"]
         yield manifest
 
 
-def _has_outlived_retention(schedule: Schedule, facts: ScheduleFacts, copy: CloudCopy) -> bool:
-    """Whether retention would have deleted the copy, unless its lost object had a protection or a user."""
+def outlived_copies(schedule: Schedule, facts: ScheduleFacts) -> Iterator[ScheduledCopy]:
+    """Yields the restored copies that retention would have deleted before their objects were created.
+
+    Their lost objects probably had a protection or a user, which neither Git nor an older backup shows.
+    """
     sources = [field for field in schedule.kind.references if field.source]
-    complete = (other for other in facts.cloud.own if classify_state(States.SHOWN, other.row.state) is StateClass.READY)
-    times = [other.time for other in complete if all(f.read(other.row) == f.read(copy.row) for f in sources)]
-    return copy.time in times and sum(time > copy.time for time in times) >= schedule.spec.keep
+    complete = (copy for copy in facts.cloud.own if classify_state(States.SHOWN, copy.row.state) is StateClass.READY)
+    listed = {copy.row.id.lower(): ([field.read(copy.row) for field in sources], copy.time) for copy in complete}
+    for copy in () if is_paused(facts) else facts.copies:
+        own_source, _ = listed.get(copy.object.id.lower() or awaited_id(copy.object), (None, None))
+        newer = [time for source, time in listed.values() if source == own_source and _is_before_restore(time, copy)]
+        if len(newer) >= schedule.spec.keep and not (copy.object.deleting or _has_own_protection(copy)):
+            yield copy
+
+
+def _is_before_restore(time: datetime, copy: ScheduledCopy) -> bool:
+    """Whether the time is between the copy's run and the creation of its present object."""
+    return copy.time < time < (copy.object.meta.creationTimestamp or copy.time)
+
+
+def _has_own_protection(copy: ScheduledCopy) -> bool:
+    return copy.policies.protected and PROTECTION in copy.object.meta.annotations
 
 
 def newest_copy(copies: Iterable[ScheduledCopy], now: datetime) -> ScheduledCopy | None:
@@ -180,12 +194,14 @@ def reason_to_keep(copy: ScheduledCopy, facts: ScheduleFacts) -> str:
     If the resource would outlive its object, the object is kept too: otherwise nothing would show what is billed.
     A protection that the copy only inherits, from its Namespace or its source, does not stop the retention.
     """
-    if copy.policies.protected and PROTECTION in copy.object.meta.annotations:
+    if _has_own_protection(copy):
         return PROTECTION
     if copy.policies.suspended or copy.policies.observing:
         return "suspended or only observed"
     if copy.state is CopyState.COMPLETE and facts.source.is_status_outdated:
         return "its source is suspended or cannot be read, so the newer copies may be of another resource"
+    if facts.cloud.is_unread and any(_is_before_restore(other.time, copy) for other in facts.copies):
+        return "it was restored, and the copies in the cloud cannot be listed"
     origin = Origin.ADOPTED if copy.object.status.get("origin") == ADOPTED else Origin.CREATED
     if copy.state not in (CopyState.NOT_STARTED, CopyState.GONE) and keeps_resource(copy.policies, origin):
         return f"its {DELETE_POLICY} is not delete"

@@ -145,6 +145,26 @@ async def test_a_schedule_restored_from_git_applies_retention_to_its_copies_exce
             await second.until(lambda: has_no_resources(first), within=900, every=5)
 
 
+@pytest.mark.parametrize("origin", ["Git", "older objects", "older objects without a listing"])
+async def test_a_restore_keeps_a_copy_whose_protection_is_lost(origin, monkeypatch):
+    monkeypatch.setattr("hooks.aruba.schedules.cloud_copies.BATCH_SIZE", 2)  # the oldest copy is in the second batch
+    async with running_system() as first:
+        await create_schedule(first)
+        await run_on_july_days(first, 2)
+        saved = await first.list("Backup")
+        await first.annotate("Backup", copy_name(2), deletion_protection="true")
+        await run_on_july_days(first, 3, 4)
+        saved += [await first.get("Backup", copy_name(day)) for day in (3, 4)]
+        await lose_cluster(first)
+        async with new_cluster(first) as second:
+            if "listing" in origin:  # a schedule also lists the copies of the other kind
+                await first.inject_faults({"match": {"method": "GET", "path": "/snapshots"}, "then": {"status": 500}})
+            await restore(second, *kinds.prerequisites("Backup"), schedule(), saved=() if origin == "Git" else saved)
+            await first.admin("DELETE", "faults")
+            await run_second_on_days(first, second, 5, 6)
+            assert await copy_names(second) == copy_names_of_days(2, 5, 6)
+
+
 async def test_a_restored_schedule_is_not_ready_until_it_has_found_its_copies_in_the_cloud():
     async with running_system() as first:
         await create_schedule(first)

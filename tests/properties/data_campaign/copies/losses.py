@@ -85,6 +85,19 @@ async def lose_cluster(harness: CopiesHarness, with_source: bool = False) -> Non
     await finish_restore(harness)
 
 
+async def lose_protection(harness: CopiesHarness) -> None:
+    """Protects a copy after the objects were saved, and loses the cluster when the copy has outlived its retention."""
+    await runs.run_nights(harness, count=1)
+    saved = deepcopy([*await harness.cluster.system.objects(), *harness.live_schedules()])
+    copy = harness.copies_of_source()[-1]
+    await harness.cluster.annotate((await harness.copy_objects())[copy.resource.id], {"deletion-protection": "true"})
+    copy.is_protected = True
+    await runs.run_nights(harness, copy.schedule.keep)
+    backup = restores.Backup(harness.git, saved, connection_secrets=[])
+    await restores.replace_cluster(harness, backup, harness.rng.choice(RESTORE_ORIGINS))
+    await finish_restore(harness)
+
+
 async def lose_everything(harness: CopiesHarness) -> None:
     await lose_cluster(harness, with_source=True)
 

@@ -23,6 +23,7 @@ class Copy:
     must_stay: bool = False
     """Whether it was complete, and nobody has asked to destroy it."""
     is_released: bool = False  # the user has asked to destroy it
+    is_protected: bool = False
 
     @property
     def exists(self) -> bool:
@@ -71,6 +72,8 @@ class CopyObserver(CloudObserver):
         return list({copy.source.id: copy for copy in self.copies if copy.is_good}.values())
 
     def _check_retention(self, copy: Copy) -> None:
+        if copy.is_protected:
+            raise ViolationError(f"destroyed {copy}, although the user has protected it")
         newer = [other for other in self.copies[self.copies.index(copy) + 1 :] if other.source is copy.source]
         if (count := sum(other.is_good or other.must_stay for other in newer)) < copy.schedule.keep:
             raise ViolationError(

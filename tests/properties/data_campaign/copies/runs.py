@@ -90,6 +90,6 @@ async def _find_surplus(harness: CopiesHarness) -> str | None:
         is_recovered = f"{PREFIX}resource-id" in item["metadata"]["annotations"]
         return not (is_recovered and item["metadata"]["name"] in harness.messages())
 
-    managed = (copy for copy in harness.copies_of_source() if copy.resource.id in objects)
+    managed = (copy for copy in harness.copies_of_source() if copy.resource.id in objects and not copy.is_protected)
     billed = [str(copy) for copy in managed if counts(objects[copy.resource.id])]
     return f"still billed: {billed}, although the schedules keep {allowed}" if len(billed) > allowed else None

@@ -42,6 +42,8 @@ def draw_plan(seed: int) -> Plan:
         episodes[-1] = "delete_adopted_project"
     elif kind == "DBaaSBackup" and rng.random() < 0.2:
         episodes.append("reload_database")
+    elif rng.random() < 0.1:
+        episodes.append("lose_protection")
     return Plan(kind, tuple(faults), tuple(episodes))
 
 
