@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+import yaml
 
 from hooks.component.model.names import DELETE_POLICY, RESOURCE_POLICY
 from tests.support.component.app import job, manifest
@@ -105,6 +106,17 @@ async def test_a_namespace_that_contains_another_component_is_kept(user) -> None
     await user.apply(guest)
     await delete_with_blueprint(user, "app")
     assert await live_uid(user, "Component", "guest", "shop")
+
+
+async def test_a_namespace_is_kept_for_a_protected_pvc_that_has_a_controller(user) -> None:
+    await deploy(user, "app", namespace("shop"))
+    uid = (await user.apply(config_map("owner", namespace="shop")))["metadata"]["uid"]
+    owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "owner", "uid": uid, "controller": True}
+    protected = yaml.safe_load(claim("data", delete_policy="orphan"))
+    protected["metadata"] |= {"namespace": "shop", "ownerReferences": [owner]}
+    await user.apply(protected)
+    await delete_with_blueprint(user, "app")
+    assert await live_uid(user, "PersistentVolumeClaim", "data", "shop")
 
 
 async def test_objects_with_labels_copied_from_a_dependent_do_not_prevent_deleting_a_namespace(user) -> None:

@@ -143,6 +143,25 @@ async def new_config(release: Release) -> object:
     return len(await release.uids("replicasets", "/apis/apps/v1"))
 
 
+async def restarted_by_hand(release: Release) -> object:
+    """Returns whether upgrades of only the replicas keep the Pod template that `kubectl rollout restart` made."""
+    shell = release.shell()
+    assert not await release.deploy(workload("web"))
+    await shell.sh(f"kubectl -n {release.namespace} rollout restart deployment/web")
+    restarted = (await release.get("Deployment", "web"))["spec"]["template"]
+    for replicas in (2, 1):
+        assert not await release.deploy(workload("web", spec={"replicas": replicas}))
+    return (await release.get("Deployment", "web"))["spec"]["template"] == restarted
+
+
+async def dropped_service_account(release: Release) -> object:
+    """Returns the ServiceAccount of a Deployment after an upgrade has removed it from the manifest."""
+    account = manifest("ServiceAccount", "old")
+    assert not await release.deploy(account, workload("web", pod_using() | {"serviceAccountName": "old"}))
+    assert not await release.deploy(account, workload("web", pod_using()))
+    return (await release.get("Deployment", "web"))["spec"]["template"]["spec"].get("serviceAccountName")
+
+
 async def renamed_under_a_quota(release: Release) -> object:
     """Returns the errors and the number of Deployments after a rename, with a quota of one Pod."""
     quota = manifest("ResourceQuota", "one", spec={"hard": {"pods": "1"}})
@@ -300,6 +319,8 @@ CASES = {
     random_values: Outcomes(helm=(2, True), component=(2, True)),
     renamed_under_a_quota: Outcomes(helm=(["", ""], 1), component=(["", ""], 1)),
     chart_tests: Outcomes(helm=True, component=True),
+    restarted_by_hand: Outcomes(helm=True, component=True),
+    dropped_service_account: Outcomes(helm="old", component=None),
     new_config: Outcomes(helm=1, component=3),
     new_autoscaler: Outcomes(helm=1, component=3),
     larger_volumes: Outcomes(helm=([True, True], ["2Gi", "2Gi"]), component=([False, False], ["3Gi", "3Gi"])),

@@ -83,21 +83,23 @@ def _reason_to_keep(live: Raw, namespace: Raw, owner: OwnerId, kinds: Kinds) -> 
 
     The Component's unneeded objects are already deleted, so an object that still has its owner ID was kept on purpose.
     """
-    meta = live["metadata"]
-    # Controllers copy labels and annotations to their objects, which are deleted with their owner.
-    if meta.get("deletionTimestamp") or any(ref.get("controller") for ref in meta.get("ownerReferences") or ()):
+    meta, kind = live["metadata"], Key.of(live)[:2]
+    has_data = kinds[kind].data or kind == STATEFUL_SET
+    protection = "is kept" if own_delete_policy(live) not in (None, DeletePolicy.DELETE) else ""
+    protection = "is protected" if find_switch(kinds[kind].protectedBy, live, namespace) else protection
+    if meta.get("deletionTimestamp"):
         return ""
-    if Key.of(live)[:2] == (COMPONENT.group, COMPONENT.kind):
+    # Controllers copy labels and annotations to their objects. So only the protection of data counts on those.
+    if any(ref.get("controller") for ref in meta.get("ownerReferences") or ()):
+        return protection if has_data else ""
+    if kind == (COMPONENT.group, COMPONENT.kind):
         return "" if owner.text.endswith(f"/{meta['namespace']}/{meta['name']}") else "has objects of its own"
     if has_owner(live) and owner_of(live) != owner.text:
         return f"belongs to {describe_owner(live, owner)}"
-    annotations, kind = meta.get("annotations") or {}, Key.of(live)[:2]
-    if find_switch(kinds[kind].protectedBy, live, namespace):
-        return "is protected"
-    has_data = kinds[kind].data or kind == STATEFUL_SET
+    annotations = meta.get("annotations") or {}
     leftover_job = HOOK_RUN in annotations and not has_data  # a Helm hook leaves its Job behind
     was_kept = OWNER_ID in annotations and not leftover_job
-    return "is kept" if was_kept or own_delete_policy(live) not in (None, DeletePolicy.DELETE) else ""
+    return protection or ("is kept" if was_kept else "")
 
 
 async def check_crd(

@@ -18,6 +18,7 @@ from hooks.component.engine.decide.managed_fields import (
     FLUX_MANAGER,
     HELM_MANAGERS,
     KUBECTL_PREFIX,
+    ROLLOUT_MANAGER,
     is_own_entry,
     merge_fields,
     reclaim_fields,
@@ -104,7 +105,7 @@ def is_controller(entry: Raw) -> bool:
 def _is_added_by_hand(entry: Raw) -> bool:
     """Says whether kubectl wrote the entry. `rollout restart` is exempt: undoing it would restart the Pods again."""
     manager = str(entry.get("manager", ""))
-    return manager.startswith(KUBECTL_PREFIX) and manager != "kubectl-rollout" and not entry.get("subresource")
+    return manager.startswith(KUBECTL_PREFIX) and manager != ROLLOUT_MANAGER and not entry.get("subresource")
 
 
 def merged_fields(entries: list[Raw]) -> Raw | None:

@@ -25,6 +25,7 @@ from hooks.component.engine.decide.managed_fields import (
     KUBECTL_PREFIX,
     PRE_TAKEOVER_MANAGER,
     PROTECTION_MANAGER,
+    ROLLOUT_MANAGER,
     added_secret_keys,
     foreign_metadata,
 )
@@ -34,7 +35,7 @@ from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.model.names import SAP_OPERATOR_NAME
 
 _EXEMPT_MANAGERS = frozenset(
-    (SAP_OPERATOR_NAME, PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER, "kubectl-rollout", "aruba-hooks", "kubectl-aruba")
+    (SAP_OPERATOR_NAME, PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER, ROLLOUT_MANAGER, "aruba-hooks", "kubectl-aruba")
 )
 """The operator itself, `kubectl rollout restart`, and the commands of both operators."""
 _BOOKKEEPING_ANNOTATIONS = ("kubectl.kubernetes.io/last-applied-configuration", "kubernetes.io/change-cause")

@@ -2,8 +2,8 @@
 
 Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, of Helm and
 Flux, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. The exceptions
-are protections, the instructions to other operators, and the keys that kubectl has added to a Secret: no update removes
-those that the manifests have not set.
+are protections, the instructions to other operators, restarts, and the keys that kubectl has added to a Secret: no
+update removes those that the manifests have not set.
 
 The operator also takes fields that conflict with the new manifest (`exclusive_fields`), from any manager.
 """
@@ -11,12 +11,12 @@ The operator also takes fields that conflict with the new manifest (`exclusive_f
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import reduce
 from typing import Any
 
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
 from hooks.component.engine.decide.exclusive_fields import FieldPath, find_displaced
 from hooks.component.engine.observe.ownership import has_owner
@@ -30,6 +30,8 @@ from hooks.component.model.status import Key
 
 KUBECTL_PREFIX = "kubectl"
 """The prefix of the managers whose fields `ssa-override` takes over."""
+ROLLOUT_MANAGER = "kubectl-rollout"
+"""The manager of `kubectl rollout restart`. Removing its annotation would restart the Pods again."""
 HELM_MANAGERS = ("helm", "helm-controller")
 FLUX_MANAGER = "kustomize-controller"
 """Helm and Flux lose their fields when a Component adopts the object, whatever its update policy is."""
@@ -45,6 +47,8 @@ REMOVED_VERSION_ERROR = "invalid group/version"
 """Part of the error that every apply gets while an entry names a version that the CRD no longer has."""
 _PARTS = ("labels", "annotations")
 _SECRET_PARTS = ("data", "stringData")
+_POD_SPECS = (("spec", "template", "spec"), ("spec", "jobTemplate", "spec", "template", "spec"))
+_ACCOUNT_FIELDS = ("serviceAccountName", "serviceAccount")
 
 
 def prepare_managed_fields(live: Raw, dependent: Dependent, served: ApiResources | None = None) -> list[Raw] | None:
@@ -56,9 +60,25 @@ def prepare_managed_fields(live: Raw, dependent: Dependent, served: ApiResources
     entries = reclaim_fields(live, dependent) or before
     if served:
         entries = _convert_unserved(entries, manifest, served)
-    for path in find_displaced(manifest, live):
+    for path in (*find_displaced(manifest, live), *_dropped_account_aliases(entries, manifest)):
         entries = _claim_field(entries, path, manifest["apiVersion"])
     return None if entries == before else entries
+
+
+def _dropped_account_aliases(entries: list[Raw], manifest: Raw) -> Iterator[FieldPath]:
+    """Yields the other name of a Pod template's ServiceAccount, if this apply removes the account.
+
+    The API server copies each of the two fields to the other one, and would restore the account from that copy.
+    """
+    for path in _POD_SPECS if manifest["apiVersion"] in ("v1", "apps/v1", "batch/v1") else ():
+        aliases = {f"f:{name}" for name in _ACCOUNT_FIELDS}
+        owners = [entry for entry in entries if aliases & _fields_at(entry, *path).keys()]
+        if (
+            owners
+            and all(map(is_own_entry, owners))
+            and not any(dig(manifest, *path, name) for name in _ACCOUNT_FIELDS)
+        ):
+            yield from (tuple(f"f:{step}" for step in (*path, name)) for name in _ACCOUNT_FIELDS)
 
 
 def _convert_unserved(entries: list[Raw], manifest: Raw, served: ApiResources) -> list[Raw]:
@@ -190,13 +210,21 @@ def _with_protection(entries: list[Raw], template: Raw, live: Raw, dependent: De
     """Gives the fields that must stay a second manager, because an apply removes no field that is shared."""
     kept = {f"f:{part}": foreign_metadata(live, part, dependent.instructions, dependent.body) for part in _PARTS}
     metadata: Raw = {part: {f"f:{name}": {} for name in names} for part, names in kept.items() if names}
-    parts = {"f:metadata": metadata, "f:data": added_secret_keys(live, dependent.body)}
+    parts = {"f:metadata": metadata, "f:data": added_secret_keys(live, dependent.body), "f:spec": _restart_fields(live)}
     if not (protected := {step: fields for step, fields in parts.items() if fields}):
         return entries
     earlier = [entry for entry in entries if entry.get("manager") == PROTECTION_MANAGER]
     owned = reduce(merge_fields, map(_fields_at, earlier), protected)
     protecting = {**template, "manager": PROTECTION_MANAGER, "operation": "Update", "fieldsV1": owned}
     return [*(entry for entry in entries if entry not in earlier), protecting]
+
+
+def _restart_fields(live: Raw) -> Raw:
+    """Returns what `kubectl rollout restart` has set in the spec. The same manager's `paused` is not kept."""
+    entries = (
+        entry for entry in live["metadata"].get("managedFields") or () if entry.get("manager") == ROLLOUT_MANAGER
+    )
+    return next(({"f:template": fields} for entry in entries if (fields := _fields_at(entry, "spec", "template"))), {})
 
 
 def added_secret_keys(live: Raw, manifest: Raw) -> Raw:
@@ -214,7 +242,7 @@ def _preserve_scale_and_restart(entries: list[Raw], live: Raw) -> list[Raw]:
     def is_preserved(entry: Raw) -> bool:
         manager = str(entry.get("manager", ""))
         scales = entry.get("subresource") == "scale"
-        return manager == "kubectl-rollout" or (manager.startswith(KUBECTL_PREFIX) and scales)
+        return manager == ROLLOUT_MANAGER or (manager.startswith(KUBECTL_PREFIX) and scales)
 
     renamed = [entry | {"manager": PRE_TAKEOVER_MANAGER} if is_preserved(entry) else entry for entry in entries]
     spec = live.get("spec")
