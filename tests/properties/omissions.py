@@ -78,7 +78,7 @@ class ObjectLifecycle:
         await self.create(lose_response)
         if not lose_response:
             await self._reconcile_without_edit()
-            await self._edit()
+            await self.edit()
             await self._replace()
         await self.delete()
 
@@ -115,7 +115,7 @@ class ObjectLifecycle:
         await self._wait(self._is_ready)
         assert await self.system.writes(since) == [], "a write without an edit"
 
-    async def _edit(self) -> None:
+    async def edit(self) -> None:
         edits = {field: values[0] for field, values in kind_data(self.kind).edits.items() if values}
         edits.pop("autoscaling.enabled", None)  # the other edits need autoscaling
         spec: Object = {}

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.kinds.data import SHOP  # a reference to the object named shop
+from tests.kinds.data import SHOP, kind_data  # SHOP refers to the object named shop
 from tests.properties.omissions import (
     RESPONSE_TYPES,
     ObjectLifecycle,
@@ -16,8 +16,9 @@ from tests.properties.omissions import (
     response_members,
 )
 from tests.support import kinds
-from tests.support.adoption import annotations_patch
+from tests.support.adoption import adopt_subject, annotations_patch, set_tunnel_key
 from tests.support.checks import assert_no_leftovers
+from tests.support.edits import objects_for_edits
 from tests.support.manifests import cloud_object
 from tests.support.system import System, running_system
 
@@ -54,6 +55,22 @@ async def test_the_members_in_the_table_of_needs_are_enough(kind: str) -> None:
             await system.delete("Project", "shop")
             await system.until(system.all_gone, within=600, every=1)
         await assert_no_leftovers(system)
+
+
+@pytest.mark.sample(1)
+@pytest.mark.parametrize("kind", [name for name in WITH_RESPONSES if "tags" in kind_data(name).edits])
+async def test_the_members_in_the_table_of_needs_are_enough_to_edit_an_adopted_resource(kind: str) -> None:
+    """The operator has not sent the create, so it knows less about the hidden members."""
+    async with running_system() as system:
+        await adopt_subject(system, kind)
+        await set_tunnel_key(system, kind)
+        await system.apply_until_active(*objects_for_edits(kind, *kind_data(kind).edits))
+        unneeded = [member for member in await response_members(system, kind) if not is_needed(kind, member)]
+        await system.set_quirks(omitted=[{"kind": kind, "member": member} for member in unneeded])
+        lifecycle = ObjectLifecycle(system, kind, number=0)
+        lifecycle.name = kinds.name(kind)
+        await lifecycle.edit()
+        assert lifecycle.stops == []
 
 
 @pytest.mark.sample(1)

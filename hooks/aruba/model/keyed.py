@@ -55,36 +55,50 @@ def changed_parts(field: FieldSpec, first: Items, second: Items, parts: Collecti
     return [found for found in differences(field, first, second) if found[0] in names]
 
 
-def postponed_removals(field: FieldSpec, wanted: Items, present: Items) -> frozenset[str]:
+def postponed_removals(field: FieldSpec, wanted: Items, present: Items, live: Live) -> frozenset[str]:
     """Returns the names of the dropped items that must be kept, because the cloud does not have all wanted ones yet.
 
-    An item with a count of 0, such as a pool without nodes, does not replace another one.
+    An item with a count of 0, such as a pool without nodes, does not replace another one, unless the spec allows that
+    count. The translated `live` has the counts that the cloud chooses, which `present` lacks.
     """
+    shown = {key: _read_item(field, row) for key, row in (rows(field, live) or {}).items()}
 
     def is_missing(key: str) -> bool:
-        return key not in present or any(value and present[key].get(name) == 0 for name, value in wanted[key].items())
+        return key not in present or (0 in shown.get(key, {}).values() and 0 not in wanted[key].values())
 
     dropped = present.keys() - wanted.keys() if any(map(is_missing, wanted)) else ()
     return frozenset(item_name(field, key) for key in dropped)
 
 
 def request(
-    field: FieldSpec, spec: BaseModel, cloud_items: Mapping[str, Raw], remove: Collection[str] = ()
+    field: FieldSpec,
+    spec: BaseModel,
+    cloud_items: Mapping[str, Raw],
+    remove: Collection[str] = (),
+    postponed: Collection[str] = (),
 ) -> list[Raw]:
     """Returns the list for a request: the cloud's items merged with those of the spec, which take precedence.
 
-    The items in `remove` are left out, unless the spec has them.
+    The items in `remove` are left out, unless the spec has them or `postponed` has their name. If the spec leaves the
+    count of a new item to the cloud, it starts with the largest count of the items that it replaces. An autoscaler has
+    no reason to add nodes to a new pool before the old pool is gone.
     """
     wanted = _spec_items(field, spec)
-    result = {key: row for key, row in cloud_items.items() if key not in remove or key in wanted}
+    dropped = {key: _read_item(field, row) for key, row in cloud_items.items() if key in remove and key not in wanted}
+    result = {key: row for key, row in cloud_items.items() if key not in dropped or item_name(field, key) in postponed}
     for key, values in wanted.items():
-        present = _read_item(field, cloud_items.get(key, {}))
+        present = _read_item(field, cloud_items[key]) if key in cloud_items else _largest_counts(dropped) | values
         chosen = {name: value for name, value in present.items() if _is_chosen_by_cloud(field, name, values)}
         result[key] = {}
         for part in field.parts:
             if (value := (values | chosen).get(part.name)) is not None:
                 set_at(result[key], _api_path(part), value)
     return list(result.values())
+
+
+def _largest_counts(items: Items) -> Raw:
+    counts = ((name, value) for item in items.values() for name, value in item.items() if isinstance(value, int))
+    return dict(sorted(counts))  # the last value of each name is the largest
 
 
 def as_spec(items: Items) -> list[Raw]:

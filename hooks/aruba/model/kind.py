@@ -109,6 +109,8 @@ class Put(NamedTuple):
     """Properties that the request cannot change, but repeats exactly as the cloud shows them."""
     whole: tuple[str, ...] = ()
     """Nested properties that the API refuses if a member is missing. The request then omits them."""
+    required: tuple[str, ...] = ()
+    """Immutable fields without which the API refuses the request. If one is hidden, even a schema default is sent."""
 
 
 class Action(NamedTuple):

@@ -12,7 +12,9 @@ from typing import Any
 import pytest
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.fields import without_none
 from hooks.aruba.model.keyed import postponed_removals
+from hooks.aruba.model.live import Live
 from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_annotations, with_resource_id
@@ -305,9 +307,24 @@ async def test_an_old_pool_is_kept_until_the_new_pool_is_known_to_have_nodes() -
         assert await node_counts(system, resource_id) == {"jobs": 1}
 
 
-def test_the_removal_of_a_pool_is_postponed_while_the_new_pool_has_no_nodes() -> None:
-    wanted, in_cloud = {"jobs": {"nodes": 1}}, {"main": {"nodes": 2}, "jobs": {"nodes": 0}}
-    assert postponed_removals(discover()[KAAS].by_name["nodePools"], wanted, in_cloud) == {"nodePools[main]"}
+@pytest.mark.parametrize(
+    ("wanted", "is_postponed"), [({"nodes": 1}, True), ({"autoscaling.min": 1}, True), ({"autoscaling.min": 0}, False)]
+)
+def test_the_removal_of_a_pool_is_postponed_while_the_new_pool_lacks_its_nodes(wanted, is_postponed) -> None:
+    live = Live({"properties": {"nodePools": [{"name": "main", "nodes": 2}, {"name": "jobs", "nodes": 0}]}})
+    field, present = discover()[KAAS].by_name["nodePools"], {"main": {}, "jobs": {}}
+    assert ("nodePools[main]" in postponed_removals(field, {"jobs": wanted}, present, live)) == is_postponed
+
+
+@pytest.mark.parametrize(("nodes", "maximum", "expected"), [(None, 6, 5), (None, 4, 4), (2, 6, 2)])
+async def test_an_autoscaled_replacement_starts_as_large_as_the_old_pool(nodes, maximum, expected) -> None:
+    async with running_system() as system:
+        resource_id = await create_for_edits(system, KAAS)
+        await edit_and_wait(system, "nodePools", [AUTOSCALED_MAIN])
+        await set_pool_in_console(system, resource_id, "main", nodes=5)
+        new = MAIN_POOL | {"name": "large", "nodes": nodes, "autoscaling": {"min": 1, "max": maximum}}
+        await edit_and_wait(system, "nodePools", [without_none(new)])
+        assert await node_counts(system, resource_id) == {"large": expected}
 
 
 async def test_a_pool_is_removed_only_when_the_cluster_is_ready_with_the_new_one() -> None:

@@ -32,6 +32,8 @@ class PutSubject(NamedTuple):
     created_by_us: bool
     owned_keys: Mapping[str, Collection[str]] = MappingProxyType({})
     """The keys of the items that the operator may remove, by field. The PUT omits those that the spec has dropped."""
+    postponed: Collection[str] = ()
+    """The names of the dropped items that this PUT must still contain."""
 
 
 def create_request(
@@ -79,13 +81,12 @@ def change_request(assessment: Assessment, pending: PendingChange, live: Live) -
         path = f"{assessment.resource_path}/{pending.change.name}"
         return Call("PUT", path, {}, effect=(pending.change.field, None, None))
     put = next(change for change in (pending.change, *assessment.kind.changes) if isinstance(change, Put))
-    owned = {
-        f.name: [key for key in owned_keys(assessment, f, live) if keyed.item_name(f, key) not in pending.postponed]
-        for f in assessment.kind.keyed
-    }
+    owned = {field.name: owned_keys(assessment, field, live) for field in assessment.kind.keyed}
     # An adoption may follow a failed create.
     created = assessment.attempt.at is not None and assessment.origin is not Origin.ADOPTED
-    subject = PutSubject(assessment.kind, assessment.parent.metadata, assessment.references, created, owned)
+    subject = PutSubject(
+        assessment.kind, assessment.parent.metadata, assessment.references, created, owned, pending.postponed
+    )
     return Call("PUT", assessment.resource_path, put_body(subject, put, pending.fields, live))
 
 
@@ -139,7 +140,7 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
 
     The API resets a missing member to its default. A member that the response lacks therefore gets the value of the
     create, and a member that the spec leaves unset keeps the cloud's value. Schema defaults of immutable fields are
-    sent only if the create had them: an adopted resource may have other values.
+    sent only if the create had them or the API requires them: an adopted resource may have other values.
     """
     kind = subject.kind
     body: Raw = {"metadata": _put_metadata(subject, put, live)}
@@ -167,16 +168,16 @@ def _current_properties(kind: Kind, put: Put, live: Live) -> Raw:
 def _put_value(subject: PutSubject, put: Put, field: FieldSpec, is_changed: bool, live: Live) -> Any:
     """Returns the value of a field in a PUT, or None if the cloud's member is repeated as it is."""
     kind, references, shown = subject.kind, subject.references, field.read(live)
-    is_known = subject.created_by_us or field.name in kind.mutable or field.default is None
-    may_be_hidden = shown is None or (shown == [] and bool(_request_value(field, references)))
-    is_missing = may_be_hidden and is_known and field.name not in put.only_if_shown
+    value = _request_value(field, references)
+    is_known = subject.created_by_us or field.name in kind.mutable or field.default is None or value != field.default
+    may_be_hidden = shown is None or (shown == [] and bool(value))
+    is_missing = may_be_hidden and (is_known or field.name in put.required) and field.name not in put.only_if_shown
     if not (is_changed or is_missing):
         # Old resources have legacy values, such as `hourly`, which the API no longer accepts. `read` replaces them.
         return plain(shown) if field.to is None else None
     if field.keyed is not None and references.spec is not None:
         owned_keys = subject.owned_keys.get(field.name, ())
-        return keyed.request(field, references.spec, keyed.rows(field, live) or {}, owned_keys)
-    value = _request_value(field, references)
+        return keyed.request(field, references.spec, keyed.rows(field, live) or {}, owned_keys, subject.postponed)
     is_derived = value is None and is_changed  # the translation derives it from other fields
     return desired_values(kind, references)[field.name] if is_derived else value
 

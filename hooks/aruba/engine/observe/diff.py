@@ -160,7 +160,9 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
     at_default = ctx.defaulted_fields
     defaulted = tuple(f.name for f in differing if f.name in at_default)
     differing = [f for f in differing if f.name not in defaulted]
-    changes = tuple(item for change in kind.changes for item in _plan_change(ctx, change, differing, (desired, actual)))
+    changes = tuple(
+        item for change in kind.changes for item in _plan_change(ctx, change, differing, (desired, actual), live)
+    )
     drifted = _has_drifted(ctx, changes, desired_digest)
     report_only = drifted and not ctx.corrects_drift
     return Diff(
@@ -273,7 +275,7 @@ def _is_changeable(kind: Kind, field: FieldSpec, desired: Values, actual: Values
 
 
 def _plan_change(
-    ctx: Context, change: Change, differing: list[FieldSpec], values: tuple[Values, Values]
+    ctx: Context, change: Change, differing: list[FieldSpec], values: tuple[Values, Values], live: Live
 ) -> Iterator[PendingChange]:
     """Yields the request for this change, if one is needed.
 
@@ -288,7 +290,9 @@ def _plan_change(
     names = tuple(f.name for f in fields)
     if not isinstance(change, Action):
         lists = ((f, desired[f.name], actual[f.name] or {}) for f in fields if f.keyed is not None)
-        postponed = frozenset(name for item in lists for name in keyed.postponed_removals(*item))
+        postponed = frozenset(
+            name for item in lists for name in keyed.postponed_removals(*item, ctx.kind.translated(live))
+        )
         whole = _digest_of(change, desired)
         yield PendingChange(change, names, digest([whole, postponed]) if postponed else whole, postponed=postponed)
         return
