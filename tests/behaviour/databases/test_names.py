@@ -256,3 +256,15 @@ async def test_forged_create_pending_adopts_no_existing_database(namespace: str,
         uid = (await system.get("DBaaSDatabase", "shop", namespace=namespace))["metadata"]["uid"]
         await system.annotate("DBaaSDatabase", "shop", namespace=namespace, create_pending=f"{created} {uid}")
         await until_reason_message(system, "DBaaSDatabase", "AdoptionNotAllowed", namespace=namespace)
+
+
+async def test_a_suspended_object_grants_no_access_to_a_namesake_of_its_database() -> None:
+    async with running_system() as system:
+        await create_dbaas(system, database(), dbaas_user())
+        await system.annotate("DBaaSDatabase", "shop", suspend="true")
+        await asyncio.sleep(100)  # longer than the setting propagation-window (60 s)
+        await delete_in_console(system, "DBaaSDatabase")
+        await create_in_console(system, "DBaaSDatabase")
+        await system.apply(grant())
+        await asyncio.sleep(100)
+        assert await system.resources("DBaaSGrant") == []

@@ -258,7 +258,7 @@ async def test_after_a_restore_copies_of_an_empty_database_do_not_replace_those_
             days = (2, 4) if cloud_shows_dates else (2, 3, 4)
             assert await copy_names(second, "DBaaSBackup") == copy_names_of_days(*days)
             _, message = await reason_and_message(second)
-            assert ("are of an earlier" if cloud_shows_dates else "may be of an earlier") in message
+            assert ("outside the retention" if cloud_shows_dates else "may be of an earlier") in message
 
 
 async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name():

@@ -16,7 +16,7 @@ from tests.behaviour.adopt.test_lost_cluster import create_sample_secrets
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.console import last_call_number
-from tests.support.databases import database, until_reason_message
+from tests.support.databases import create_dbaas, database, until_reason_message
 from tests.support.samples import all_samples
 from tests.support.shop import (
     ORPHAN,  # the annotation delete-policy=orphan
@@ -314,6 +314,37 @@ async def test_a_move_to_another_namespace_needs_that_namespace_to_be_allowed_to
         await system.annotate("Namespace", "team", allow_adoption_in="*")
         await until_all_ready(system)
         assert [row["method"] for row in await system.writes()] == ["POST", "POST"]  # the Project and the volume
+
+
+@pytest.mark.parametrize("keeps_annotation", [True, False])
+async def test_the_old_object_gives_its_namespace_no_access_to_a_resource_that_has_moved(keeps_annotation):
+    async with running_system(environ={"ARUBA_REFERENCE_POLICY": "granted"}) as system:
+        await apply_and_wait(system, PROJECT, renamed(VOLUME, "shop", moved_to="team/files"))
+        await system.annotate("Namespace", "default", allow_references_from="team")
+        await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
+        await until_reason_message(system, "BlockStorage", "Available", name="files", namespace="team")
+        await until_reason_message(system, "BlockStorage", "Moved")
+        if not keeps_annotation:
+            await system.annotate("BlockStorage", "shop", handed_over=None, suspend="true")
+        await system.apply(BACKUP)
+        await asyncio.sleep(90)
+        assert await kinds.create_requests(system, "Backup") == []
+        if keeps_annotation:
+            await system.annotate("Namespace", "team", allow_references_from="default")
+            await until_reason_message(system, "Backup", "Available")
+
+
+async def test_a_database_is_kept_while_its_new_namespace_lacks_the_permission_to_adopt():
+    async with running_system() as system:
+        await create_dbaas(system, database())
+        await system.annotate("Namespace", "default", allow_references_from="team")
+        await system.apply(renamed(database(), "shop", namespace="team", moved_from="default/shop"))
+        await system.delete("DBaaSDatabase", "shop")
+        await asyncio.sleep(90)
+        assert "is taking over" in await until_reason_message(system, "DBaaSDatabase", "DeletionBlocked")
+        await system.annotate("Namespace", "team", allow_adoption_in="*")
+        await until_all_ready(system)
+        assert await kinds.deleted_paths(system) == []
 
 
 async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_deletion_waits():

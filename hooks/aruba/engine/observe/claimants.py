@@ -183,7 +183,12 @@ def _may_have_same_parent(target: OtherObject, other: OtherObject) -> bool:
 async def _may_claim(
     ctx: Context, target: OtherObject, other: OtherObject, kube: KubePort, deadline: Deadline
 ) -> bool | KubeFailure:
-    """Whether the claim counts. An object in another Namespace must have the resource, a consent or a grant."""
+    """Whether the claim counts. An object in another Namespace must have the resource, a consent or a grant.
+
+    With the default scope, `moved-from` is enough for every kind. A forgotten grant must not delete a database.
+    """
+    if other.moved_from == target.key and ctx.settings.for_kind(target.kind).is_adoption_narrowed:
+        return True
     if other.namespace == target.namespace or other.id.lower() == target.movable_id.lower():
         return True
     if parse_name(target.annotation(MOVED_TO), target.namespace) == other.key:

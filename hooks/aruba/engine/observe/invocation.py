@@ -123,12 +123,12 @@ def _has_id(reference: OtherObject, actual: str) -> bool:
 async def check_references_ready(ctx: Context, cloud: CloudPort, deadline: Deadline) -> Failure | None:
     """Checks right before the request that the cloud has no reason to refuse it, because it is not repeated.
 
-    A source that the request gives only by name is checked too. The copy of a database that was just dropped and
-    created again would otherwise count as a copy of the old one, and a schedule would delete a good copy for it.
+    For every kind, a reference that the request gives only by name is checked too. If a database was dropped and
+    created again, the request would otherwise copy the new one, or grant access to it, in the name of the old one.
     """
-    sources = ctx.references.for_field(ctx.kind.source.name) if ctx.kind.source else ()
-    named_sources = [source for source in sources if source.kind.collection.by_name]
-    for reference in ctx.references.objects if ctx.kind.invocation else named_sources:
+    for reference in (
+        other for other in ctx.references.objects if ctx.kind.invocation or other.kind.collection.by_name
+    ):
         live = await _read_reference(ctx, reference, ctx.now, cloud, deadline)
         if isinstance(live, Failure):
             return live

@@ -119,7 +119,8 @@ async def follow_rename(
 ) -> OtherObject | KubeFailure:
     """Returns the object that a name stands for: its successor if it was renamed, else the named object.
 
-    Anybody can write `moved-from`. So an object in another Namespace counts only if it has one of the `recorded_ids`.
+    Anybody can write `moved-from`. So an object in another Namespace counts only if it has the old object's ID, or one
+    of the `recorded_ids`.
     """
     for _ in range(MAX_RENAME_CHAIN):
         if current.raw is not None and not current.handed_over:
@@ -145,7 +146,7 @@ async def follow_rename(
 def _is_successor(other: OtherObject, old: OtherObject, recorded_ids: Collection[str]) -> bool:
     if other.moved_from != old.key or not other.id or old.id not in ("", other.id):
         return False
-    return other.namespace == old.namespace or other.id.lower() in recorded_ids
+    return other.namespace == old.namespace or other.id == old.id or other.id.lower() in recorded_ids
 
 
 async def _read_again(other: OtherObject, kube: KubePort, deadline: Deadline) -> OtherObject | KubeFailure:

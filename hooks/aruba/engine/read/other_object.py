@@ -9,7 +9,7 @@ from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
-from hooks.aruba.model.moves import parse_name
+from hooks.aruba.model.moves import MOVED, parse_name
 from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.aruba.model.states import StateClass, States, classify_state
@@ -103,7 +103,12 @@ class OtherObject:
     def ready(self) -> bool:
         """Whether a request may contain its ID."""
         is_usable = self.phase == Phase.ACTIVE or self._has_only_timed_out
-        return is_usable and bool(self.id) and not self.deleting and not self.managed_by
+        return is_usable and bool(self.id) and not (self.deleting or self.managed_by or self._has_moved)
+
+    @property
+    def _has_moved(self) -> bool:
+        """Whether its ID is that of another object's resource. Unlike the annotation, the reason cannot be removed."""
+        return self.handed_over or self.reason == MOVED
 
     @property
     def _has_only_timed_out(self) -> bool:
@@ -133,6 +138,8 @@ class OtherObject:
             return f"{self} is being deleted"
         if self.managed_by:
             return f"{self} is managed by another installation"
+        if self._has_moved:
+            return f"{self} has handed its resource over to another object"
         if self.ready:
             return ""
         return f"{self} has failed" if self.phase == Phase.FAILED else f"{self} is not Active yet"

@@ -54,6 +54,8 @@ class EngineSettings(NamedTuple):
     """Also records the Normal Events that only repeat the status."""
     deletion_delay: timedelta = timedelta(seconds=5)
     """How long a deletion waits for the other changes of the same commit."""
+    is_adoption_narrowed: bool = False
+    """The setting is `any`, and only the privileged kind has made `adoption` stricter."""
 
     @property
     def restricts_tenants(self) -> bool:
@@ -67,7 +69,9 @@ class EngineSettings(NamedTuple):
         """Returns the settings for the objects of a kind."""
         if not kind.privileged:
             return self
-        return self._replace(privileged=True, adoption="namespace" if self.adoption == "any" else self.adoption)
+        if self.adoption != "any":
+            return self._replace(privileged=True)
+        return self._replace(privileged=True, adoption="namespace", is_adoption_narrowed=True)
 
 
 ALLOWED_VALUES = MappingProxyType(
