@@ -671,3 +671,40 @@ async def test_a_reapply_keeps_a_disk_that_was_grown_by_hand() -> None:
         await asyncio.sleep(30)
         await platform.reapply()
         assert (await platform.system.status("BlockStorage", "data"))["sizeGB"] == 40
+
+
+async def test_a_blocked_prune_does_not_roll_back_a_healthy_upgrade() -> None:
+    async with running_both_operators() as platform:
+        await platform.deploy(PROJECT, disk("data", PROTECTED), config_map("app"), rollback={"history": 5})
+        await platform.deploy(PROJECT, config_map("app", text="new"), state="Error", rollback={"history": 5})
+        await asyncio.sleep(120)  # a rollback starts after 30 seconds
+        assert (await platform.user.live("ConfigMap", "app"))["data"] == {"text": "new"}
+        await platform.user.until_status("Error", "Nothing is pruned")
+
+
+async def test_the_first_advice_after_the_revert_of_an_unfinished_rename_keeps_the_volume() -> None:
+    async with running_both_operators() as platform:
+        system, moved_from = platform.system, "arubacloud.com/moved-from"
+        await platform.deploy(PROJECT, disk("data"))
+        unready = disk("other", projectReference="missing")  # delays the pruning
+        await platform.deploy(PROJECT, disk("files", {moved_from: "data"}), unready, state="Processing")
+        await system.until_reason("BlockStorage", "files", "Available")
+        await platform.deploy(PROJECT, disk("data"), state="Processing")
+        await system.until_reason("BlockStorage", "data", "Moved")
+        assert f"{moved_from}=files" in (await system.status("BlockStorage", "data"))["message"]
+        await platform.deploy(PROJECT, disk("data", {moved_from: "files"}), state="Processing")
+        await asyncio.sleep(10)
+        assert "kubectl delete" in (await system.status("BlockStorage", "data"))["message"]
+        await system.delete("BlockStorage", "data")
+        await platform.user.until_ready(revision=4)
+        assert [call["method"] for call in await system.writes()] == ["POST", "POST"]  # the Project and the volume
+
+
+async def test_a_deleted_volume_that_waits_for_its_user_warns_that_its_manifest_does_not_keep_it() -> None:
+    async with running_both_operators() as platform:
+        await platform.deploy(*NETWORK, BOOT_DISK, disk("data"), server(dataVolumeReferences=[{"name": "data"}]))
+        await platform.system.delete("BlockStorage", "data")
+        await platform.system.until_reason("BlockStorage", "data", "InUse")
+        message = (await platform.system.status("BlockStorage", "data"))["message"]
+        assert "deleted with its data" in message
+        assert "kubectl aruba undelete" in message

@@ -104,6 +104,24 @@ async def test_generated_passwords_are_kept_also_after_an_upgrade(user) -> None:
         await user.restart_hooks()
 
 
+@pytest.mark.parametrize("solution", ["confirmation", "restore"])
+async def test_a_deleted_secret_does_not_return_with_another_password_than_helms(user, solution) -> None:
+    files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
+    before = await install_password_with_helm(user, files)
+    await user.install_files(files, values={"n": 1})
+    await user.delete("Secret", "db")
+    await user.deploy_files(files, values={"n": 2})
+    message = await user.until_status("Error", "Helm had generated password in Secret default/db")
+    assert await user.get("Secret", "db") is None
+    if solution == "confirmation":
+        await confirm_as_advised(user, message)
+    else:
+        await user.apply(secret("db") | {"data": before["data"]})
+    await user.deploy_files(files, values={"n": 3})
+    await user.until_status("Ready")
+    assert ((await user.live("Secret", "db"))["data"] == before["data"]) == (solution == "restore")
+
+
 async def test_passwords_are_kept_also_if_helm_has_managed_the_objects_in_between(user) -> None:
     files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
     await user.install_files(files, values={"n": 1}, deletePolicy="Orphan")

@@ -30,7 +30,7 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
-from hooks.common.advice import Message
+from hooks.common.advice import Message, Tool
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import retry_kubernetes
@@ -137,10 +137,18 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
             step = COPIES_ADVICE
         elif all(user.kind.source or user.kind.invocation for user in users):
             step = RESTORES_ADVICE
-        return report._replace(message=f"{report.message}. Delete {step}")
+        return _warn_of_data_loss(assessment, report._replace(message=f"{report.message}. Delete {step}"))
     if assessment.observation.failure is not None:
         return _report_unreachable(assessment, assessment.observation.failure)
     return _report_waiting_for_cloud(assessment)
+
+
+def _warn_of_data_loss(assessment: Assessment, report: PassReport) -> PassReport:
+    """Warns the users of a tool. They may have reverted the prune, which does not cancel the deletion."""
+    if not assessment.kind.may_contain_data or assessment.subject.applier.tool is Tool.HAND:
+        return report
+    text = f"{report.message}. This {assessment.kind} is then deleted with its data, even if its manifest is back"
+    return report._replace(message=text, advice=(remedies.advise_undelete(assessment.subject),))
 
 
 def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:

@@ -1,6 +1,7 @@
 """Reports on the old object of a rename, and what the status of the new one takes over from it."""
 
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.observe.shared_advice import advise_take_over
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport, status_retry_delay
 from hooks.aruba.model import remedies
@@ -30,7 +31,11 @@ def report_moved(assessment: Assessment) -> PassReport:
             purpose = "To take it back, this object must be created again from its manifest. To remove it first"
             advice = (remedies.DELETE_OBJECT.advise(assessment.subject, purpose=purpose),)
         elif advice and assessment.subject.applier.tool is not Tool.HAND:  # a tool would prune it after a revert
-            text += ", and must stay in your manifests. To go back to the old name, see Undo in docs/cloud/rename.md"
+            text += ". If your manifests have neither object, the resource is deleted"
+            removal = remedies.advise_removal(
+                assessment.subject, f"Only if they have {successor}: to remove this object"
+            )
+            advice = (advise_take_over(assessment.subject, successor.object_name), removal)
     under_way = deleting or (successor is not None and successor.phase != Phase.ACTIVE)
     phase = Phase.DELETING if deleting else current_phase(assessment)
     return PassReport(

@@ -16,6 +16,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.observe.concurrency import gather_or_fail
@@ -26,7 +27,7 @@ from hooks.component.model import kinds, remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
 from hooks.component.model.status import Key, OperationType
-from hooks.component.render.job import Redrawn
+from hooks.component.render.job import Redrawn, value_fingerprint
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET
 from hooks.kube.dynamic import ClusterClient
 
@@ -91,6 +92,39 @@ async def protect_passwords(
         f"the upgrade would {change} {list_first(list(changes))}, because a call of a random function is new, has "
         "moved, or is in a changed text of tpl"
     )
+    return _ask_for_values(component, cause, confirmation)
+
+
+async def check_helm_passwords(
+    component: Component, desired: Desired, seed: RandomSeed, client: ClusterClient, deadline: Deadline
+) -> Fault | KubeFailure | None:
+    """Refuses to write the operator's own value in place of a password of Helm whose Secret or key is gone."""
+    takeover = desired.operation.takeover
+    if not (takeover and takeover.values):
+        return None
+    if isinstance(seed_bytes := await seed.read(), KubeFailure):
+        return seed_bytes
+    sources, lost = {kept.replaces: kept for kept in takeover.values}, set()
+    for (key, name), text in _secret_texts(desired.objects).items():
+        if not (kept := sources.get(value_fingerprint(seed_bytes, text))):
+            continue
+        found = await gather_or_fail(client.get(SECRET, item.namespace, item.name, deadline) for item in (kept, key))
+        if isinstance(found, KubeFailure):
+            return found
+        source, live = (_contents(obj or {}) for obj in found)
+        if kept.key not in source and live.get(name) != text:
+            lost.add(f"{kept.key} in Secret {kept.namespace}/{kept.name}")
+    confirmation = Confirmation("new-passwords", [component.uid, sorted(lost)])
+    if not lost or confirmation.is_given(component):
+        return None
+    cause = (
+        f"Helm had generated {list_first(sorted(lost))}, which no longer exists. The operator cannot generate the same "
+        "value, but Helm's saved records, a backup or a renamed Secret may have it"
+    )
+    return _ask_for_values(component, cause, confirmation)
+
+
+def _ask_for_values(component: Component, cause: str, confirmation: Confirmation) -> Fault:
     keep = component.advisor.for_component(remedies.PASS_VALUES)
     return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
 

@@ -10,7 +10,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import ReadSeed
-from hooks.component.controllers.desired.passwords import protect_passwords
+from hooks.component.controllers.desired.passwords import check_helm_passwords, protect_passwords
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.render_guards import (
     check_complete,
@@ -77,6 +77,8 @@ async def render_desired(
     if lacks_fingerprint and find_unknown_seed_objects(component, _password_holders(desired)):
         desired = await _preserve_passwords(component, desired, render, seed, target, deadline)
     elif seed.fingerprint == seed.expected_fingerprint:
+        if refusal := await check_helm_passwords(component, desired, seed, target.client, deadline):
+            return refusal
         reseed, redraw = (
             partial(_render_reseeded, render, desired.operation),
             partial(render, desired.operation, seed.read),

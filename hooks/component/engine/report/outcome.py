@@ -99,6 +99,8 @@ class Outcome(NamedTuple):
     follows_config: bool = False
     """A workload is restarted when its ConfigMaps or Secrets change."""
     has_stale_source: bool = False
+    is_pruning_blocked: bool = False
+    """The manifests are applied, and the error is only about objects that they no longer have."""
 
     def without_advice(self, *omitted: Remedy) -> Outcome:
         message, kept_data = (without_advice(part, *omitted) for part in (self.message, self.kept_data))
@@ -184,6 +186,7 @@ def rollout_outcome(plan: Plan) -> Outcome:
         outcome = Outcome(State.READY, Reason.READY, Message(text))
     else:
         outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
+        outcome = outcome._replace(is_pruning_blocked=plan.blocked and plan.waves_ready)
     if kept := _describe_kept_data(plan):
         outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=plan.unconfirmed)
     return outcome._replace(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
