@@ -5,11 +5,14 @@ from __future__ import annotations
 import asyncio
 from uuid import UUID
 
+import yaml
+
 from hooks.component.model.names import STORED_FOR
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
+from tests.support.component.app import deployment
 from tests.support.component.runs import hook_job
-from tests.support.component.user import component, config_map
+from tests.support.component.user import component, config_map, secret
 from tests.support.rendering import chart
 from tests.support.types import Object
 
@@ -47,3 +50,13 @@ async def test_only_the_secrets_and_the_lease_of_the_earlier_component_are_delet
     await user.delete_and_wait("Component", "app")
     await asyncio.sleep(5)
     assert await secrets_and_leases() == lookalikes
+
+
+async def test_a_restored_secret_alone_does_not_turn_the_installation_into_an_upgrade(user) -> None:
+    files = chart(db=yaml.safe_dump(secret("db", word="a")), web=deployment("web", ready_after="0s"))
+    await user.install_files(files)
+    saved = await user.live("Secret", "db")
+    await user.delete_and_wait("Component", "app")
+    await user.apply(restored_copy(saved, annotations=saved["metadata"]["annotations"]))
+    await user.install_files(files)
+    assert (await user.status())["operation"]["type"] == "Install"

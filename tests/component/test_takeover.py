@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from hooks.component.model.names import OWNER_ID
+from hooks.component.model.names import CONFIRM, OWNER_ID
 from tests.support.component.app import confirm_as_advised, deployment
 from tests.support.component.flux_objects import installed_by_flux
 from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
 from tests.support.component.runs import with_helm_annotations
 from tests.support.component.scenarios_rendering import until_rendered_text
-from tests.support.component.user import config_map, secret
+from tests.support.component.user import component, config_map, secret
 from tests.support.rendering import chart
 
 PASSWORD_TEMPLATE = """{{ $password := randAlphaNum 7 }}
@@ -120,6 +120,20 @@ async def test_a_deleted_secret_does_not_return_with_another_password_than_helms
     await user.deploy_files(files, values={"n": 3})
     await user.until_status("Ready")
     assert ((await user.live("Secret", "db"))["data"] == before["data"]) == (solution == "restore")
+
+
+async def test_a_restore_with_the_fingerprint_does_not_overwrite_helms_password(user) -> None:
+    files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
+    before = await install_password_with_helm(user, files)
+    await user.install_files(files, values={"n": 1}, deletePolicy="Orphan")
+    restored = component("app", values={"n": 1})
+    restored["metadata"]["annotations"] = {CONFIRM: f"restored:{(await user.status())['keyFingerprint']}"}
+    await user.delete_and_wait("Component", "app")
+    await user.delete("Secret", release_secret(1, "deployed", files)["metadata"]["name"])
+    await user.apply(restored)
+    await user.clock.sleep(30)
+    assert (await user.live("Secret", "db"))["data"] == before["data"]
+    await user.until_status("Error", "pass them to the chart in spec.valuesFrom")
 
 
 async def test_passwords_are_kept_also_if_helm_has_managed_the_objects_in_between(user) -> None:

@@ -17,7 +17,7 @@ from hooks.aruba.model.copy_record import CopyRecord, read_record
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, creation_time
-from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.phases import API_VERSION, Phase
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.schedules.decide import ScheduleRun, build_copy
@@ -67,6 +67,7 @@ async def _context_of_new_copy(
     now, source, settings = ports.clock.now(), facts.source, settings.for_kind(schedule.kind)
     manifest = build_copy(schedule, facts, ScheduleRun(schedule.meta.name, now))
     manifest["metadata"] |= {"uid": schedule.meta.uid}
+    manifest["status"] = {"phase": Phase.PENDING}  # in its first pass, an object follows no renamed reference
     related = {f"{source.kind}.{API_VERSION}": {str(source.key): source.raw} if source.raw else {}}
     call = SyncCall(parent=Parent.model_validate(manifest), related=related)
     live = await read_live_state(schedule.kind, catalog, call, settings, ports.kube, deadline)

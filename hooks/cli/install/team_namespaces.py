@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 
 from hooks.cli.install import api
-from hooks.cli.install.values import DEPLOYER
 from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import DEPLOYER
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import API_VERSION
 

@@ -36,7 +36,7 @@ from tests.support.schedules import (
     set_clock,
 )
 from tests.support.second_cluster import apply_saved_objects, second_cluster
-from tests.support.shop import resource_ids, until_all_ready
+from tests.support.shop import renamed, resource_ids, until_all_ready
 from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*KINDS, "DBaaSBackup")  # with `KINDS`, BackupSchedule and Snapshot are started
@@ -163,6 +163,19 @@ async def test_a_restore_keeps_a_copy_whose_protection_is_lost(origin, monkeypat
             await first.admin("DELETE", "faults")
             await run_second_on_days(first, second, 5, 6)
             assert await copy_names(second) == copy_names_of_days(2, 5, 6)
+
+
+async def test_a_schedule_finds_its_copies_although_its_source_has_the_old_name_of_the_project():
+    async with running_system() as system:
+        await create_schedule(system)
+        await run_on_july_days(system, 2)
+        await system.apply_until_active(renamed(kinds.subject("Project"), "store", moved_from="shop"))
+        await system.delete_and_wait("Project", "shop")
+        await system.annotate("Backup", copy_name(2), delete_policy="orphan")
+        await system.delete_and_wait("Backup", copy_name(2))
+        await restore(system)
+        await asyncio.sleep(RESYNC_SECONDS)
+        assert await copy_names(system) == copy_names_of_days(2)
 
 
 async def test_a_restored_schedule_is_not_ready_until_it_has_found_its_copies_in_the_cloud():

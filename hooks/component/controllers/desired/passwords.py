@@ -26,7 +26,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import kinds, remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
-from hooks.component.model.status import Key, OperationType
+from hooks.component.model.status import Key
 from hooks.component.render.job import Redrawn, value_fingerprint
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET
 from hooks.kube.dynamic import ClusterClient
@@ -88,10 +88,9 @@ async def protect_passwords(
     confirmation = Confirmation("new-passwords", sorted(changes.items()))
     if not changes or confirmation.is_given(component):
         return desired
-    cause = (
-        f"the upgrade would {change} {list_first(list(changes))}, because a call of a random function is new, has "
-        "moved, or is in a changed text of tpl"
-    )
+    reason = "a call of a random function is new, has moved, or is in a changed text of tpl"
+    reason = reason if component.status.inventory else "the restored value comes from Helm or from other templates"
+    cause = f"the upgrade would {change} {list_first(list(changes))}, because {reason}"
     return _ask_for_values(component, cause, confirmation)
 
 
@@ -150,11 +149,13 @@ async def _find_replaced(
     reseeded: Mapping[Key, Dependent] | KubeFailure | None = desired if _are_all_shown(results, desired) else None
     results = [*results, *map(b64encode, results)]
     changes: dict[str, str] = {}
-    for item in component.status.inventory:
-        holder, resource = desired.get(item.key), PASSWORD_HOLDERS.get(item.key[:2])
-        if not (results and holder and resource) or holder.digest == item.digest or holder.create_only:
+    # A restored Component has no inventory, and has forgotten which of its passwords Helm had generated.
+    digests = {item.key: item.digest for item in component.status.inventory} or dict.fromkeys(desired, "")
+    for key, digest in digests.items():
+        holder, resource = desired.get(key), PASSWORD_HOLDERS.get(key[:2])
+        if not (results and holder and resource) or holder.digest == digest or holder.create_only:
             continue
-        live = await client.get(resource, item.key.namespace, item.key.name, deadline)
+        live = await client.get(resource, key.namespace, key.name, deadline)
         if isinstance(live, KubeFailure):
             return live
         wanted = _contents(with_live_values(holder, live).body) if live else {}
@@ -163,9 +164,9 @@ async def _find_replaced(
                 continue
             if isinstance(reseeded := await render_reseeded() if reseeded is None else reseeded, KubeFailure):
                 return reseeded
-            other = _contents(reseeded[item.key].body).get(name, b"") if item.key in reseeded else b""
+            other = _contents(reseeded[key].body).get(name, b"") if key in reseeded else b""
             if any(_replaces_value(old, new, value) for value in (*results, *_derived_words(new, other))):
-                changes[f"{name} in {item.key}"] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
+                changes[f"{name} in {key}"] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
     return changes
 
 
@@ -185,7 +186,7 @@ async def _find_reused(
         (place, value) for place, text in edited.items() for value in dict.fromkeys((*results, text)) if value in text
     ]
     written = [(place, value) for place, value in written if results and len(value) >= MIN_UNIQUE_LENGTH]
-    is_restored = not component.status.inventory and desired.operation.type is not OperationType.INSTALL
+    is_restored = not component.status.inventory
     keys = [key for key in (objects if is_restored else digests) if written and _is_secret(key)]
     found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
     if isinstance(found, KubeFailure):

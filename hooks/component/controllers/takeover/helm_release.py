@@ -143,18 +143,23 @@ def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bo
 async def is_installed(
     dependents: Iterable[Dependent], name: str, owner: OwnerId, client: ClusterClient, deadline: Deadline
 ) -> bool | KubeFailure:
-    """Says whether an object of this release exists, other than those that a deletion leaves behind."""
+    """Says whether an object of this release exists, other than those that a deletion leaves behind.
+
+    A restore may bring back only Secrets and cloud objects. So it counts only with a workload, if the chart has one.
+    """
     workloads = {(kind.group, kind.kind) for kind in WORKLOADS}
     applied = (obj for obj in dependents if not obj.unmanaged and not default_kinds()[obj.key[:2]].data)
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
-    samples = sorted(candidates, key=lambda obj: obj.key[:2] not in workloads or obj.tracks_result)[:SAMPLE_SIZE]
+    running = {obj.key for obj in candidates if obj.key[:2] in workloads and not obj.tracks_result}
+    samples = sorted(candidates, key=lambda obj: obj.key not in running)[:SAMPLE_SIZE]
     found = await _read_live(samples, client, deadline)
     if isinstance(found, KubeFailure):
         return False if found.permanent else found
-    present = (live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live))
+    present = [live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live)]
     own_name = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster
-    return any(
-        owner_of(obj).partition("/")[2] == own_name or annotations_of(obj).get(RELEASE_NAME) == name for obj in present
+    own = {Key.of(obj) for obj in present if owner_of(obj).partition("/")[2] == own_name}
+    return bool(own & running if running else own) or any(
+        annotations_of(obj).get(RELEASE_NAME) == name for obj in present
     )
 
 

@@ -86,7 +86,7 @@ def find_edits(
     """
     entries = live["metadata"].get("managedFields") or ()
     own = merged_fields([entry for entry in entries if entry.get("manager") == SAP_OPERATOR_NAME])
-    exempt = {("f:metadata", "f:annotations", f"f:{name}") for name in _BOOKKEEPING_ANNOTATIONS}
+    exempt: set[tuple[str, ...]] = {("f:metadata", "f:annotations", f"f:{name}") for name in _BOOKKEEPING_ANNOTATIONS}
     for part in ("labels", "annotations"):
         kept = foreign_metadata(live, part, instructions)
         overwritten = (manifest["metadata"].get(part) or {}) if manifest else {}

@@ -88,6 +88,7 @@ async def lose_cluster(harness: CopiesHarness, with_source: bool = False) -> Non
 async def lose_protection(harness: CopiesHarness) -> None:
     """Protects a copy after the objects were saved, and loses the cluster when the copy has outlived its retention."""
     await runs.run_nights(harness, count=1)
+    await harness.wait_and_check(seconds=12.0)  # until retention has deleted the surplus copy
     saved = deepcopy([*await harness.cluster.system.objects(), *harness.live_schedules()])
     copy = harness.copies_of_source()[-1]
     await harness.cluster.annotate((await harness.copy_objects())[copy.resource.id], {"deletion-protection": "true"})
