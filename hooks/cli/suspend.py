@@ -4,8 +4,10 @@ from argparse import Namespace
 
 from hooks.cli.shared import operator_requests
 from hooks.cli.shared.arguments import run_with_objects
-from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectView
+from hooks.common.text import MAX_LISTED, list_first
+from hooks.component.model.remedies import UNDELETE
 
 
 def run(args: Namespace) -> int:
@@ -14,9 +16,13 @@ def run(args: Namespace) -> int:
 
 async def suspend_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     selected = await operator_requests.select_objects(objects, namespace, args)
-    return await operator_requests.patch_and_wait(objects, selected, _is_stopped, args, suspend=True)
+    code = await operator_requests.patch_and_wait(objects, selected, _is_stopped, args, suspend=True)
+    if deleting := [obj for obj in selected if obj.key.is_component and obj.deleting]:
+        cause = f"a suspension does not stop the deletion of {list_first([str(obj.key) for obj in deleting])}"
+        raise CommandError(cause, *(UNDELETE.advise(obj.subject) for obj in deleting[:MAX_LISTED]))
+    return code
 
 
 def _is_stopped(obj: ObjectView) -> bool:
-    """Whether the suspension is in effect. A terminating or invalid Component shows another reason, but also stops."""
+    """Whether the suspension is in effect. A terminating or invalid Component shows another reason."""
     return not obj.is_outdated if obj.key.is_component else obj.suspended

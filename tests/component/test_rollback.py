@@ -337,6 +337,20 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) ->
     assert [item["inUse"] for item in history["revisions"]] == [False, False, True]
 
 
+async def test_a_rollback_is_requested_during_a_suspension_so_that_resuming_prunes_nothing(user) -> None:
+    await user.install(config_map("a"), claim("data"), rollback={"history": 2})
+    before = (await user.live("PersistentVolumeClaim", "data"))["metadata"]["uid"]
+    await user.set_manifests(deployment("web", ready_after="20s"))
+    await user.until_live("Deployment", "web")
+    await Commands(user)("component suspend app")
+    await user.clock.sleep(30)
+    with pytest.raises(CommandError, match="The rollback is requested"):
+        await Commands(user)("component rollback app")
+    await Commands(user)("component resume app")
+    await user.until_status("Pending/RolledBack")
+    assert (await user.live("PersistentVolumeClaim", "data"))["metadata"]["uid"] == before
+
+
 async def test_the_rollback_command_ends_a_hanging_upgrade_and_says_what_it_cannot_do(user) -> None:
     await deploy_versions(user, count=2, timeout="1h")
     await user.set_manifests(*version_manifests("3", takes="never"))
@@ -346,7 +360,7 @@ async def test_the_rollback_command_ends_a_hanging_upgrade_and_says_what_it_cann
     await until_rolled_back(user, to=2, state="Pending")
     await user.patch("Component", "app", {"spec": {"suspend": True}})
     with pytest.raises(CommandError, match="is suspended"):
-        await Commands(user)("component rollback app")
+        await Commands(user)("component rollback app --undo")
     await user.deploy(config_map("a"))
     await user.patch("Component", "app", {"spec": {"suspend": False}})
     await user.until_status("Ready")

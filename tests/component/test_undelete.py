@@ -266,3 +266,11 @@ async def test_undelete_of_a_component_that_a_protected_volume_blocks_changes_no
         assert (await Commands(platform.user)("component undelete app")).startswith("Undeleted: Component")
         await platform.user.until_state("Ready", "app")
         assert [obj["metadata"] for obj in await platform.system.objects()] == before
+
+
+async def test_suspend_says_that_only_undelete_stops_a_deletion(user) -> None:
+    await user.install(config_map("a"))
+    await user.patch("ConfigMap", "a", {"metadata": {"finalizers": ["example.org/hold"]}})
+    await user.delete("Component", "app")
+    with pytest.raises(CommandError, match=r"does not stop the deletion.*undelete"):
+        await Commands(user)("component suspend app")

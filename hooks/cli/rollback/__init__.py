@@ -40,10 +40,9 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
         raise CommandError(f"{name} is being deleted")
     if component.spec is None or component.fault:
         raise CommandError(f"{name}: {component.fault}")
-    if component.spec.suspend:
-        raise CommandError(
-            f"{name} is suspended, so nothing would be applied", *parse_component(component.raw).advise_resume()
-        )
+    resume = parse_component(component.raw).advise_resume()
+    if component.spec.suspend and args.undo:
+        raise CommandError(f"{name} is suspended, so nothing would be applied", *resume)
     if args.undo and args.dry_run:
         raise CommandError("--dry-run cannot show an upgrade: leave out --undo, or use the command plan")
     if args.undo:
@@ -55,6 +54,8 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
         return 0 if is_known else 1
     request = f"{target.revision}@{format_precise(cluster.now())}"
     await annotate_component(cluster, component, ROLLBACK, request)
+    if component.spec.suspend:  # without the request, resuming would finish the upgrade and its pruning
+        raise CommandError(f"{name} is suspended. The rollback is requested, and starts when you resume it", *resume)
     print(f"{name} is rolling back to revision {target.revision}")
 
     def is_done(live: Component) -> bool:

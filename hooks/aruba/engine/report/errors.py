@@ -30,7 +30,7 @@ from hooks.aruba.model.annotations import (
 )
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.common.advice import Message
+from hooks.common.advice import Message, Tool
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.text import MAX_LISTED, capitalize, list_first
@@ -258,9 +258,8 @@ def _advise_on_loss(assessment: Assessment, text: str) -> Message:
             text += f": create a {assessment.kind} with another name, and name the copy in {' or '.join(seeds)}"
         else:
             text += f": download the backup, because it cannot be restored into a new {assessment.kind}"
-    return Message(
-        f"{text}. If you no longer need it, delete the object", (remedies.RECREATE.advise(assessment.subject),)
-    )
+    removal = "delete the object" if assessment.subject.applier.tool is Tool.HAND else "remove its manifest"
+    return Message(f"{text}. If you no longer need it, {removal}", (remedies.RECREATE.advise(assessment.subject),))
 
 
 def _report_invalid(assessment: Assessment, message: Message, reason: str) -> PassReport:
