@@ -7,7 +7,7 @@ from uuid import UUID
 
 import yaml
 
-from hooks.component.model.names import STORED_FOR
+from hooks.component.model.names import CONFIRM, STORED_FOR
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.app import deployment
@@ -60,3 +60,20 @@ async def test_a_restored_secret_alone_does_not_turn_the_installation_into_an_up
     await user.apply(restored_copy(saved, annotations=saved["metadata"]["annotations"]))
     await user.install_files(files)
     assert (await user.status())["operation"]["type"] == "Install"
+
+
+async def test_an_install_hook_does_not_replace_a_restored_password_before_the_fingerprint_is_set(user) -> None:
+    metadata = {"name": "db", "annotations": {"helm.sh/hook": "pre-install"}}
+    hook = secret("db") | {"metadata": metadata, "stringData": {"word": "{{ randAlpha 9 }}"}}
+    files = chart(db=yaml.safe_dump(hook), web=deployment("web", ready_after="0s"))
+    await user.install_files(files)
+    saved, fingerprint = await user.live("Secret", "db"), (await user.status())["keyFingerprint"]
+    await user.delete_and_wait("Component", "app")
+    if await user.get("Secret", "db"):
+        await user.delete_and_wait("Secret", "db")
+    await user.apply(restored_copy(saved, annotations=saved["metadata"]["annotations"]))
+    await user.deploy_files(files)
+    await user.until_status("Error", "would overwrite those in Secret default/db")
+    await user.annotate("Component", "app", {CONFIRM: f"restored:{fingerprint}"})
+    await user.until_status("Ready")
+    assert (await user.live("Secret", "db"))["data"] == saved["data"]

@@ -193,3 +193,13 @@ async def test_helms_release_secrets_are_found_in_the_storage_namespace_of_the_h
     await installed_by_flux(user, "HelmRelease", storageNamespace="records")  # creates a suspended HelmRelease
     await user.install_files(HELM_CHART, values={"n": 1})
     assert runs.take_started() == []
+
+
+async def test_the_confirmations_after_the_rename_of_helms_secret_do_not_replace_each_other(user) -> None:
+    files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
+    await install_password_with_helm(user, files)
+    await user.install_files(files, values={"n": 1})
+    await user.deploy_files(files | chart(db=PASSWORD_TEMPLATE.replace("name: db", "name: login")), values={"n": 1})
+    for cause in ("Helm had generated", "would generate another value"):
+        await confirm_as_advised(user, await user.until_status("Error", cause, within=900))
+    await user.until_status("Ready")

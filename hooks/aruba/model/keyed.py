@@ -80,14 +80,15 @@ def request(
     """Returns the list for a request: the cloud's items merged with those of the spec, which take precedence.
 
     The items in `remove` are left out, unless the spec has them or `postponed` has their name. If the spec leaves the
-    count of a new item to the cloud, it starts with the largest count of the items that it replaces. An autoscaler has
+    count of a new item to the cloud, it starts with the count of the item that it replaces. An autoscaler has
     no reason to add nodes to a new pool before the old pool is gone.
     """
     wanted = _spec_items(field, spec)
     dropped = {key: _read_item(field, row) for key, row in cloud_items.items() if key in remove and key not in wanted}
     result = {key: row for key, row in cloud_items.items() if key not in dropped or item_name(field, key) in postponed}
+    counts = _initial_counts([key for key in wanted if key not in cloud_items], dropped)
     for key, values in wanted.items():
-        present = _read_item(field, cloud_items[key]) if key in cloud_items else _largest_counts(dropped) | values
+        present = counts[key] | values if key in counts else _read_item(field, cloud_items[key])
         chosen = {name: value for name, value in present.items() if _is_chosen_by_cloud(field, name, values)}
         result[key] = {}
         for part in field.parts:
@@ -96,9 +97,12 @@ def request(
     return list(result.values())
 
 
-def _largest_counts(items: Items) -> Raw:
-    counts = ((name, value) for item in items.values() for name, value in item.items() if isinstance(value, int))
-    return dict(sorted(counts))  # the last value of each name is the largest
+def _initial_counts(added: Collection[str], dropped: Items) -> dict[str, Raw]:
+    """Pairs the added and the dropped items in order. If their numbers differ, the largest counts are used."""
+    counts = [{name: value for name, value in item.items() if isinstance(value, int)} for item in dropped.values()]
+    if len(counts) == len(added):
+        return dict(zip(added, counts, strict=True))
+    return {key: dict(sorted(pair for item in counts for pair in item.items())) for key in added}
 
 
 def as_spec(items: Items) -> list[Raw]:

@@ -112,7 +112,7 @@ class ScheduleFacts(NamedTuple):
     def source_problem(self) -> str:
         """Why the source cannot be copied, in a clause; empty if it can. It may be in the middle of an update."""
         source = self.source
-        if source.raw is None or source.deleting:
+        if source.raw is None or source.deleting or source.handed_over:
             return source.problem
         return f"{source} has no resource in the cloud" if source.lost else ""
 
@@ -251,11 +251,13 @@ def _waits_for(other: OtherObject, copy: OtherObject) -> bool:
 async def _read_object(
     kind: Kind, namespace: str, name: str, kube: KubePort, deadline: Deadline
 ) -> OtherObject | KubeFailure:
-    """Reads the object of this name or, after a rename, its successor."""
+    """Reads the object of this name or, after a rename, its successor in the same Namespace."""
     raw = await kube.get_object(kind.names.plural, namespace, name, deadline)
     if isinstance(raw, KubeFailure):
         return raw
-    return await follow_rename(OtherObject(kind, namespace, name, raw), (), kube, deadline)
+    named = OtherObject(kind, namespace, name, raw)
+    found = await follow_rename(named, (), kube, deadline)
+    return found if isinstance(found, KubeFailure) or found.namespace == namespace else named
 
 
 async def _read_region(source: OtherObject, catalog: Catalog, kube: KubePort, deadline: Deadline) -> str | KubeFailure:

@@ -483,3 +483,27 @@ async def test_a_single_backup_from_git_does_not_adopt_the_copy_of_a_schedule():
         async with new_cluster(first) as second:
             await restore(second, *kinds.prerequisites("DBaaSBackup"), kinds.subject("DBaaSBackup"))
             await second.until_reason("DBaaSBackup", "shop", "NotRestored")
+
+
+async def test_a_schedule_stops_when_its_source_moves_to_another_namespace():
+    async with running_system() as system:
+        await create_schedule(system)
+        [volume] = await system.list("BlockStorage")
+        await system.annotate("BlockStorage", name_of(volume), moved_to="team/files")
+        moved_from = f"default/{name_of(volume)}"
+        await system.apply_until_active(
+            cloud_object("BlockStorage", "files", volume["spec"], "team", moved_from=moved_from)
+        )
+        await run_on_july_days(system, 2)
+        assert await copy_names(system) == []
+        assert "has handed its resource over" in (await reason_and_message(system))[1]
+
+
+async def test_a_schedule_continues_when_the_project_of_its_source_moves_to_another_namespace():
+    async with running_system() as system:
+        await create_schedule(system)
+        await system.annotate("Project", "shop", moved_to="team/store")
+        await system.apply_until_active(renamed(kinds.subject("Project"), "store", "team", moved_from="default/shop"))
+        await system.delete_and_wait("Project", "shop")
+        await run_on_july_days(system, 2)
+        await system.until_reason("Backup", copy_name(2), "Available")

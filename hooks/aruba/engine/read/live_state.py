@@ -111,9 +111,10 @@ async def _read_references(
     inherited = await _read_inherited(kind, catalog, parent, fields, kube, deadline)
     if isinstance(inherited, KubeFailure):
         return inherited
+    sources = [other for other in permitted if other.raw is not None and not other.handed_over]
     permitted = _permitted_references(kind, catalog, parent, inherited, state)
     candidates = [other for other in permitted if kind.by_name[other.field] in fields]
-    also_renamed = await follow_references(candidates, status, kube, deadline)
+    also_renamed = await follow_references([*sources, *candidates], status, kube, deadline)
     if isinstance(also_renamed, KubeFailure):
         return also_renamed
     state = state._replace(inherited=inherited, successors=merge_related(renamed, also_renamed))

@@ -166,7 +166,9 @@ async def follow_references(
     if not gone:
         return successors
     by_kind = [[other for other in gone if str(other.kind) == kind] for kind in sorted({str(o.kind) for o in gone})]
-    recorded_ids = {value for name in status if name.endswith(("ID", "IDs")) for value in ids_in(status, name)}
+    # A new object has recorded nothing, but the object from which it inherits a reference has.
+    fields = ((item, name) for item in (status, *(other.status for other in references)) for name in item)
+    recorded_ids = {value for item, name in fields if name.endswith(("ID", "IDs")) for value in ids_in(item, name)}
     for renamed in await kube.gather(_find_renamed(of_kind, kube, deadline) for of_kind in by_kind):
         if isinstance(renamed, KubeFailure):
             return renamed

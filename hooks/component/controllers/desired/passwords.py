@@ -19,6 +19,7 @@ from hooks.common.text import list_first
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.decide.ignored_fields import with_live_values
+from hooks.component.engine.decide.managed_fields import HELM_MANAGERS
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
@@ -26,6 +27,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import kinds, remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Key
 from hooks.component.render.job import Redrawn, value_fingerprint
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET
@@ -77,7 +79,9 @@ async def protect_passwords(
             return redrawn
         desired, renewed_places = redrawn, {reuse.place for reuse in avoidable}
         reuses = [reuse for reuse in reuses if reuse.place not in renewed_places]
-    changes = await _find_replaced(component, desired.objects, _results(desired), render_reseeded, client, deadline)
+    changes = await _find_replaced(
+        component, desired.password_holders, _results(desired), render_reseeded, client, deadline
+    )
     if isinstance(changes, KubeFailure):
         return changes
     change = "generate another value for" if changes else "use a generated value again, for"
@@ -92,6 +96,20 @@ async def protect_passwords(
     reason = reason if component.status.inventory else "the restored value comes from Helm or from other templates"
     cause = f"the upgrade would {change} {list_first(list(changes))}, because {reason}"
     return _ask_for_values(component, cause, confirmation)
+
+
+async def with_restored_hooks(desired: Desired, client: ClusterClient, deadline: Deadline) -> Desired | KubeFailure:
+    """Marks the Helm hooks whose Secrets exist, although neither the operator nor Helm has written them here."""
+    keys = filter(_is_secret, desired.running_hooks)
+    found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
+    if isinstance(found, KubeFailure):
+        return found
+
+    def is_restored(live: Raw) -> bool:
+        managers = {entry.get("manager") for entry in live["metadata"].get("managedFields") or ()}
+        return managers.isdisjoint((SAP_OPERATOR_NAME, *HELM_MANAGERS))
+
+    return desired._replace(restored_hooks=frozenset(Key.of(live) for live in found if live and is_restored(live)))
 
 
 async def check_helm_passwords(
@@ -113,7 +131,7 @@ async def check_helm_passwords(
         source, live = (_contents(obj or {}) for obj in found)
         if kept.key not in source and live.get(name) != text:
             lost.add(f"{kept.key} in Secret {kept.namespace}/{kept.name}")
-    confirmation = Confirmation("new-passwords", [component.uid, sorted(lost)])
+    confirmation = Confirmation("helm-passwords", [component.uid, sorted(lost)])
     if not lost or confirmation.is_given(component):
         return None
     cause = (
@@ -150,8 +168,8 @@ async def _find_replaced(
     results = [*results, *map(b64encode, results)]
     changes: dict[str, str] = {}
     # A restored Component has no inventory, and has forgotten which of its passwords Helm had generated.
-    digests = {item.key: item.digest for item in component.status.inventory} or dict.fromkeys(desired, "")
-    for key, digest in digests.items():
+    digests = {item.key: item.digest for item in component.status.inventory}
+    for key, digest in (dict.fromkeys(desired, "") if _is_restored(component) else digests).items():
         holder, resource = desired.get(key), PASSWORD_HOLDERS.get(key[:2])
         if not (results and holder and resource) or holder.digest == digest or holder.create_only:
             continue
@@ -186,8 +204,7 @@ async def _find_reused(
         (place, value) for place, text in edited.items() for value in dict.fromkeys((*results, text)) if value in text
     ]
     written = [(place, value) for place, value in written if results and len(value) >= MIN_UNIQUE_LENGTH]
-    is_restored = not component.status.inventory
-    keys = [key for key in (objects if is_restored else digests) if written and _is_secret(key)]
+    keys = [key for key in (objects if _is_restored(component) else digests) if written and _is_secret(key)]
     found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
     if isinstance(found, KubeFailure):
         return found
@@ -208,6 +225,11 @@ async def _find_reused(
         elif value in results and all(name != place[1] for _, name in sources):
             reuses.append(Reuse(place, sources[0], value, is_looked_up=False))
     return reuses
+
+
+def _is_restored(component: Component) -> bool:
+    """Whether the fingerprint, which the caller has checked, is all that the Component knows of its past."""
+    return not (component.status.inventory or component.status.operation)
 
 
 def _is_secret(key: Key) -> bool:

@@ -42,7 +42,7 @@ from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.names import TEST_AT
 from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
-from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, Takeover
+from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, OperationType, Takeover
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
 from hooks.component.render.job import RenderJob
@@ -70,6 +70,20 @@ class Desired(NamedTuple):
     """The fingerprint of the random seed, if the templates use it."""
     tests: tuple[Dependent, ...] = ()
     """The chart's tests, if the spec or a request asks for them."""
+    restored_hooks: frozenset[Key] = frozenset()
+    """The Helm hooks whose live Secrets are no leftovers of an earlier installation in this cluster."""
+
+    @property
+    def running_hooks(self) -> dict[Key, Dependent]:
+        events = (self.operation.hook_event(moment) for moment in ("pre", "post"))
+        return {hook.key: hook for event in events for hook in self.hooks.get(event, ())}
+
+    @property
+    def password_holders(self) -> dict[Key, Dependent]:
+        """The objects that must keep their passwords. As with Helm, an install hook may replace a leftover."""
+        upgrading = self.operation.type is OperationType.UPGRADE
+        hooks = {key: hook for key, hook in self.running_hooks.items() if upgrading or key in self.restored_hooks}
+        return hooks | self.objects
 
 
 async def render_and_validate(

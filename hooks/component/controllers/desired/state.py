@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 from functools import partial
+from typing import Protocol
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import ReadSeed
-from hooks.component.controllers.desired.passwords import check_helm_passwords, protect_passwords
+from hooks.component.controllers.desired.passwords import check_helm_passwords, protect_passwords, with_restored_hooks
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.render_guards import (
     check_complete,
@@ -32,12 +33,16 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.faults import Fault
-from hooks.component.model.status import Key, Operation, OperationType
+from hooks.component.model.status import Key, Operation
 from hooks.component.render.files import files_below, resolve_path
 from hooks.component.render.job import Redrawn
 from hooks.component.render.process import RenderResult
 
-Render = Callable[[Operation | None, ReadSeed], Awaitable[Desired | Fault | KubeFailure]]
+
+class Render(Protocol):
+    async def __call__(
+        self, continued: Operation | None, seed: ReadSeed, redrawn: Redrawn = ()
+    ) -> Desired | Fault | KubeFailure: ...
 
 
 async def render_desired(
@@ -73,17 +78,35 @@ async def render_desired(
         return fault
     if not uses_seed(desired.rendered):
         return desired
+    if last is None:
+        desired = await with_restored_hooks(desired, target.client, deadline)
+    if not isinstance(desired, Desired):
+        return desired
+    return await _guard_generated_values(component, desired, render, seed, target, ports, deadline)
+
+
+async def _guard_generated_values(
+    component: Component,
+    rendered: Desired,
+    render: Render,
+    seed: RandomSeed,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> Desired | Fault | KubeFailure:
+    """Checks the live values against an unknown seed or the recorded one, and records the seed's fingerprint."""
+    desired: Desired | Fault | KubeFailure = rendered
     lacks_fingerprint = seed.expected_fingerprint is None and ports.has_random_key()
-    if lacks_fingerprint and find_unknown_seed_objects(component, _password_holders(desired)):
-        desired = await _preserve_passwords(component, desired, render, seed, target, deadline)
+    if lacks_fingerprint and find_unknown_seed_objects(component, rendered.password_holders):
+        desired = await _preserve_passwords(component, rendered, render, seed, target, deadline)
     elif seed.fingerprint == seed.expected_fingerprint:
-        if refusal := await check_helm_passwords(component, desired, seed, target.client, deadline):
+        if refusal := await check_helm_passwords(component, rendered, seed, target.client, deadline):
             return refusal
         reseed, redraw = (
-            partial(_render_reseeded, render, desired.operation),
-            partial(render, desired.operation, seed.read),
+            partial(_render_reseeded, render, rendered.operation),
+            partial(render, rendered.operation, seed.read),
         )
-        desired = await protect_passwords(component, desired, reseed, redraw, target.client, deadline)
+        desired = await protect_passwords(component, rendered, reseed, redraw, target.client, deadline)
     return desired._replace(seed_fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
 
 
@@ -142,7 +165,7 @@ async def _preserve_passwords(
         seed_bytes = await seed.read()
         if isinstance(seed_bytes, KubeFailure):
             return seed_bytes
-        holders = _password_holders(desired).values()
+        holders = desired.password_holders.values()
         values = await find_helm_passwords(holders, reseeded, seed_bytes, target.client, deadline)
         if isinstance(values, KubeFailure):
             return values
@@ -151,21 +174,16 @@ async def _preserve_passwords(
         if not isinstance(rerendered, Desired):
             return rerendered
         desired = rerendered
-    at_risk = find_unknown_seed_objects(component, _password_holders(desired))
+    at_risk = find_unknown_seed_objects(component, desired.password_holders)
     return await check_overwrites(component, at_risk, reseeded, target.client, deadline) or desired
 
 
 async def _render_reseeded(render: Render, operation: Operation) -> dict[Key, Dependent] | KubeFailure:
     """Renders with another seed. The fields that differ are the generated ones."""
     probe = await render(operation, probe_seed)
-    return _password_holders(probe) if isinstance(probe, Desired) else {} if isinstance(probe, Fault) else probe
-
-
-def _password_holders(desired: Desired) -> dict[Key, Dependent]:
-    """Returns the objects that must keep their passwords. Install hooks do not count: they find only leftovers."""
-    upgrading = desired.operation.type is OperationType.UPGRADE
-    events = [desired.operation.hook_event(moment) for moment in ("pre", "post") if upgrading]
-    return {hook.key: hook for event in events for hook in desired.hooks.get(event, ())} | desired.objects
+    if isinstance(probe, Desired):
+        return probe.running_hooks | probe.objects
+    return {} if isinstance(probe, Fault) else probe
 
 
 def uses_seed(rendered: RenderResult) -> bool:
