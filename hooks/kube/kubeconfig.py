@@ -1,4 +1,4 @@
-"""Reads kubeconfig files (docs/design.md#http).
+"""Reads kubeconfig files (RELEASING.md#http).
 
 Unsupported fields are rejected, because ignoring them could lead to the wrong server or the wrong user.
 """

@@ -1,7 +1,7 @@
 """HTTP for all other packages. Only this module imports the HTTP library, so that it can be replaced in one place.
 
 `pool` is a cheaper transport for frequent requests, `clients` connects it to the library, and `proxies` applies the
-proxy variables. `tls` makes all TLS contexts, and `errors` describes all failed connections (docs/design.md#http).
+proxy variables. `tls` makes all TLS contexts, and `errors` describes all failed connections (RELEASING.md#http).
 """
 
 from httpx2 import (

@@ -1,6 +1,6 @@
 """Sends the webhooks' frequent requests over kept HTTP/1.1 connections.
 
-The library's client and transport took a third of all CPU time (docs/design.md#http). This one can do less: no proxy,
+The library's client and transport took a third of all CPU time (RELEASING.md#http). This one can do less: no proxy,
 no cookies, no redirects, and no streams, so no watches. The parser is that of uvicorn.
 
 It never sends a request twice, and its errors say whether a request may have arrived. Behind a proxy, the requests to
