@@ -50,7 +50,7 @@ RULES = {
     "the name is free just before the fence": (USER, create, "check_name_free", NO_CHECK),
     "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", NO_CHECK),
     "adopted data does not count as created": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
-    "an own resource was created near the time of the POST": (USER, ownership, "_fits_attempt_time", lambda *_: True),
+    "an own resource was created near the time of the POST": (USER, ownership, "fits_attempt_time", lambda *_: True),
 }
 """For each rule: a scenario that needs it, and the arguments of `monkeypatch.setattr` that remove it."""
 
