@@ -15,6 +15,7 @@ from hooks.common.text import list_first
 SHOP_EXAMPLE = "examples/shop"
 _IMAGE_FILES = (
     "Containerfile .dockerignore pyproject.toml README.md LICENSE hooks/**/* "
+    "crds/README.md helm/README.md component-operator/**/README.md "
     "requirements/build.txt requirements/runtime.txt requirements/runtime-component.txt"
 )
 

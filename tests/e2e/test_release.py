@@ -223,7 +223,7 @@ def test_the_wheel_brings_all_that_its_commands_need_to_a_machine_with_only_pyth
     run(*shell, "; ".join(f"aruba-hooks {command} --help" for command in COMMANDS))
     run(*shell, "aruba-hooks demo")
     render = "cd /usr/local/lib/*/*/hooks/cli/demo; aruba-hooks render -f component.yaml --files chart 2>&1"
-    hint = run(*shell, f"{render} || true").partition("run: ")[2]
+    hint = run(*shell, f"{render} || true").split("`")[1]
     assert hint.endswith(f"-m pip install '/wheel/{wheel.name}[component]'")
     run(*shell, f"{hint} --no-compile")
     assert "kind: Deployment" in run(*shell, render)

@@ -53,6 +53,8 @@ async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kin
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         await annotate_subject(system, kind, delete_policy="delete")
+        if kind == "ContainerRegistry":  # its volume is adopted too, and may be lost with it
+            await annotate_subject(system, kind, allow_delete=kinds.name(kind))
         await delete_subject(system, kind)
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)] == [resource]
 
@@ -60,6 +62,7 @@ async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kin
 @pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -> None:
     async with running_system() as system:
+        await system.set_quirks(dropsTags={})  # so that the tags of a SecurityRule can be checked
         resource = await adopt_subject(system, kind)
         await set_tunnel_key(system, kind)  # an adopted VPNTunnel refuses changes until it has a pre-shared key
         since = await last_call_number(system)
