@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime
 from email.utils import parsedate_to_datetime
+from functools import lru_cache
 
 
 def parse_retry_after(text: str, now: datetime | None = None, assume_utc: bool = True) -> float | None:
@@ -12,6 +13,7 @@ def parse_retry_after(text: str, now: datetime | None = None, assume_utc: bool =
     return max((until - now).total_seconds(), 0.0) if until and now else None
 
 
+@lru_cache(maxsize=4)  # all responses of one second have the same date
 def parse_http_date(text: str, assume_utc: bool) -> datetime | None:
     """Returns None if the date is invalid. Without `assume_utc`, that includes a date without a time zone."""
     try:

@@ -89,7 +89,7 @@ def read_policy(policy: type[P], text: str) -> P | None:
 
     None means that the text is empty or `default`, an old word for it. Raises ValueError for any other text.
     """
-    wanted = to_kebab(text.strip())
+    wanted = text and to_kebab(text.strip())
     if wanted in ("", "default"):
         return None
     for value in policy:
