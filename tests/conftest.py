@@ -15,7 +15,7 @@ from hypothesis import settings
 
 from tests.selection import OPERATOR_TESTS, SLOWEST_FILE, SWEEP_FOLDERS, choose_kinds, concerns_other_operator, sample
 from tests.support import skips
-from tests.support.system import DEFAULT_KINDS, PLURALS, SERVER_KINDS, System
+from tests.support.system import DEFAULT_KINDS, KEEPS_TAGS, PLURALS, SERVER_KINDS, System
 from tests.support.time import virtual_loop
 
 # Every run uses the same inputs. There is no deadline, since test machines can be busy.
@@ -42,6 +42,7 @@ def pytest_configure(config: pytest.Config) -> None:
         "not_for_privileged_kinds: adopts or refers across Namespaces without the grant that such kinds need",
         "not_for_restore_kinds: creates twice or under another name, which a restore does only with a new consent",
         "needs_tags_or_region: is left out for kinds whose API has no tags, region or reason of failure",
+        "cloud_keeps_tags: reads tags from the cloud, so the simulator keeps those of a SecurityRule too",
         "not_for_kinds_named_by_cloud: finds a resource by the name of its object",
         "sample(count): is slow, so the CI runs only this number of its cases, and `make exhaustive` runs all",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
@@ -122,6 +123,13 @@ def _needed_kinds(request: pytest.FixtureRequest) -> Iterator[None]:
     before = DEFAULT_KINDS.set([*named, *filter(None, [_kind(request.node)])] or SERVER_KINDS)
     yield
     DEFAULT_KINDS.reset(before)
+
+
+@pytest.fixture(autouse=True)
+def _kept_tags(request: pytest.FixtureRequest) -> Iterator[None]:
+    before = KEEPS_TAGS.set(request.node.get_closest_marker("cloud_keeps_tags") is not None)
+    yield
+    KEEPS_TAGS.reset(before)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

@@ -133,6 +133,7 @@ REMOVABLE_FIELDS = [(kind, "tags") for kind in kinds.WITH_EDITABLE_TAGS] + [("Pr
 
 @pytest.mark.every_kind
 @pytest.mark.parametrize(("kind", "field"), REMOVABLE_FIELDS)
+@pytest.mark.cloud_keeps_tags
 async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(kind: str, field: str) -> None:
     """From then on people may change the field in the cloud. An empty value in the spec clears the cloud's value."""
     async with running_system(environ=FAST_POLLING) as system:

@@ -134,6 +134,12 @@ async def until_message(system: System, kind: str, text: str, within: float | No
     await system.until(has_text, within)
 
 
+async def allow_registry_deletion(system: System, kind: str) -> None:
+    """A ContainerRegistry needs this consent if its volume is adopted or has no object. Other kinds need none."""
+    if kind == "ContainerRegistry":
+        await system.annotate(kind, name(kind), allow_delete=name(kind))
+
+
 async def delete_subject(system: System, kind: str, namespace: str = "default", within: float | None = None) -> None:
     await system.delete_and_wait(kind, name(kind), namespace, within)
 

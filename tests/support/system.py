@@ -56,6 +56,8 @@ SERVER_KINDS = tuple("Project VPC Subnet SecurityGroup SecurityRule KeyPair Elas
 """The kinds of a server and its network. Do not add a new kind, because most tests would then start it."""
 DEFAULT_KINDS: ContextVar[Iterable[str]] = ContextVar("DEFAULT_KINDS", default=SERVER_KINDS)
 """The kinds that a system starts by default. tests/conftest.py sets them for each test."""
+KEEPS_TAGS: ContextVar[bool] = ContextVar("KEEPS_TAGS", default=False)
+"""Whether the simulated cloud shows the tags of a SecurityRule. The marker `cloud_keeps_tags` sets it."""
 ALL_EVENTS = {"ARUBA_EVENTS": "all"}
 """An `environ` with which the operator also writes the Events of routine steps."""
 
@@ -86,7 +88,7 @@ class System(Waiting):
         self.vault = vault
         self.seed = seed
         self.simulator = Simulator(self.clock, seed=seed, timings=timings)
-        no_rule_tags: dict[str, TagLoss] = {"SecurityRule": "always"}  # no response shows their tags
+        no_rule_tags: dict[str, TagLoss] = {} if KEEPS_TAGS.get() else {"SecurityRule": "always"}
         # With `unsafe_defaults`, a flag that a request omits counts as true. `unique_names` would hide a second create.
         self.simulator.world.set_quirks(Quirks(unsafe_defaults=True, unique_names=False, drops_tags=no_rule_tags))
         self.kubernetes = kubernetes or KubernetesApi(self.clock, seeded_random(seed))

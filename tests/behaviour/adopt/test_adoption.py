@@ -53,16 +53,15 @@ async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kin
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         await annotate_subject(system, kind, delete_policy="delete")
-        if kind == "ContainerRegistry":  # its volume is adopted too, and may be lost with it
-            await annotate_subject(system, kind, allow_delete=kinds.name(kind))
+        await kinds.allow_registry_deletion(system, kind)
         await delete_subject(system, kind)
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)] == [resource]
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
+@pytest.mark.cloud_keeps_tags
 async def test_an_adopted_resource_is_updated_and_gets_no_owner_tag(kind: str) -> None:
     async with running_system() as system:
-        await system.set_quirks(dropsTags={})  # so that the tags of a SecurityRule can be checked
         resource = await adopt_subject(system, kind)
         await set_tunnel_key(system, kind)  # an adopted VPNTunnel refuses changes until it has a pre-shared key
         since = await last_call_number(system)
@@ -93,6 +92,7 @@ async def test_a_resource_of_the_same_name_is_adopted_if_the_policy_allows_it(ki
 @pytest.mark.parametrize("policy", ["never", "if-unowned", "always"])
 @pytest.mark.not_for_kinds_named_by_cloud
 @pytest.mark.sample(4)
+@pytest.mark.cloud_keeps_tags
 async def test_a_resource_with_the_owner_tag_of_a_deleted_object_is_adopted_only_with_the_policy_always(
     kind: str, policy: str
 ) -> None:
@@ -177,6 +177,7 @@ async def test_two_resources_of_the_same_name_are_ambiguous(kind: str) -> None:
 @pytest.mark.not_for_privileged_kinds
 @pytest.mark.not_for_restore_kinds  # a restore is sent a second time only with a new consent
 @pytest.mark.sample(1)
+@pytest.mark.cloud_keeps_tags
 async def test_two_objects_of_one_name_that_are_created_at_the_same_time_keep_their_own_resources(kind: str) -> None:
     """Objects in two Namespaces may both create a resource. Each names the other, and deletes only its own."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
@@ -226,6 +227,7 @@ async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it
         item = await live_subject(system, kind)
         assert item["status"]["origin"] == "Created"  # no longer adopted
         assert "arubacloud.com/resource-id" not in item["metadata"]["annotations"]
+        await kinds.allow_registry_deletion(system, kind)
         await delete_subject(system, kind)
         assert item["status"]["resourceID"] not in await resource_ids(system)
 

@@ -77,6 +77,7 @@ async def has_noticed_loss(system: System, kind: str, original: str) -> bool:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.cloud_keeps_tags
 async def test_a_copy_with_the_same_name_makes_the_object_ambiguous(kind: str) -> None:
     """`Ambiguous`: the operator neither uses nor deletes the copy, which could be its own. A person must decide."""
     async with running_system() as system:

@@ -128,6 +128,7 @@ async def test_the_name_rule_applies_only_to_creates(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 @pytest.mark.field_case(25)
+@pytest.mark.cloud_keeps_tags
 async def test_invalid_tags_are_never_sent_to_an_existing_resource(kind: str) -> None:
     """The object stays Active and reports the invalid tag. A resource that already has it matches the spec."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:

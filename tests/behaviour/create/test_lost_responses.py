@@ -128,6 +128,7 @@ async def test_a_refused_connection_is_retried_without_the_propagation_window(ki
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(41)
+@pytest.mark.cloud_keeps_tags
 async def test_updates_and_deletes_with_lost_responses_are_not_repeated(kind: str) -> None:
     """The cloud performs each PUT, action and DELETE. The operator reads the result and does not repeat the request."""
     lost = {"delay": 0.5, "drop": "after"}

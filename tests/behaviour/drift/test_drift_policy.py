@@ -81,6 +81,7 @@ async def write_results(system: System, since: int) -> list[tuple[str, int]]:
 @pytest.mark.sample(3)
 @pytest.mark.quick
 @pytest.mark.parametrize(("kind", "field", "policy"), CORRECTED_CASES)
+@pytest.mark.cloud_keeps_tags
 async def test_drift_is_corrected(kind: str, field: str, policy: str | None) -> None:
     """By default, and with the policy `correct`, one PUT restores the value of the spec."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -105,6 +106,7 @@ def as_in_message(kind: str, field: str, value: Any) -> str:
 @pytest.mark.sample(3)
 @pytest.mark.quick
 @pytest.mark.parametrize(("kind", "field", "policy"), REPORTED_CASES)
+@pytest.mark.cloud_keeps_tags
 async def test_drift_is_only_reported(kind: str, field: str, policy: str) -> None:
     """With the policy `report`, and with an invalid one, nothing is sent. The message has the field and both values.
 

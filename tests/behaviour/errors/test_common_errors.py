@@ -13,7 +13,7 @@ from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, apply_all, delete_all, seeded_rng
 from tests.support.backoff import times_of
 from tests.support.checks import assert_no_duplicates, condition, is_active_and_ready
-from tests.support.kinds import delete_subject, has_ready_reason, live_subject
+from tests.support.kinds import has_ready_reason, live_subject
 from tests.support.manifests import project
 from tests.support.manual_calls import manual_calls
 from tests.support.stacks import stack_of
@@ -136,7 +136,7 @@ async def test_readyz_shows_rejected_credentials() -> None:
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_an_object_stays_ready_and_can_be_deleted_while_lists_fail(kind: str) -> None:
-    """Only the lookup before a create needs a list."""
+    """Only the lookup before a create needs a list, and the proof that an irreplaceable resource is gone."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
         await kinds.create_subject(system, kind)
         fault = {"match": {"method": "GET", "path": f"(?i){kinds.collection_pattern(kind)}"}, "then": {"status": 500}}
@@ -144,7 +144,11 @@ async def test_an_object_stays_ready_and_can_be_deleted_while_lists_fail(kind: s
         for _ in range(6):
             await asyncio.sleep(10)
             assert is_active_and_ready(await live_subject(system, kind)), (await live_subject(system, kind))["status"]
-        await delete_subject(system, kind, within=60)
+        await system.delete(kind, kinds.name(kind))
+        if kinds.KINDS[kind].irreplaceable:
+            await system.until(lambda: kinds.deleted_paths(system, kind), within=60)
+            await system.admin("DELETE", "faults")
+        await system.until_gone(kind, kinds.name(kind), within=60)
         assert len(await kinds.deleted_paths(system, kind)) == 1
 
 

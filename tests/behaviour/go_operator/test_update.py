@@ -28,6 +28,7 @@ KINDS_WITH_MUTABLE_TAGS = [kind for kind in kinds.WITH_ID if "tags" in kinds.KIN
 
 @pytest.mark.parametrize("kind", KINDS_WITH_MUTABLE_TAGS)
 @pytest.mark.go_scenario(16)  # the scenario's number in scenarios.md
+@pytest.mark.cloud_keeps_tags
 async def test_an_edit_of_the_tags_is_sent(kind: str) -> None:
     """One PUT sends the new tags, also of a SecurityRule (W14) and if the last tag is removed (W19)."""
     async with running_system() as system:

@@ -44,6 +44,7 @@ async def test_a_new_value_triggers_one_read(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
+@pytest.mark.cloud_keeps_tags
 async def test_a_change_in_the_cloud_is_found_at_once(kind: str) -> None:
     """The operator would notice the change within an hour. With the annotation it corrects it within seconds."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:

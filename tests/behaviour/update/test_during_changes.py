@@ -52,6 +52,7 @@ async def is_applied(system: System, kind: str, resource_id: str, field: str, va
 
 @pytest.mark.every_kind("CloudServer")
 @pytest.mark.parametrize(("kind", "field"), FIELDS_OF_KINDS_WITH_STATE)
+@pytest.mark.cloud_keeps_tags
 async def test_an_edit_waits_while_the_cloud_is_busy(kind: str, field: str) -> None:
     """The cloud is changing the resource. The operator waits and sends the edit in one request afterwards.
 
@@ -89,6 +90,7 @@ def two_new_values(kind: str, field: str) -> tuple[Any, Any]:
 
 
 @pytest.mark.parametrize(("kind", "field"), EDITABLE_FIELDS)
+@pytest.mark.cloud_keeps_tags
 async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: str) -> None:
     """The first edit comes during the POST, the second while the cloud is still creating the resource.
 
@@ -127,6 +129,7 @@ def edit_series(kind: str, field: str) -> list[list[Any]]:
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize(("kind", "field"), EDITABLE_FIELDS)
+@pytest.mark.cloud_keeps_tags
 async def test_the_last_of_several_quick_edits_wins(kind: str, field: str) -> None:
     """The cloud gets the last value, with no more requests than edits."""
     async with running_system() as system:
@@ -169,6 +172,7 @@ def ready_times(history: History, kind: str, generation: int) -> list[datetime]:
 
 @pytest.mark.parametrize(("kind", "field"), EDITABLE_FIELDS)
 @pytest.mark.field_case(13)
+@pytest.mark.cloud_keeps_tags
 async def test_a_failed_change_is_reported(kind: str, field: str) -> None:
     """Ready is False with the cloud's message. It becomes True only after the request succeeded.
 

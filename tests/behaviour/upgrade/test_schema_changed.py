@@ -45,6 +45,7 @@ class OlderSchemaView(Delivery):
 @pytest.mark.parametrize("has_removed_field", [True, False], ids=["a field is gone", "a field is new"])
 @pytest.mark.parametrize("kind", KINDS_WITH_MUTABLE_TAGS)
 @pytest.mark.field_case(113)
+@pytest.mark.cloud_keeps_tags
 async def test_an_object_works_although_metacontroller_shows_it_with_an_older_schema(
     kind: str, has_removed_field: bool
 ) -> None:
