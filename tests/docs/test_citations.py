@@ -95,11 +95,11 @@ DESIGN_ANCHORS = anchors((ROOT / "docs" / "design.md").read_text())
 PROMISES = {row for page in (ROOT / "tests" / "promise").glob("*.md") for row in PROMISE.findall(page.read_text())}
 
 
-def test_the_background_readme_links_every_page_that_can_be_cited() -> None:
-    readme = (BACKGROUND / "README.md").read_text()
+def test_the_background_readme_or_testing_md_links_every_page_that_can_be_cited() -> None:
+    readme, testing = (BACKGROUND / "README.md").read_text(), (ROOT / "TESTING.md").read_text()
     for page in (page for pages in PAGES.values() for page in pages):
         assert headings(page)
-        assert f"]({page})" in readme
+        assert f"]({page})" in readme or f"]({page.removeprefix('../../')})" in testing
 
 
 def test_the_product_cites_no_list_of_cases() -> None:

@@ -20,7 +20,7 @@ from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.importing.scope import objects_by_resource, with_referenced
 from hooks.aruba.importing.spec_values import read_references
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.kind import Kind, Put
 from hooks.aruba.model.phases import API_VERSION, Phase
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.common.kube_types.objects import Raw
@@ -195,7 +195,10 @@ def _as_stored(resource: FoundResource, item: Mapping[str, Any]) -> dict[str, An
 
 def build_remarks(resource: FoundResource, by_key: Mapping[ResourceKey, FoundResource]) -> tuple[str, ...]:
     """Returns remarks about an unusual resource, one line each. They become comments in its manifest."""
-    return tuple(one_line(text) for text in (*_origin_remarks(resource, by_key), *_state_remarks(resource)))
+    return tuple(
+        one_line(text)
+        for text in (*_origin_remarks(resource, by_key), *_state_remarks(resource), *_hidden_remarks(resource))
+    )
 
 
 def _origin_remarks(resource: FoundResource, by_key: Mapping[ResourceKey, FoundResource]) -> Iterator[str]:
@@ -221,6 +224,13 @@ def _owner_of(resource: FoundResource, by_key: Mapping[ResourceKey, FoundResourc
         return None
     placeholder = resource.kind.collection.placeholders[-1]
     return by_key.get((owner.to.kind, resource.kind.collection.ids(resource.path).get(placeholder, "").lower()))
+
+
+def _hidden_remarks(resource: FoundResource) -> Iterator[str]:
+    kind = resource.kind
+    for name in (name for change in kind.changes if isinstance(change, Put) for name in change.required):
+        if not kind.by_name[name].read(resource.live):
+            yield f"the cloud does not show spec.{name}, which every change needs; set it before you apply this object"
 
 
 def _state_remarks(resource: FoundResource) -> Iterator[str]:

@@ -38,7 +38,7 @@ class DBaaSSpec(InVpcSpec):
     flavorName: Annotated[str, At("flavor.name"), CaseInsensitive(), Column("Flavor", priority=1)]
     """Flavor of the server, for example DBO2A4 with 2 CPUs and 4 GB of memory."""
     zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
-    """Data center of the server, for example ITBG-1. If `import` has left it empty, set it before any change."""
+    """Data center of the server, for example ITBG-1. If `import` has left it empty, set it before you apply."""
     sizeGB: Annotated[int, At("storage.sizeGb"), Grows(), AtLeast(), Field(ge=1, le=16384)] = 20
     """Minimum storage size in GB. Autoscaling may exceed it."""
     autoscaling: Autoscaling | None = None
@@ -158,7 +158,6 @@ DBAAS = Kind(
     ),
     refusals=(Refusal(r"\bEngine\b.*not found", engine_advice), Refusal(r"\bFlavor\b.*not found", flavor_advice)),
     held_by=(Holder("Aruba.Database/backups", "dbaas", "nothing confirms that a backup outlives its DBaaS"),),
-    free_when={"zone": "(has(oldSelf.spec.zone) && oldSelf.spec.zone == '')"},
     recreate=False,
     irreplaceable=True,
     privileged=True,

@@ -10,6 +10,7 @@ from hooks.aruba.kinds.dbaas import to_request
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_resource_id
 from tests.support.edits import cloud_value, create_for_edits, edit, is_up_to_date
+from tests.support.importing import run_import
 from tests.support.manifests import ref
 from tests.support.system import running_system
 
@@ -79,19 +80,19 @@ def test_an_edit_does_not_turn_on_autoscaling_that_the_cloud_shows_only_as_zeros
     assert to_request(shown)["autoscaling"] == {"enabled": False}
 
 
-@pytest.mark.parametrize(("zone", "adopted_with"), [("ITBG-1", "ITBG-1"), ("ITBG-2", "")])
-async def test_an_adopted_server_grows_although_the_cloud_hides_its_zone_and_billing_period(zone, adopted_with) -> None:
-    """`import` leaves a hidden zone empty."""
+@pytest.mark.parametrize("zone", ["ITBG-1", "ITBG-2"])
+async def test_an_adopted_server_grows_although_the_cloud_hides_its_zone_and_billing_period(zone) -> None:
     async with running_system() as system:
         others, server = kinds.prerequisites(DBAAS), kinds.subject(DBAAS, zone=zone, billingPeriod="Month")
         ids = await create_orphaned_resources(system, *others, server)
         hidden = ("properties.dataCenter", "properties.billingPlan")
         await system.set_quirks(omitted=[{"kind": DBAAS, "member": member} for member in hidden])
-        server["spec"]["zone"] = adopted_with
+        imported, _ = await run_import(system, ids["Project", "shop"])
+        assert "does not show spec.zone" in repr(imported)
         await system.apply_until_active(
             *(with_resource_id(item, ids[kind_and_name(item)]) for item in (*others, server))
         )
-        await system.patch(DBAAS, "shop", {"spec": {"zone": zone, "sizeGB": 80}})
+        await system.patch(DBAAS, "shop", {"spec": {"sizeGB": 80}})
         await system.until(lambda: is_up_to_date(system, DBAAS))
         sent = (await system.calls(method="PUT"))[-1]["requestBody"]["properties"]
         assert (sent["dataCenter"], sent["billingPlan"]) == (zone, {"billingPeriod": "Month"})

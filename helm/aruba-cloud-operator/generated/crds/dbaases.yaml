@@ -117,7 +117,7 @@ spec:
                   type: string
                 zone:
                   description: Data center of the server, for example ITBG-1. If `import` has left it empty, set it before
-                    any change.
+                    you apply.
                   type: string
                   default: ITBG-1
                 sizeGB:
@@ -515,7 +515,6 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
-                || (has(oldSelf.spec.zone) && oldSelf.spec.zone == '')
                 || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
               message: 'zone cannot be changed once the resource exists. If the cloud already has the new value, wait until
                 status.differingFields lists the field. Otherwise create another DBaaS with a new name, and keep this object
