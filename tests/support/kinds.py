@@ -134,9 +134,9 @@ async def until_message(system: System, kind: str, text: str, within: float | No
     await system.until(has_text, within)
 
 
-async def allow_registry_deletion(system: System, kind: str) -> None:
-    """A ContainerRegistry needs this consent if its volume is adopted or has no object. Other kinds need none."""
-    if kind == "ContainerRegistry":
+async def allow_risky_deletion(system: System, kind: str) -> None:
+    """Gives the consent that a registry needs for a kept volume, and the contents of a KMS for a missing owner."""
+    if kind in ("ContainerRegistry", "KMSKey", "KMIP"):
         await system.annotate(kind, name(kind), allow_delete=name(kind))
 
 

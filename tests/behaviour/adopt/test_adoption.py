@@ -53,7 +53,7 @@ async def test_an_adopted_resource_is_deleted_only_with_delete_policy_delete(kin
     async with running_system() as system:
         resource = await adopt_subject(system, kind)
         await annotate_subject(system, kind, delete_policy="delete")
-        await kinds.allow_registry_deletion(system, kind)
+        await kinds.allow_risky_deletion(system, kind)
         await delete_subject(system, kind)
         assert [path.rpartition("/")[2] for path in await kinds.deleted_paths(system, kind)] == [resource]
 
@@ -227,7 +227,7 @@ async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it
         item = await live_subject(system, kind)
         assert item["status"]["origin"] == "Created"  # no longer adopted
         assert "arubacloud.com/resource-id" not in item["metadata"]["annotations"]
-        await kinds.allow_registry_deletion(system, kind)
+        await kinds.allow_risky_deletion(system, kind)
         await delete_subject(system, kind)
         assert item["status"]["resourceID"] not in await resource_ids(system)
 

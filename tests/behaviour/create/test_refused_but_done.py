@@ -94,6 +94,7 @@ async def test_one_resource_is_created_if_lists_show_the_result_of_a_refused_req
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.not_for_kinds_named_by_cloud
 async def test_a_resource_of_somebody_else_in_the_response_is_not_taken(kind: str) -> None:
     """The response has neither the object's name nor its owner tag, so the operator searches for the real resource."""
     async with running_system() as system:

@@ -74,8 +74,8 @@ async def test_every_form_in_which_the_cloud_reports_a_deleted_resource_is_under
             await asyncio.sleep(70)  # a 404 proves nothing within the setting propagation-window (60 s)
             outcomes[pair] = await delete_with_responses(system, kind, *pair)
         # An unexpected 404 is read again after the project has answered. An irreplaceable kind also confirms an
-        # expected one.
-        most_reads = 3 if kinds.KINDS[kind].irreplaceable else 2
+        # expected one, and two kinds need further passes to delete what the cloud has made for them.
+        most_reads = {"KaaS": 8, "VPCPeering": 4}.get(kind, 3 if kinds.KINDS[kind].irreplaceable else 2)
         for pair, (outcome, calls) in outcomes.items():
             assert (outcome, calls) in [("gone", ["DELETE", *["GET"] * n]) for n in range(1, most_reads + 1)], pair
 
@@ -197,7 +197,7 @@ async def test_a_child_is_deleted_after_its_parent_objects_were_removed_by_force
         await kinds.create_subject(system, kind)
         for item in reversed(kinds.prerequisites(kind)):
             await _remove_by_force(system, item["kind"], item["metadata"]["name"])
-        await kinds.allow_registry_deletion(system, kind)
+        await kinds.allow_risky_deletion(system, kind)
         await delete_subject(system, kind, within=60)
         assert [bool(row["deletedAt"]) for row in await kinds.resources_ever_created(system, kind)] == [True]
 

@@ -34,13 +34,15 @@ async def test_a_new_value_triggers_one_read(kind: str) -> None:
             since = await last_call_number(system)
             await annotate_subject(system, kind, reconcile_at=text)
             await asyncio.sleep(1)
-            reads = [row["method"] for row in await system.calls(since)]
-            assert reads == ["GET"]
+            calls = await system.calls(since)
+            # For a server's attachments, the operator also lists the subnets.
+            own = [row for row in calls if kind != "CloudServer" or "/subnets" not in row["path"]]
+            assert [row["method"] for row in own] == ["GET"], [row["path"] for row in own]
             # The status keeps the first 128 characters of the value.
             assert await subject_status(system, kind) == {**before, "lastHandledReconcileAt": text[:128]}
             await system.patch(kind, kinds.name(kind), {"metadata": {"annotations": {"other": text[:20]}}})
             await asyncio.sleep(30)
-            assert len(await system.calls(since)) == 1
+            assert len(await system.calls(since)) == len(calls)
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
