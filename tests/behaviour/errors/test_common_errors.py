@@ -134,7 +134,10 @@ async def test_readyz_shows_rejected_credentials() -> None:
         assert (await token_endpoint_health())["state"] == "ok"
 
 
-@pytest.mark.parametrize("kind", kinds.WITH_ID)
+DELETED_WITH_A_LIST = ("Backup", "VPCPeering", "VPCPeeringRoute")  # to find later increments, or the mirror
+
+
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kind not in DELETED_WITH_A_LIST])
 async def test_an_object_stays_ready_and_can_be_deleted_while_lists_fail(kind: str) -> None:
     """Only the lookup before a create needs a list, and the proof that an irreplaceable resource is gone."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud

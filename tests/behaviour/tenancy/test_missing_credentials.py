@@ -60,7 +60,7 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
         assert f"kv/{OWN_TENANT}" in message
         assert "delete-policy=orphan" in message
         assert credentials[1] not in str(item)  # the client secret
-        await asyncio.sleep(600)
+        await asyncio.sleep(590)  # just below the setting phase-timeout
         assert await ready_reason(system, kind) == UNAVAILABLE_REASON
         assert len(system.vault.reads) - reads <= 25  # in ten minutes
         system.vault.secrets[OWN_TENANT] = credentials
