@@ -115,7 +115,8 @@ async def test_an_edit_during_the_create_is_sent_afterwards(kind: str, field: st
             await system.set_quirks(neverSettle=None)
         await system.until(lambda: is_applied(system, kind, resource_id, field, last), within=60)
         update_method = "POST" if field in ACTION_BY_REFERENCE_FIELD else "PUT"
-        assert await write_methods(system, kind, resource_id) == ["POST", update_method]
+        updates = [] if (field, last) == ("powerState", "On") else [update_method]  # a new server is already on
+        assert await write_methods(system, kind, resource_id) == ["POST", *updates]
 
 
 def edit_series(kind: str, field: str) -> list[list[Any]]:
