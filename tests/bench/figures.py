@@ -12,12 +12,13 @@ ATTACH_ACTION = "attachDetachDataVolumes"
 
 
 class Figure(NamedTuple):
-    """Printed as `NAME VALUE UNIT`. `limit` is the highest acceptable value."""
+    """Printed as `NAME VALUE UNIT`. `limit` is the highest acceptable value, and `runs` has those of a median."""
 
     name: str
     value: float
     unit: str
     limit: float | None = None
+    runs: tuple[float, ...] = ()
 
     @property
     def missed(self) -> bool:
@@ -26,7 +27,12 @@ class Figure(NamedTuple):
 
     def __str__(self) -> str:
         limit = "" if self.limit is None else f" (limit {self.limit:g}{', MISSED' if self.missed else ''})"
-        return f"{self.name} {self.value:{'.4g' if self.value < 1000 else '.0f'}} {self.unit}{limit}"
+        spread = f" (runs: {_rounded(min(self.runs))} to {_rounded(max(self.runs))})" if len({*self.runs}) > 1 else ""
+        return f"{self.name} {_rounded(self.value)} {self.unit}{limit}{spread}"
+
+
+def _rounded(value: float) -> str:
+    return format(value, ".4g" if value < 1000 else ".0f")
 
 
 def limited(figures: list[Figure], **limits: float) -> list[Figure]:

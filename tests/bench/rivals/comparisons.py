@@ -8,6 +8,7 @@ import os
 import time
 from collections.abc import Awaitable, Callable
 from functools import partial
+from itertools import cycle
 from pathlib import Path
 from statistics import median
 
@@ -21,6 +22,10 @@ from tests.bench.rivals.sides import Start, helm, plain
 from tests.support.types import Object
 
 RUNS = int(os.environ.get("RUNS") or 3)
+BASELINE = os.environ.get("BASELINE")
+"""A checkout of an earlier release, whose webhooks run as one more side."""
+BASELINE_LIMIT = 1.1
+_BASELINE_GOES_FIRST = cycle((False, True))  # so that neither version always gets the newer control plane
 PHASES = ("apply", "change", "delete")
 FLUX_LIMITS = {"apply": 0.51, "change": 0.51}
 """The highest acceptable ratio of our time to that of Flux, by phase."""
@@ -212,12 +217,16 @@ async def _compare_sides(
 ) -> Run:
     """Lets the sides take turns. Only the programs of one side run at a time."""
     run = Run() if run is None else run
+    if BASELINE and "ours" in sides:
+        baseline = {"baseline": partial(ours, checkout=BASELINE)}
+        sides = (baseline if next(_BASELINE_GOES_FIRST) else {"ours": sides["ours"], **baseline}) | sides
     for name, start in sides.items():
         async with measurement.started(start) as side:
             run.add(name, await measurement.all_phases(side))
-    if "flux" in sides:
-        for phase in PHASES:
-            run.ratio(f"{phase}_to_flux", [f"ours_{phase}"], [f"flux_{phase}"], limits.get(phase))
+    for phase in PHASES:
+        for other, limit in {"flux": limits.get(phase), "baseline": BASELINE_LIMIT}.items():
+            if other in sides:
+                run.ratio(f"{phase}_to_{other}", [f"ours_{phase}"], [f"{other}_{phase}"], limit)
     return run
 
 
@@ -225,7 +234,5 @@ async def medians(once: Callable[[], Awaitable[Run]]) -> list[Figure]:
     """Returns the median of each figure over RUNS runs. A figure that a run lacks counts as zero."""
     runs = [await once() for _ in range(RUNS)]
     known = {name: figure for run in runs for name, figure in run.items()}
-    return [
-        figure._replace(value=median(run[name].value if name in run else 0 for run in runs))
-        for name, figure in known.items()
-    ]
+    values = {name: tuple(run[name].value if name in run else 0 for run in runs) for name in known}
+    return [figure._replace(value=median(values[name]), runs=values[name]) for name, figure in known.items()]

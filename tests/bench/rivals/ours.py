@@ -88,12 +88,16 @@ def _blueprints(load: Load, version: str) -> list[Object]:
 
 
 @asynccontextmanager
-async def ours(bench: BenchCluster, replicas: int = 1) -> AsyncIterator[Ours]:
+async def ours(bench: BenchCluster, replicas: int = 1, checkout: str | None = None) -> AsyncIterator[Ours]:
+    """`checkout` has another version of the webhooks. The CRDs and controllers are those of this version."""
+    version = {"checkout": checkout, "PYTHONPATH": checkout} if checkout else {}
     async with AsyncExitStack() as stack:
         kubeconfig, hooks, ports = await bench.cluster.account_kubeconfig(OPERATOR_NAMESPACE, ACCOUNT), [], []
         for number in range(replicas):
             folder = bench.folder / f"hooks-{number}"
-            process, url = await start_webhooks(stack, folder, "--operator=component", secret={}, kubeconfig=kubeconfig)
+            process, url = await start_webhooks(
+                stack, folder, "--operator=component", secret={}, kubeconfig=kubeconfig, **version
+            )
             hooks.append(process)
             ports.append(port_of(url))
         address = ports[0] if replicas == 1 else await stack.enter_async_context(_service(ports))

@@ -64,6 +64,7 @@ class ServeProcess:
         secret: dict[str, str] | None = None,
         kubeconfig: Path | None = None,
         python: str = sys.executable,
+        checkout: str | None = None,
         **environ: str,
     ) -> None:
         self.config, self.secret, self.tls = (folder / name for name in ("config", "secret", "tls"))
@@ -79,7 +80,7 @@ class ServeProcess:
         inherited = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}
         with self.log.open("w") as errors:
             command += ["--kubeconfig", str(kubeconfig or folder / "nowhere.kubeconfig")]
-            self.process = subprocess.Popen(command, stderr=errors, env={**inherited, **environ})
+            self.process = subprocess.Popen(command, stderr=errors, cwd=checkout, env={**inherited, **environ})
 
     @property
     def lines(self) -> list[str]:
