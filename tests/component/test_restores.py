@@ -5,9 +5,10 @@ from __future__ import annotations
 import asyncio
 from uuid import UUID
 
+import pytest
 import yaml
 
-from hooks.component.model.names import CONFIRM, STORED_FOR
+from hooks.component.model.names import CONFIRM, OWNER_ID, STORED_FOR
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.app import deployment
@@ -62,7 +63,10 @@ async def test_a_restored_secret_alone_does_not_turn_the_installation_into_an_up
     assert (await user.status())["operation"]["type"] == "Install"
 
 
-async def test_an_install_hook_does_not_replace_a_restored_password_before_the_fingerprint_is_set(user) -> None:
+@pytest.mark.parametrize("keeps_managers", [False, True])
+async def test_an_install_hook_does_not_replace_a_restored_password_before_the_fingerprint_is_set(
+    user, keeps_managers
+) -> None:
     metadata = {"name": "db", "annotations": {"helm.sh/hook": "pre-install"}}
     hook = secret("db") | {"metadata": metadata, "stringData": {"word": "{{ randAlpha 9 }}"}}
     files = chart(db=yaml.safe_dump(hook), web=deployment("web", ready_after="0s"))
@@ -72,7 +76,10 @@ async def test_an_install_hook_does_not_replace_a_restored_password_before_the_f
     if await user.get("Secret", "db"):
         await user.delete_and_wait("Secret", "db")
     await user.apply(restored_copy(saved, annotations=saved["metadata"]["annotations"]))
-    await user.deploy_files(files)
+    if keeps_managers:  # then only the owner shows that the Secret comes from another cluster
+        owner = {"labels": {OWNER_ID: "lost"}, "annotations": {OWNER_ID: "lost/default/app"}}
+        await user.patch("Secret", "db", {"metadata": owner | {"managedFields": saved["metadata"]["managedFields"]}})
+    await user.deploy_files(files, adoptionPolicy="Always")
     await user.until_status("Error", "would overwrite those in Secret default/db")
     await user.annotate("Component", "app", {CONFIRM: f"restored:{fingerprint}"})
     await user.until_status("Ready")

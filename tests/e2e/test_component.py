@@ -166,3 +166,9 @@ async def test_the_events_of_a_component_and_its_objects_are_accepted(cluster: C
         await user.apply(blueprint("reported", config_map("reported"), role), component("reported"))
         await user.until(recorded)
         await delete_with_blueprint(user, "reported")
+
+
+async def test_an_update_keeps_the_fields_that_the_cluster_gave_a_pvc(cluster: ControlPlane, tmp_path: Path) -> None:
+    """The simulated API server does not let a PVC get its class later."""
+    async with real_components(cluster, tmp_path) as user:
+        await scenarios_server.claims_keep_their_volumes(user)

@@ -103,12 +103,15 @@ async def _relabel_users(objects: ObjectClient, old: ObjectView) -> None:
 async def _wait_and_report(objects: ObjectClient, old: ObjectView) -> bool:
     """Waits until the new object shows the resource or a failure, and prints that."""
     suspended = annotations_before_hold(old).get(SUSPEND) not in (None, "false")
+    live = await objects.get(old.key)
+    # After it has copied the status, `recreate_object` has waited. So this is the Namespace's suspension, or a setting.
+    suspended |= bool(live and live.suspended and live.resource_id)
 
     def is_settled(new: ObjectView) -> bool:
         has_result = bool(new.resource_id) or not old.resource_id or new.phase == Phase.FAILED
         return new.suspended if suspended else is_reconciled(new) and has_result
 
-    if not suspended and (live := await objects.get(old.key)):
+    if not suspended and live:
         await objects.annotate(live, objects.reconcile_annotation(live.key))
     new = await objects.wait_until(old.key, is_settled)
     if new is None:

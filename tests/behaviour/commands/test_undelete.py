@@ -202,6 +202,32 @@ async def test_suspended_objects_stay_suspended_and_keep_their_owner():
         await assert_undeleted(system, writes)
 
 
+async def test_undelete_succeeds_in_a_suspended_namespace():
+    async with running_with_vpc() as system:
+        writes = await system.writes()
+        await system.annotate("Namespace", "default", suspend="true")
+        await asyncio.sleep(70)  # until the operator has read the Namespace again
+        await system.delete("VPC", "net-a")
+        assert await run_command(system, "undelete net-a") == 0
+        await system.annotate("Namespace", "default", suspend=None)
+        await assert_undeleted(system, writes)
+
+
+async def test_a_pruned_volume_in_use_warns_of_lost_data_and_is_saved_by_undelete():
+    async with running_system() as system:
+        await kinds.create_subject(system, "CloudServer")
+        flux = {"kustomize.toolkit.fluxcd.io/name": "shop", "kustomize.toolkit.fluxcd.io/namespace": "default"}
+        await system.patch("BlockStorage", "shop", {"metadata": {"labels": flux}})
+        await system.delete("BlockStorage", "shop")
+        await system.until_reason("BlockStorage", "shop", "InUse")
+        message = (await system.status("BlockStorage", "shop"))["message"]
+        assert "deleted with its data" in message
+        assert "kubectl aruba undelete" in message
+        writes = await system.writes()
+        assert await run_command(system, "undelete blockstorage/shop") == 0
+        await assert_undeleted(system, writes)
+
+
 @pytest.mark.quick
 async def test_an_adopted_resource_stays_adopted():
     async with running_with_vpc() as system:

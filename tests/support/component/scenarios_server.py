@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable
 
-from hooks.component.model.names import UPDATE_POLICY
+from hooks.component.model.names import DELETE_ORDER, UPDATE_POLICY
 from tests.support.component.app import AppUser, job, manifest
 from tests.support.component.user import config_map, operator_annotations
+from tests.support.waiting import until
 
 RBAC = "rbac.authorization.k8s.io"
 SERVICE_POLICIES = {"override": "ssa-override", "merge": "ssa-merge", "whole": "replace"}
@@ -38,6 +39,28 @@ async def services_keep_their_addresses(user: AppUser) -> None:
         new = await user.live("Service", name)
         assert [port["port"] for port in new["spec"]["ports"]] == [81]
         assert (new["metadata"]["uid"], new["spec"]["clusterIP"]) == (old["metadata"]["uid"], old["spec"]["clusterIP"])
+    await user.remove()
+
+
+async def claims_keep_their_volumes(user: AppUser) -> None:
+    """A template has left the volume and the class of a PVC empty, and the cluster has filled them in."""
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    spec |= {"storageClassName": None, "volumeName": ""}
+    assigned = {"storageClassName": "standard", "volumeName": "pv-1"}
+
+    async def wait_for_order(order: str) -> None:
+        async def has_order() -> bool:
+            live = await user.get("PersistentVolumeClaim", "data")
+            return live is not None and live["metadata"]["annotations"][DELETE_ORDER] == order
+
+        await until(has_order)
+
+    await user.deploy(manifest("PersistentVolumeClaim", "data", spec=spec, delete_order="1"))
+    await wait_for_order("1")
+    await user.patch("PersistentVolumeClaim", "data", {"spec": assigned})
+    await user.set_manifests(manifest("PersistentVolumeClaim", "data", spec=spec, delete_order="2"))
+    await wait_for_order("2")
+    assert (await user.live("PersistentVolumeClaim", "data"))["spec"].items() >= assigned.items()
     await user.remove()
 
 

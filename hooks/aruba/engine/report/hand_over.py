@@ -31,7 +31,7 @@ def report_moved(assessment: Assessment) -> PassReport:
             purpose = "To take it back, this object must be created again from its manifest. To remove it first"
             advice = (remedies.DELETE_OBJECT.advise(assessment.subject, purpose=purpose),)
         elif advice and assessment.subject.applier.tool is not Tool.HAND:  # a tool would prune it after a revert
-            text += ". If your manifests have neither object, the resource is deleted"
+            text += ". If your manifests have neither object, pruning them can delete the resource"
             removal = remedies.advise_removal(
                 assessment.subject, f"Only if they have {successor}: to remove this object"
             )

@@ -21,6 +21,7 @@ from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import HELM_MANAGERS
 from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.ownership import OwnerId, is_of_other_cluster
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
@@ -98,7 +99,9 @@ async def protect_passwords(
     return _ask_for_values(component, cause, confirmation)
 
 
-async def with_restored_hooks(desired: Desired, client: ClusterClient, deadline: Deadline) -> Desired | KubeFailure:
+async def with_restored_hooks(
+    desired: Desired, owner: OwnerId, client: ClusterClient, deadline: Deadline
+) -> Desired | KubeFailure:
     """Marks the Helm hooks whose Secrets exist, although neither the operator nor Helm has written them here."""
     keys = filter(_is_secret, desired.running_hooks)
     found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
@@ -107,7 +110,7 @@ async def with_restored_hooks(desired: Desired, client: ClusterClient, deadline:
 
     def is_restored(live: Raw) -> bool:
         managers = {entry.get("manager") for entry in live["metadata"].get("managedFields") or ()}
-        return managers.isdisjoint((SAP_OPERATOR_NAME, *HELM_MANAGERS))
+        return managers.isdisjoint((SAP_OPERATOR_NAME, *HELM_MANAGERS)) or is_of_other_cluster(live, owner)
 
     return desired._replace(restored_hooks=frozenset(Key.of(live) for live in found if live and is_restored(live)))
 

@@ -19,8 +19,8 @@ from hooks.component.controllers.desired.lookups import IsHidden, QueryResolver,
 from hooks.component.controllers.desired.own_objects import mark_irreplaceable, render_beside_own_objects
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.operation import current_operation, expected_inputs, last_operation, next_operation
-from hooks.component.engine.observe.kinds import read_kinds
-from hooks.component.engine.observe.ownership import OwnerId, owner_id
+from hooks.component.engine.observe.kinds import read_kinds, read_owner
+from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.component import Component, creation_time
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import (
@@ -90,10 +90,8 @@ async def render_and_validate(
     component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline, read_seed: ReadSeed
 ) -> Desired | Fault | KubeFailure:
     assert component.spec is not None, "the caller has checked the spec"
-    cluster_id = await ports.kube.cluster_id(deadline)
-    if isinstance(cluster_id, KubeFailure):
-        return cluster_id
-    owner = owner_id(cluster_id, component.namespace, component.name)
+    if isinstance(owner := await read_owner(component, ports.kube, deadline), KubeFailure):
+        return owner
     status = _status_without_inventory(component.raw["status"])
     render = partial(_render_source, component, owner, inputs, target, ports, deadline, read_seed)
     rendered = await render_beside_own_objects(component, status, owner, render)

@@ -27,7 +27,7 @@ from hooks.component.controllers.takeover.helm_release import (
 )
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.decide.operation import last_operation
-from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Attempt
@@ -79,7 +79,9 @@ async def render_desired(
     if not uses_seed(desired.rendered):
         return desired
     if last is None:
-        desired = await with_restored_hooks(desired, target.client, deadline)
+        if isinstance(owner := await read_owner(component, ports.kube, deadline), KubeFailure):
+            return owner
+        desired = await with_restored_hooks(desired, owner, target.client, deadline)
     if not isinstance(desired, Desired):
         return desired
     return await _guard_generated_values(component, desired, render, seed, target, ports, deadline)
@@ -138,10 +140,8 @@ async def _render_first_operation(
     desired = await render(None)
     if release or not isinstance(desired, Desired):
         return desired
-    cluster_id = await ports.kube.cluster_id(deadline)
-    if isinstance(cluster_id, KubeFailure):
-        return cluster_id
-    owner = owner_id(cluster_id, component.namespace, component.name)
+    if isinstance(owner := await read_owner(component, ports.kube, deadline), KubeFailure):
+        return owner
     installed = await is_installed(desired.objects.values(), name, owner, target.client, deadline)
     if isinstance(installed, KubeFailure):
         return installed

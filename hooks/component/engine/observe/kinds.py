@@ -70,17 +70,24 @@ def _has_added_metadata(live: Raw, manifest: Raw) -> bool:
     return False
 
 
-async def read_owner_and_kinds(
-    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
-) -> tuple[OwnerId, ApiResources] | KubeFailure:
-    """Returns the Component's owner ID, which includes the cluster's ID, and the served kinds."""
+async def read_owner(component: Component, kube: OwnCluster, deadline: Deadline) -> OwnerId | KubeFailure:
+    """Returns the Component's owner ID, which includes the cluster's ID."""
     cluster_id = await kube.cluster_id(deadline)
     if isinstance(cluster_id, KubeFailure):
         return cluster_id
+    return owner_id(cluster_id, component.namespace, component.name)
+
+
+async def read_owner_and_kinds(
+    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
+) -> tuple[OwnerId, ApiResources] | KubeFailure:
+    """Returns the Component's owner ID and the served kinds."""
+    if isinstance(owner := await read_owner(component, kube, deadline), KubeFailure):
+        return owner
     resources = await _served_kinds(component, client, deadline)
     if isinstance(resources, KubeFailure):
         return resources
-    return owner_id(cluster_id, component.namespace, component.name), resources
+    return owner, resources
 
 
 async def _served_kinds(component: Component, client: ClusterClient, deadline: Deadline) -> ApiResources | KubeFailure:

@@ -1,15 +1,19 @@
-"""Parses and validates the JSON pointers in `spec.ignoreFields`."""
+"""Finds the fields that updates leave alone: those in `spec.ignoreFields`, and those that the cluster fills in."""
 
 import re
 from collections.abc import Iterable, Iterator
 
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.component.model.faults import format_value
+from hooks.component.model.kinds import PVC
 from hooks.component.model.spec import IgnoredFields
 from hooks.component.model.status import Key
 
 Pointer = tuple[str, ...]
 _POINTER = re.compile(r"(/([^/~]|~[01])+)+")
 _RESERVED_PATHS = re.compile(r"/(\*|apiVersion|kind|metadata(?!/(labels|annotations)(/|$)))(/.*)?")
+_UNSET_PVC_VALUES = {"storageClassName": (None,), "volumeName": (None, "")}
+"""The values with which a manifest leaves a field to the cluster. An empty `storageClassName` means no class."""
 
 
 def pointer_faults(rules: Iterable[IgnoredFields]) -> Iterator[str]:
@@ -27,6 +31,15 @@ def pointers_for(key: Key, rules: Iterable[IgnoredFields]) -> tuple[Pointer, ...
     fields = key._asdict().items()
     matching = (rule for rule in rules if all(getattr(rule, field) in (None, value) for field, value in fields))
     return tuple(_parse_pointer(path, key) for rule in matching for path in rule.paths)
+
+
+def fields_left_to_cluster(key: Key, manifest: Raw) -> tuple[Pointer, ...]:
+    """Returns the immutable fields that the manifest names without a value, as templates often do.
+
+    Once the cluster has filled one in, the API server would refuse each update for clearing it.
+    """
+    spec = dict_at(manifest, "spec") if key[:2] == PVC else {}
+    return tuple(("spec", name) for name, value in spec.items() if value in _UNSET_PVC_VALUES.get(name, ()))
 
 
 def _parse_pointer(path: str, key: Key) -> Pointer:

@@ -14,7 +14,7 @@ from hooks.component.engine.read.annotations import AnnotationReader, own_delete
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
 from hooks.component.engine.read.gitops_annotations import ARGO_HOOK, is_create_only
-from hooks.component.engine.read.ignore_rules import pointers_for
+from hooks.component.engine.read.ignore_rules import fields_left_to_cluster, pointers_for
 from hooks.component.engine.read.known_kinds import KindDefinition, KnownKinds, Scope, UnknownKind, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.status_hints import check_hints
@@ -252,7 +252,7 @@ def _build_dependent(
         corrects_drift=corrects and reconcile is not ReconcilePolicy.ONCE and purge_order is None and not tracks_result,
         unmanaged=reader.is_unmanaged(body),
         tracks_result=tracks_result,
-        ignored=pointers_for(key, defaults.ignored),
+        ignored=(*pointers_for(key, defaults.ignored), *fields_left_to_cluster(key, body)),
         create_only=is_create_only(body),
         restarts=restarts and key[:2] in SERVING_KINDS and reconcile is not ReconcilePolicy.ONCE,
     )
