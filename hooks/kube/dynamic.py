@@ -10,6 +10,7 @@ import asyncio
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from copy import copy
+from functools import lru_cache, partial
 from typing import Any, Protocol, TypedDict, Unpack
 from urllib.parse import quote
 
@@ -49,6 +50,7 @@ STATUS_BYTES = 2**21
 HELD_BY_PREDECESSOR = ("already allocated", "exceeded quota")
 """Phrases in the rejection of a dry run that the object's predecessor can cause, as long as it exists."""
 
+_quote_segment = lru_cache(1024)(partial(quote, safe=":"))
 _CRDS = ApiResource("apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", False)
 
 ReadResult = Raw | KubeFailure | None
@@ -337,7 +339,7 @@ class DynamicClient:
         parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
         if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
             return KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True)
-        path = "/".join([root, *(quote(part, safe=":") for part in parts)])
+        path = "/".join([root, *map(_quote_segment, parts)])
         return await self.transport.request(method, path, deadline, resource=resource.plural, **request)
 
 

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from copy import copy
 from functools import lru_cache
 from typing import Any
-from urllib.parse import urlencode
+from urllib.parse import quote_plus
 
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
@@ -29,6 +29,7 @@ JSON = "application/json"
 
 _parse_url = lru_cache(1024)(URL)
 """Parsing a URL costs a quarter of a request, and most are used several times in a row."""
+_quote = lru_cache(1024)(quote_plus)
 _NAME = re.compile(r"[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?")
 _ESCAPE = re.compile(r"\\\\|(\\ud[89ab]..\\ud[c-f]..)")
 
@@ -99,7 +100,8 @@ class KubeTransport:
         if self._client.is_closed:
             return KubeFailure("the operator has closed the connection")
         start, sent_at = self._clock.monotonic(), self._clock.now()
-        target = f"{path}?{urlencode(query)}" if query else path
+        parameters = "&".join([f"{_quote(name)}={_quote(value)}" for name, value in (query or {}).items()])
+        target = f"{path}?{parameters}" if parameters else path
         data = None if content is None else _encode_body(content)
         all_headers = {**self._headers, **({} if content is None else {"Content-Type": media}), **(headers or {})}
         response: Response | KubeFailure

@@ -102,7 +102,8 @@ async def _run_pass(
     if COMPONENT.plural in decorated_plurals(call.controller):
         watch = DependencyWatch(component, ports, deadline)
         await delete_watch_leases(leases, deadline)
-    result = await _apply_or_delete(call, component, ports, recorder, deadline, watch.subscribe if watch else None)
+    subscribe = watch.subscribe if watch else None
+    result = await _apply_or_delete(call, component, ports, recorder, deadline, leases, subscribe)
     outcome = _to_outcome(call.parent, result, recorder, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
@@ -154,18 +155,20 @@ async def _apply_or_delete(
     ports: Ports,
     recorder: Recorder,
     deadline: Deadline,
+    leases: LeaseStore,
     subscribe: Subscribe | None,
 ) -> Result:
     """Applies or deletes the Component, and redacts secrets in the result and in any exception."""
     if UNDELETE in component.annotations:
         return undeleting(component)
-    action = delete_component if call.finalizing else partial(apply_component, subscribe=subscribe)
     async with recorder.redactor.redact_exceptions(component):
         # An API error can quote a live object or a Helm hook.
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
             await load_secrets(component, ports, deadline)
-        result = await action(component, ports, deadline)
-        if not call.finalizing:
+        if call.finalizing:
+            result = await delete_component(component, ports, deadline, leases)
+        else:
+            result = await apply_component(component, ports, deadline, subscribe)
             result = await trim_history(component, result, ports, deadline)
     return await recorder.redactor.redact_result(component, result)
 

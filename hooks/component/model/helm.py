@@ -19,7 +19,8 @@ def annotations_of(obj: Raw) -> Raw:
 
 def annotation_values(obj: Raw, annotation: str) -> frozenset[str]:
     """Returns the lower-case entries of a comma-separated annotation."""
-    return frozenset(word.strip().lower() for word in str(annotations_of(obj).get(annotation) or "").split(",")) - {""}
+    text = annotations_of(obj).get(annotation)
+    return frozenset(word.strip().lower() for word in str(text).split(",")) - {""} if text else frozenset()
 
 
 def plain_version(version: object) -> str:

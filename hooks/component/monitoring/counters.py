@@ -1,5 +1,6 @@
 """Counts what this replica does. Names with `SAP_PREFIX` are those of SAP's operator, for its dashboards."""
 
+from functools import cache
 from typing import Literal
 
 from hooks.common.kube_types.results import KubeFailure
@@ -18,7 +19,8 @@ class Counters:
             CONTROLLER
         )
         self._errors = count(f"{SAP_PREFIX}_reconcile_errors", "Failed reconciliations.", "controller", "type")
-        self._requests = count(f"{SAP_PREFIX}_requests", "Requests to all clusters.", "controller", "method")
+        requests = count(f"{SAP_PREFIX}_requests", "Requests to all clusters.", "controller", "method")
+        self._requests = cache(requests.labels)
         self._operations = count(f"{SAP_PREFIX}_operations", "Reads and writes of dependents.", "controller", "action")
         self._events = count("events", "Events and notifications.", "to", "outcome")
 
@@ -33,7 +35,7 @@ class Counters:
         self._errors.labels(CONTROLLER, str(code or "other")).inc()
 
     def count_request(self, method: str) -> None:
-        self._requests.labels(CONTROLLER, method).inc()
+        self._requests(CONTROLLER, method).inc()
 
     def count_operation(self, action: str, count: int = 1) -> None:
         self._operations.labels(CONTROLLER, action).inc(count)

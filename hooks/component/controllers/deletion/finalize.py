@@ -12,6 +12,7 @@ from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run, 
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
+from hooks.component.controllers.stores.leases import LeaseStore
 from hooks.component.controllers.stores.leftovers import delete_leftovers
 from hooks.component.engine.act.deletion_checks import find_data, find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
@@ -44,7 +45,7 @@ from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
 
 
-async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
+async def delete_component(component: Component, ports: Ports, deadline: Deadline, leases: LeaseStore) -> Result:
     """Deletes the objects of the inventory, after the Components that depend on them. The source is not needed."""
     inventory, operation = component.status.inventory, component.status.operation
     records, propagation = (*inventory, *component.hooks), Propagation.DELETE
@@ -66,7 +67,7 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
     if failure is None or failure.permanent:
         failure = await ports.history.clear(component, deadline)
     if failure is None or failure.permanent:
-        failure = await delete_leftovers(component, ports.client, deadline)
+        failure = await delete_leftovers(leases, deadline)
     if failure and not failure.permanent:
         return failure
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner

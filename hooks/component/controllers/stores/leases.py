@@ -15,24 +15,20 @@ from hooks.component.model.resources import LEASES, WORKLOAD_KINDS
 from hooks.kube.dynamic import ClusterClient
 
 
-def stored_for_selector(component: Component) -> str:
-    return f"{STORED_FOR}={_label_value(component)}"
-
-
 def _label_value(component: Component) -> str:
     """It depends on neither the UID nor the Namespace, because a restore can change both."""
     return short_digest(component.name)
 
 
 class LeaseStore:
-    """The Leases of one Component during one pass. Each Namespace with workloads is listed at most once."""
+    """The Leases of one Component during one pass. Each Namespace is listed at most once."""
 
     def __init__(self, component: Component, client: ClusterClient) -> None:
         self.component = component
         self.client = client
         inventory = component.status.inventory if component.status.cluster in (None, LOCAL) else ()
         self._namespaces = {item.namespace for item in inventory if item.key[:2] in WORKLOAD_KINDS}
-        self._listed: dict[str, dict[str, Raw]] = {}
+        self._listed: dict[str, dict[str, Raw] | KubeFailure] = {}
 
     async def list_near_workloads(self, deadline: Deadline) -> list[Raw]:
         """Returns the labelled Leases in the Namespaces of the recorded workloads, as far as they can be listed."""
@@ -56,11 +52,16 @@ class LeaseStore:
         return listed.get(name) or await self.client.get(LEASES, namespace, name, deadline)
 
     async def _list(self, namespace: str, deadline: Deadline) -> dict[str, Raw]:
+        found = await self.search(namespace, deadline)
+        return {} if isinstance(found, KubeFailure) else found
+
+    async def search(self, namespace: str, deadline: Deadline) -> dict[str, Raw] | KubeFailure:
+        """Returns the labelled Leases of a Namespace by name."""
         if namespace not in self._listed:
-            selector = stored_for_selector(self.component)
+            selector = f"{STORED_FOR}={_label_value(self.component)}"
             found = await self.client.search(LEASES, deadline, namespace=namespace, selector=selector)
-            leases = () if isinstance(found, KubeFailure) else found
-            self._listed[namespace] = {lease["metadata"]["name"]: lease for lease in leases}
+            by_name = found if isinstance(found, KubeFailure) else {lease["metadata"]["name"]: lease for lease in found}
+            self._listed[namespace] = by_name
         return self._listed[namespace]
 
 

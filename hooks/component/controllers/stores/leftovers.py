@@ -13,9 +13,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, failure_of
 from hooks.component.controllers.stores import helm_hooks, revisions
 from hooks.component.controllers.stores.cascade import uid_in_lease_name
-from hooks.component.controllers.stores.leases import stored_for_selector
+from hooks.component.controllers.stores.leases import LeaseStore
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.read.component import Component
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from hooks.kube.dynamic import ClusterClient
@@ -24,13 +23,13 @@ _HISTORY_NUMBERS = range(1, 21)
 """A history has at most ten Secrets and a few surplus ones, each with the first number that was free."""
 
 
-async def delete_leftovers(component: Component, client: ClusterClient, deadline: Deadline) -> KubeFailure | None:
+async def delete_leftovers(store: LeaseStore, deadline: Deadline) -> KubeFailure | None:
     """Runs at the end of a deletion. Until then, a restored status can still name these Secrets."""
-    namespace = component.namespace
-    found = await client.search(LEASES, deadline, namespace=namespace, selector=stored_for_selector(component))
+    component, client, namespace = store.component, store.client, store.component.namespace
+    found = await store.search(namespace, deadline)
     if isinstance(found, KubeFailure):
         return found
-    leases = {uid: lease for lease in found if (uid := uid_in_lease_name(lease)) and uid != component.uid}
+    leases = {uid: lease for lease in found.values() if (uid := uid_in_lease_name(lease)) and uid != component.uid}
     if not leases:
         return None
     # A label alone must not delete the Secrets of a Component that exists.

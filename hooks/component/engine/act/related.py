@@ -97,12 +97,12 @@ class RelatedReader:
     async def _find_relatives(self, plan: Plan | None, snapshot: Snapshot) -> Relatives | KubeFailure | None:
         """Reads the relatives of all objects that are about to be pruned, and of those that a step would delete."""
         kinds, keys = snapshot.policies.kinds, set()
-        if plan:
+        # A Secret has no relations of its own, but an object that is kept may use it.
+        has_related = any(key[:2] in kinds.related for key in snapshot.live)
+        if plan and (has_related or any(key[:2] == COMPONENT_KIND for key in snapshot.live)):
             unneeded = (item for item in plan.inventory if item.since) if plan.waves_ready else ()
             keys = {key for key, verdict in find_verdicts(unneeded, snapshot).items() if verdict is not Verdict.NO}
             keys |= {step.item.key for step in plan.steps if step.action is WriteAction.DELETE}
-        # A Secret has no relations of its own, but an object that is kept may use it.
-        has_related = any(key[:2] in kinds.related for key in snapshot.live)
         new = {key: snapshot.live[key] for key in keys if has_related or key[:2] == COMPONENT_KIND}
         if new.keys() - self._candidates.keys():
             self._candidates |= new

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import NamedTuple
 
 from hooks.common.advice import ObjectName
@@ -12,6 +13,8 @@ from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact, State
+
+_name_digest = lru_cache(1024)(short_digest)
 
 
 class ComponentName(NamedTuple):
@@ -29,7 +32,7 @@ class ComponentName(NamedTuple):
     @property
     def short_id(self) -> str:
         """Stands for the name in labels, which have room for only 63 characters."""
-        return short_digest(*self)
+        return _name_digest(*self)
 
     @property
     def object_name(self) -> ObjectName:

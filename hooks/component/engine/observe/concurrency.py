@@ -14,13 +14,15 @@ MAX_CONCURRENT = 20
 
 async def run_concurrently(calls: Iterable[Awaitable[T]]) -> list[T]:
     """Runs at most `MAX_CONCURRENT` calls at a time, and returns their results in the order of the calls."""
+    waiting = list(calls)
+    if len(waiting) <= 1:  # the usual case, which needs no task
+        return [await call for call in waiting]
     slots = asyncio.Semaphore(MAX_CONCURRENT)
 
     async def run_limited(call: Awaitable[T]) -> T:
         async with slots:
             return await call
 
-    waiting = list(calls)
     try:
         return list(await asyncio.gather(*map(run_limited, waiting)))
     except asyncio.CancelledError:

@@ -16,11 +16,15 @@ ARGO_OPTIONS = "argocd.argoproj.io/sync-options"
 ARGO_HOOK = "argocd.argoproj.io/hook"
 PROTECTING_KEYS = (RESOURCE_POLICY, FLUX_PRUNE, ARGO_OPTIONS)
 """The labels and annotations that can protect an object from deletion."""
+_KEEPING_KEYS = frozenset({*PROTECTING_KEYS, FLUX_RECONCILE, FLUX_SSA})
 CREATE_ONLY = {FLUX_SSA: "IfNotPresent"}
 
 
 def forbids_deletion(obj: Raw, deleting: bool) -> bool:
     """Says whether the object must be kept when its Component is deleted, or else when it is pruned."""
+    meta = obj["metadata"]
+    if _KEEPING_KEYS.isdisjoint(meta.get("labels") or ()) and _KEEPING_KEYS.isdisjoint(meta.get("annotations") or ()):
+        return False  # each plan asks this several times for each object
     helm_keeps = "keep" in str(annotations_of(obj).get(RESOURCE_POLICY, "")).lower()
     flux_keeps = _has_flux_value(obj, FLUX_PRUNE, "disabled") or is_paused(obj)
     return helm_keeps or flux_keeps or _has_argo_option(obj, deleting, "false")
@@ -58,7 +62,10 @@ def update_policy(manifest: Raw) -> UpdatePolicy | None:
 def _has_flux_value(obj: Raw, name: str, value: str) -> bool:
     """Checks a label or an annotation of Flux, which accepts both and ignores the case of the value."""
     meta = obj["metadata"]
-    return any(str((meta.get(part) or {}).get(name, "")).lower() == value for part in ("labels", "annotations"))
+    for entries in (meta.get("labels"), meta.get("annotations")):  # much faster than `any`, and called very often
+        if entries and name in entries and str(entries[name]).lower() == value:
+            return True
+    return False
 
 
 def _has_argo_option(obj: Raw, deleting: bool, value: str) -> bool:
