@@ -258,8 +258,8 @@ spec:
                   items:
                     type: string
                 differingFields:
-                  description: Fields whose value in the cloud differs from the spec. You can edit them even if they are
-                    immutable.
+                  description: Fields whose value in the cloud may differ from the spec. You can edit them even if they
+                    are immutable.
                   type: array
                   maxItems: 64
                   items:

@@ -8,7 +8,7 @@ from uuid import UUID
 import pytest
 import yaml
 
-from hooks.component.model.names import CONFIRM, OWNER_ID, STORED_FOR
+from hooks.component.model.names import CONFIRM, STORED_FOR
 from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.app import deployment
@@ -63,23 +63,36 @@ async def test_a_restored_secret_alone_does_not_turn_the_installation_into_an_up
     assert (await user.status())["operation"]["type"] == "Install"
 
 
+def chart_with_password_hook() -> dict[str, str]:
+    metadata = {"name": "db", "annotations": {"helm.sh/hook": "pre-install"}}
+    hook = secret("db") | {"metadata": metadata, "stringData": {"word": "{{ randAlpha 9 }}"}}
+    return chart(db=yaml.safe_dump(hook), web=deployment("web", ready_after="0s"))
+
+
+async def test_an_install_hook_replaces_the_secret_that_an_earlier_installation_left(user) -> None:
+    await user.install_files(chart_with_password_hook())
+    await user.delete_and_wait("Component", "app")
+    leftover = await user.live("Secret", "db")
+    await asyncio.sleep(60)
+    await user.install_files(chart_with_password_hook())
+    assert (await user.live("Secret", "db"))["data"] != leftover["data"]
+
+
 @pytest.mark.parametrize("keeps_managers", [False, True])
 async def test_an_install_hook_does_not_replace_a_restored_password_before_the_fingerprint_is_set(
     user, keeps_managers
 ) -> None:
-    metadata = {"name": "db", "annotations": {"helm.sh/hook": "pre-install"}}
-    hook = secret("db") | {"metadata": metadata, "stringData": {"word": "{{ randAlpha 9 }}"}}
-    files = chart(db=yaml.safe_dump(hook), web=deployment("web", ready_after="0s"))
+    files = chart_with_password_hook()
     await user.install_files(files)
     saved, fingerprint = await user.live("Secret", "db"), (await user.status())["keyFingerprint"]
     await user.delete_and_wait("Component", "app")
     if await user.get("Secret", "db"):
         await user.delete_and_wait("Secret", "db")
+    await asyncio.sleep(60)  # the age of the backup
     await user.apply(restored_copy(saved, annotations=saved["metadata"]["annotations"]))
-    if keeps_managers:  # then only the owner shows that the Secret comes from another cluster
-        owner = {"labels": {OWNER_ID: "lost"}, "annotations": {OWNER_ID: "lost/default/app"}}
-        await user.patch("Secret", "db", {"metadata": owner | {"managedFields": saved["metadata"]["managedFields"]}})
-    await user.deploy_files(files, adoptionPolicy="Always")
+    if keeps_managers:
+        await user.patch("Secret", "db", {"metadata": {"managedFields": saved["metadata"]["managedFields"]}})
+    await user.deploy_files(files)
     await user.until_status("Error", "would overwrite those in Secret default/db")
     await user.annotate("Component", "app", {CONFIRM: f"restored:{fingerprint}"})
     await user.until_status("Ready")

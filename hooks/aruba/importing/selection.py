@@ -20,7 +20,7 @@ from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.importing.scope import objects_by_resource, with_referenced
 from hooks.aruba.importing.spec_values import read_references
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.kind import Kind, Put
+from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.phases import API_VERSION, Phase
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.common.kube_types.objects import Raw
@@ -227,10 +227,8 @@ def _owner_of(resource: FoundResource, by_key: Mapping[ResourceKey, FoundResourc
 
 
 def _hidden_remarks(resource: FoundResource) -> Iterator[str]:
-    kind = resource.kind
-    for name in (name for change in kind.changes if isinstance(change, Put) for name in change.required):
-        if not kind.by_name[name].read(resource.live):
-            yield f"the cloud does not show spec.{name}, which every change needs; set it before you apply this object"
+    for name in resource.kind.hidden_required_fields(resource.live):
+        yield f"the cloud does not show spec.{name}, which every change needs; set it before you apply this object"
 
 
 def _state_remarks(resource: FoundResource) -> Iterator[str]:

@@ -118,6 +118,10 @@ def engine_advice(spec: DBaaSSpec) -> str:
     return f"The cloud does not offer spec.engine {spec.engine}: choose another one, such as mysql-8.0"
 
 
+def zone_advice(spec: DBaaSSpec) -> str:
+    return f"spec.zone is {spec.zone or 'empty'}: set it to the zone that the cloud's console shows for this server"
+
+
 def flavor_advice(spec: DBaaSSpec) -> str:
     return f"The cloud does not offer spec.flavorName {spec.flavorName}: choose another one, such as DBO2A4"
 
@@ -156,7 +160,11 @@ DBAAS = Kind(
             INCOMPLETE_AUTOSCALING,
         ),
     ),
-    refusals=(Refusal(r"\bEngine\b.*not found", engine_advice), Refusal(r"\bFlavor\b.*not found", flavor_advice)),
+    refusals=(
+        Refusal(r"\bEngine\b.*not found", engine_advice),
+        Refusal(r"\bFlavor\b.*not found", flavor_advice),
+        Refusal(r"\bDataCenter cannot be modified", zone_advice, also_changes=True),
+    ),
     held_by=(Holder("Aruba.Database/backups", "dbaas", "nothing confirms that a backup outlives its DBaaS"),),
     recreate=False,
     irreplaceable=True,

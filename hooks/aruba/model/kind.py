@@ -497,6 +497,11 @@ class Kind:
         changes = field.name in self.mutable or field.name in self.replace.fields or field.attached_later
         return field.to is not None and not (changes or field.seed)
 
+    def hidden_required_fields(self, live: Live) -> list[str]:
+        """Returns the fields that a PUT must repeat, although the cloud does not show them for this resource."""
+        required = (name for change in self.changes if isinstance(change, Put) for name in change.required)
+        return [name for name in required if not self.by_name[name].read(live)]
+
     def uses(self, kind: str) -> list[FieldSpec]:
         """Returns the references to a kind, except for the one to the owner."""
         return [f for f in self.references if f is not self.owner and f.to is not None and f.to.kind == kind]

@@ -165,7 +165,7 @@ class CommonStatus(Schema):
     hiddenFields: list[str] | None = None
     """Fields that the cloud has accepted but does not show, such as the tags of a security rule. They are not compared."""  # noqa: E501 - one text, shown whole by kubectl explain
     differingFields: Annotated[list[Annotated[str, Field(max_length=64)]] | None, Field(max_length=64)] = None
-    """Fields whose value in the cloud differs from the spec. You can edit them even if they are immutable."""
+    """Fields whose value in the cloud may differ from the spec. You can edit them even if they are immutable."""
     boundReferences: list[str] | None = None
     """For each reference that must keep its resource: the field, the object that it names, and that object's ID."""
     account: str | None = None

@@ -138,6 +138,7 @@ def _find_problems(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOu
     """Yields the reasons why the schedule is not Ready, each with its message, in the order of their importance."""
     if facts.source_problem:
         advice = f"check it, or correct spec.template.spec.{schedule.source.field}"
+        advice += ". A source in another Namespace needs a new schedule there"
         yield (
             "WaitingForReferences",
             Message(f"No copy is created or deleted, because {facts.source_problem}: {advice}"),

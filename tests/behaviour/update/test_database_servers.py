@@ -80,8 +80,10 @@ def test_an_edit_does_not_turn_on_autoscaling_that_the_cloud_shows_only_as_zeros
     assert to_request(shown)["autoscaling"] == {"enabled": False}
 
 
-@pytest.mark.parametrize("zone", ["ITBG-1", "ITBG-2"])
-async def test_an_adopted_server_grows_although_the_cloud_hides_its_zone_and_billing_period(zone) -> None:
+@pytest.mark.parametrize(
+    ("zone", "guess"), [("ITBG-1", "ITBG-1"), ("ITBG-2", "ITBG-2"), ("ITBG-2", "ITBG-1"), ("ITBG-2", "")]
+)
+async def test_an_adopted_server_grows_although_the_cloud_hides_its_zone_and_billing_period(zone, guess) -> None:
     async with running_system() as system:
         others, server = kinds.prerequisites(DBAAS), kinds.subject(DBAAS, zone=zone, billingPeriod="Month")
         ids = await create_orphaned_resources(system, *others, server)
@@ -89,10 +91,14 @@ async def test_an_adopted_server_grows_although_the_cloud_hides_its_zone_and_bil
         await system.set_quirks(omitted=[{"kind": DBAAS, "member": member} for member in hidden])
         imported, _ = await run_import(system, ids["Project", "shop"])
         assert "does not show spec.zone" in repr(imported)
+        server["spec"]["zone"] = guess
         await system.apply_until_active(
             *(with_resource_id(item, ids[kind_and_name(item)]) for item in (*others, server))
         )
         await system.patch(DBAAS, "shop", {"spec": {"sizeGB": 80}})
+        if guess != zone:
+            await kinds.until_message(system, DBAAS, "set it to the zone that the cloud's console shows")
+            await system.patch(DBAAS, "shop", {"spec": {"zone": zone}})
         await system.until(lambda: is_up_to_date(system, DBAAS))
         sent = (await system.calls(method="PUT"))[-1]["requestBody"]["properties"]
         assert (sent["dataCenter"], sent["billingPlan"]) == (zone, {"billingPeriod": "Month"})

@@ -438,10 +438,11 @@ async def test_an_edit_keeps_an_upgrade_that_was_scheduled_in_the_console() -> N
         assert in_cloud["kubernetesVersion"] == {"value": "1.34.1"}
 
 
-async def test_autoscaled_pools_that_are_renamed_together_keep_their_own_sizes() -> None:
+@pytest.mark.parametrize("expected", [{"main2": 2, "jobs2": 1}, {"jobs2": 1, "main2": 2}, {"merged": 3}], ids="+".join)
+async def test_autoscaled_pools_that_are_replaced_together_keep_their_nodes(expected) -> None:
     async with running_system() as system:
         resource_id = await create_for_edits(system, KAAS)
         await edit_and_wait(system, "nodePools", [AUTOSCALED_MAIN, JOBS_POOL])
-        pools = [without_none(AUTOSCALED_MAIN | {"name": name, "nodes": None}) for name in ("main2", "jobs2")]
+        pools = [without_none(AUTOSCALED_MAIN | {"name": name, "nodes": None}) for name in expected]
         await edit_and_wait(system, "nodePools", pools)
-        assert await node_counts(system, resource_id) == {"main2": 2, "jobs2": 1}
+        assert await node_counts(system, resource_id) == expected

@@ -64,7 +64,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status["inheritedPolicies"] = inherited_policies(assessment.policies, assessment.parent.metadata) or None
     status["defaultedFields"] = list(assessment.defaulted_fields)
     if assessment.observation.ready is not None or step is Step.RECORD_INTENT:
-        status["differingFields"] = [] if step is Step.RECORD_INTENT else assessment.diff.unresolved_fields
+        status["differingFields"] = [] if step is Step.RECORD_INTENT else _differing_fields(assessment)
     if step is Step.RECORD_INTENT or (assessment.observation.ready is not None and assessment.references.spec):
         status["hiddenFields"] = [] if step is Step.RECORD_INTENT else list(assessment.diff.hidden)
     status["refusedSince"] = _refused_since(step, assessment, outcome, report)
@@ -386,6 +386,14 @@ def _time_fields(assessment: Assessment, report: PassReport, ended: datetime, ch
         "nextAttemptTime": due,
         "missingSince": _missing_since(assessment, report, ended),
     }
+
+
+def _differing_fields(assessment: Assessment) -> list[str]:
+    """Includes the hidden fields that each change of an adopted resource needs, so that a user can correct them."""
+    kind, live, fields = assessment.kind, assessment.observation.live, set(assessment.diff.unresolved_fields)
+    if live is not None and assessment.origin is not Origin.CREATED:
+        fields.update(kind.hidden_required_fields(live))
+    return sorted(fields)
 
 
 def _refused_since(step: Step, assessment: Assessment, outcome: Outcome, report: PassReport) -> str | None:

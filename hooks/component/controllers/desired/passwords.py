@@ -10,18 +10,19 @@ import re
 from base64 import b64decode, b64encode
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
+from datetime import timedelta
 from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.common.times import parse_time
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import HELM_MANAGERS
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.observe.ownership import OwnerId, is_of_other_cluster
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
@@ -44,6 +45,9 @@ _FOLLOWS_ARGUMENTS = re.compile(rb"(?s)-----BEGIN.*?-----END|LS0tLS1CRUdJTi[\w+/
 PASSWORD_HOLDERS = {(resource.group, resource.kind): resource for resource in (SECRET, CONFIG_MAP)}
 MIN_UNIQUE_LENGTH = 8
 """A random value of this length does not stand in a second place by chance."""
+_HOOK_MANAGERS = (SAP_OPERATOR_NAME, *HELM_MANAGERS)
+_CREATE_DURATION = timedelta(seconds=2)
+"""The API server dates the entry in `managedFields` before admission, and the object after it."""
 RenderReseeded = Callable[[], Awaitable[Mapping[Key, Dependent] | KubeFailure]]
 """Renders with another seed. If the templates fail, there are no objects, and every value counts as generated."""
 Place = tuple[Key, str]
@@ -99,9 +103,7 @@ async def protect_passwords(
     return _ask_for_values(component, cause, confirmation)
 
 
-async def with_restored_hooks(
-    desired: Desired, owner: OwnerId, client: ClusterClient, deadline: Deadline
-) -> Desired | KubeFailure:
+async def with_restored_hooks(desired: Desired, client: ClusterClient, deadline: Deadline) -> Desired | KubeFailure:
     """Marks the Helm hooks whose Secrets exist, although neither the operator nor Helm has written them here."""
     keys = filter(_is_secret, desired.running_hooks)
     found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
@@ -109,8 +111,12 @@ async def with_restored_hooks(
         return found
 
     def is_restored(live: Raw) -> bool:
-        managers = {entry.get("manager") for entry in live["metadata"].get("managedFields") or ()}
-        return managers.isdisjoint((SAP_OPERATOR_NAME, *HELM_MANAGERS)) or is_of_other_cluster(live, owner)
+        """A restore may bring back `managedFields`. Their entries are then older than the Secret."""
+        meta = live["metadata"]
+        created = parse_time(meta.get("creationTimestamp"))
+        entries = (entry for entry in meta.get("managedFields") or () if entry.get("manager") in _HOOK_MANAGERS)
+        times = filter(None, (parse_time(entry.get("time")) for entry in entries))
+        return created is None or all(time + _CREATE_DURATION < created for time in times)
 
     return desired._replace(restored_hooks=frozenset(Key.of(live) for live in found if live and is_restored(live)))
 

@@ -79,9 +79,7 @@ async def render_desired(
     if not uses_seed(desired.rendered):
         return desired
     if last is None:
-        if isinstance(owner := await read_owner(component, ports.kube, deadline), KubeFailure):
-            return owner
-        desired = await with_restored_hooks(desired, owner, target.client, deadline)
+        desired = await with_restored_hooks(desired, target.client, deadline)
     if not isinstance(desired, Desired):
         return desired
     return await _guard_generated_values(component, desired, render, seed, target, ports, deadline)

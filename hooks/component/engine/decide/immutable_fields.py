@@ -73,6 +73,7 @@ def _template_fields(stateful_set: Raw) -> dict[str, Raw]:
         spec = {"volumeMode": "Filesystem"} | (spec if isinstance(spec, dict) else {})
         fields = {f"metadata.{part}": dig(template, "metadata", part) for part in ("labels", "annotations")}
         fields |= {f"spec.{name}": value for name, value in spec.items() if name != "resources"}
+        fields["spec.volumeName"] = spec.get("volumeName") or None  # the API server drops an empty one
         found[str(dig(template, "metadata", "name"))] = _without_empty(fields)
     return found
 
