@@ -219,23 +219,27 @@ class CloudSession:
         """Sends the request, and once more with a new token if the API rejects the first one.
 
         A create, which has a `leave_by`, is never sent twice: a later pass first checks that it had no effect.
-        So its own response is returned, also if there is no new token.
+        So its own response is returned, also if there is no new token. Any other write may have had an effect too, so
+        the failure of its repeat is `unexplained`.
         """
         validate(request.call.path)
         token = self._throttles.check(request.call.path) or await self._tokens.get(request.deadline)
         if isinstance(token, Failure):
             return token
-        response, tokens = await self._attempt(request, token), [token]
+        response = await self._attempt(request, token)
+        new_token = await self._tokens.replace(token, request.deadline) if is_unauthorized(response) else None
+        if new_token is None or request.leave_by is not None:
+            return self._handle_response(request.call, response, [token])
+        result = new_token if isinstance(new_token, Failure) else await self._repeat(request, token, new_token)
+        if isinstance(result, Failure) and not result.sent and request.call.method != "GET":
+            return result._replace(unexplained=True)
+        return result
+
+    async def _repeat(self, request: _Request, rejected_token: str, token: str) -> RawResponse | Failure:
+        response = await self._attempt(request, token)
         if is_unauthorized(response):
-            new_token = await self._tokens.replace(token, request.deadline)
-            if new_token is not None and request.leave_by is None:
-                if isinstance(new_token, Failure):
-                    return new_token
-                response = await self._attempt(request, new_token)
-                tokens.append(new_token)
-                if is_unauthorized(response):
-                    self._tokens.record_second_rejection()
-        return self._handle_response(request.call, response, tokens)
+            self._tokens.record_second_rejection()
+        return self._handle_response(request.call, response, [rejected_token, token])
 
     async def _attempt(self, request: _Request, token: str) -> RawResponse | Failure:
         call = request.call

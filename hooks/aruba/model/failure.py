@@ -40,8 +40,8 @@ class Failure(NamedTuple):
 
     `text` is the message for users, in one line. `sent` is False if the request never left, or if the API itself says
     that it refused it. Even then a create may have had an effect, so a later lookup must agree. `unexplained`: the API
-    refused it without naming a faulty field, as gateways do when they repeat a request that succeeded. `retry_after` is
-    in seconds.
+    refused it without naming a faulty field, as gateways do when they repeat a request that succeeded, or the operator
+    has repeated it with a new token. `retry_after` is in seconds.
     """
 
     cause: Cause

@@ -179,6 +179,17 @@ async def test_a_lost_request_or_reply_neither_loses_an_edit_nor_repeats_it_for_
         assert len(await system.calls(path=GROUP_ACTION)) <= 2
 
 
+async def test_a_volume_counts_as_attached_if_only_the_repeat_with_a_new_token_is_refused() -> None:
+    path = ACTION_BY_REFERENCE_FIELD["dataVolumeReferences"].name
+    async with running_system() as system:
+        await create_stack(system, HIDDEN_LINKS)
+        fault = {"status": 401, "body": {"title": "No"}, "work": True}
+        await system.inject_faults({"match": {"path": path}, "times": 1, "then": fault})
+        await edit(system, dataVolumeReferences=[ref("shop-data"), ref("next")])
+        await system.until(lambda: all_active_and_ready(system), within=300)
+        assert attached(system)["BlockStorage"] == {"shop", "shop-data", "next"}
+
+
 async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost() -> None:
     async with running_system() as system:
         await system.inject_faults({"match": {"method": "POST", "path": "cloudServers$"}, "then": {"drop": "after"}})
