@@ -57,7 +57,13 @@ class KaaSSpec(InVpcSpec):
     nodePools: Annotated[
         tuple[nodepool.NodePool, ...],
         At("nodePools"),
-        Keyed("name", nodepool.creation_dates, fixed=("zone",), disruptive=("flavorName",)),
+        Keyed(
+            "name",
+            nodepool.creation_dates,
+            fixed=("zone",),
+            disruptive=("flavorName",),
+            inherited=nodepool.initial_sizes,
+        ),
         Field(min_length=1, max_length=50),
     ]
     """The node pools. A pool that you remove here is deleted only if the operator created it."""

@@ -1,5 +1,7 @@
 """The node pools of a KaaS. They are no kind, because the API can neither create nor delete one alone (api §8.15)."""
 
+from difflib import SequenceMatcher
+from itertools import product
 from typing import Annotated, Any
 
 from pydantic import Field
@@ -81,6 +83,32 @@ def to_request(pool: Raw) -> Raw:
     if "maxCount" not in pool:
         return pool | {"autoscaling": False}
     return pool | {"autoscaling": True, "nodes": min(max(pool.get("nodes", 1), pool["minCount"]), pool["maxCount"])}
+
+
+def initial_sizes(added: dict[str, Raw], dropped: dict[str, Raw]) -> dict[str, Raw]:
+    """Distributes the nodes of the dropped pools among the added pools, as far as their bounds allow.
+
+    An autoscaler has no reason to add nodes to a new pool before the old pool is gone. Each dropped pool first fills
+    the added pool that is most similar to it, and then any other. So a wrong match does not shrink the cluster.
+    """
+
+    def similarity(pair: tuple[str, str]) -> tuple[int, float]:
+        new, old = pair
+        equal_values = sum(dropped[old].get(name) == value for name, value in added[new].items())
+        return equal_values, SequenceMatcher(a=new, b=old).ratio()
+
+    pairs = sorted(product(added, dropped), key=similarity, reverse=True)
+    matches: dict[str, str] = {}
+    for new, old in pairs:
+        if new not in matches and old not in matches.values():
+            matches[new] = old
+    sizes, remaining = dict.fromkeys(added, 0), {name: pool.get("nodes", 0) for name, pool in dropped.items()}
+    for new, old in (*matches.items(), *pairs):
+        capacity = min((added[new][name] for name in ("nodes", "autoscaling.max") if name in added[new]), default=0)
+        moved = min(remaining[old], capacity - sizes[new])
+        sizes[new] += moved
+        remaining[old] -= moved
+    return {name: {"nodes": size} for name, size in sizes.items() if size}
 
 
 def pools_have_a_size(spec: Any) -> str | None:

@@ -1,9 +1,6 @@
 """Lists whose items have a key, such as node pools: how they are read, compared and sent (mark `Keyed`)."""
 
-from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
-from difflib import SequenceMatcher
-from itertools import product
 from typing import Any
 
 from pydantic import BaseModel
@@ -82,45 +79,22 @@ def request(
 ) -> list[Raw]:
     """Returns the list for a request: the cloud's items merged with those of the spec, which take precedence.
 
-    The items in `remove` are left out, unless the spec has them or `postponed` has their name. If the spec leaves the
-    count of a new item to the cloud, it starts with the count of the item that it replaces. An autoscaler has
-    no reason to add nodes to a new pool before the old pool is gone.
+    The items in `remove` are left out, unless the spec has them or `postponed` has their name.
     """
+    assert field.keyed is not None
     wanted = _spec_items(field, spec)
     dropped = {key: _read_item(field, row) for key, row in cloud_items.items() if key in remove and key not in wanted}
     result = {key: row for key, row in cloud_items.items() if key not in dropped or item_name(field, key) in postponed}
-    counts = _initial_counts({key: values for key, values in wanted.items() if key not in cloud_items}, dropped)
+    added = {key: values for key, values in wanted.items() if key not in cloud_items}
+    inherited = field.keyed.inherited(added, dropped) if field.keyed.inherited else {}
     for key, values in wanted.items():
-        present = counts[key] | values if key in counts else _read_item(field, cloud_items[key])
+        present = inherited.get(key, {}) | values if key in added else _read_item(field, cloud_items[key])
         chosen = {name: value for name, value in present.items() if _is_chosen_by_cloud(field, name, values)}
         result[key] = {}
         for part in field.parts:
             if (value := (values | chosen).get(part.name)) is not None:
                 set_at(result[key], _api_path(part), value)
     return list(result.values())
-
-
-def _initial_counts(added: Items, dropped: Items) -> dict[str, Raw]:
-    """Gives each added item the sum of the counts of the dropped items that it replaces.
-
-    The most similar items are paired first, because the cloud has its own order. An item that is left over, as in a
-    merge or a split, joins the one that is most similar to it.
-    """
-
-    def similarity(pair: tuple[str, str]) -> tuple[int, float]:
-        new, old = pair
-        equal_values = sum(dropped[old].get(name) == value for name, value in added[new].items())
-        return equal_values, SequenceMatcher(a=new, b=old).ratio()
-
-    pairs = sorted(product(added, dropped), key=similarity, reverse=True)
-    counts: dict[str, Counter[str]] = {key: Counter() for key in added}
-    unpaired = {*added, *dropped}
-    for required in (all, any):
-        for new, old in pairs:
-            if required(key in unpaired for key in (new, old)):
-                unpaired -= {new, old}
-                counts[new].update({name: value for name, value in dropped[old].items() if isinstance(value, int)})
-    return {key: dict(values) for key, values in counts.items()}
 
 
 def as_spec(items: Items) -> list[Raw]:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.live import Live
+from hooks.common.kube_types.objects import Raw
 
 USER_DATA, PASSWORD = "arubacloud.com/user-data", "arubacloud.com/password"
 """The types of Secrets whose values go to the cloud."""
@@ -119,6 +120,8 @@ class Keyed(NamedTuple):
     """Fields of an item that cannot change. No request is sent while one of them differs."""
     disruptive: tuple[str, ...] = ()
     """Fields of an item that the cloud can change only by rebuilding it. A plan warns about them."""
+    inherited: Callable[[dict[str, Raw], dict[str, Raw]], dict[str, Raw]] | None = None
+    """Gets the added and the dropped items by key. Returns the initial values of added items that the spec omits."""
 
 
 class Unless(NamedTuple):

@@ -446,3 +446,19 @@ async def test_autoscaled_pools_that_are_replaced_together_keep_their_nodes(expe
         pools = [without_none(AUTOSCALED_MAIN | {"name": name, "nodes": None}) for name in expected]
         await edit_and_wait(system, "nodePools", pools)
         assert await node_counts(system, resource_id) == expected
+
+
+@pytest.mark.parametrize(
+    ("maxima", "expected"),
+    [
+        pytest.param({"main2": 1, "jobs2": 5}, {"main2": 1, "jobs2": 2}, id="the most similar pool is too small"),
+        pytest.param({"main2": 6, "jobs2": 6, "spare": 6}, {"main2": 2, "jobs2": 1, "spare": 1}, id="one more pool"),
+    ],
+)
+async def test_new_pools_share_the_nodes_of_the_pools_that_they_replace(maxima, expected) -> None:
+    async with running_system() as system:
+        resource_id = await create_for_edits(system, KAAS)
+        await edit_and_wait(system, "nodePools", [AUTOSCALED_MAIN, JOBS_POOL])
+        changes = [{"name": name, "nodes": None, "autoscaling": {"min": 1, "max": top}} for name, top in maxima.items()]
+        await edit_and_wait(system, "nodePools", [without_none(MAIN_POOL | change) for change in changes])
+        assert await node_counts(system, resource_id) == expected
