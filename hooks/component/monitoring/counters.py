@@ -1,6 +1,5 @@
 """Counts what this replica does. Names with `SAP_PREFIX` are those of SAP's operator, for its dashboards."""
 
-from functools import cache
 from typing import Literal
 
 from hooks.common.kube_types.results import KubeFailure
@@ -14,13 +13,12 @@ CONTROLLER = "component"
 
 class Counters:
     def __init__(self, metrics: Metrics) -> None:
-        count = metrics.counter
+        self._metrics, count = metrics, metrics.counter
         self._passes = count(f"{SAP_PREFIX}_reconcile", "Reconciliations of Components.", "controller").labels(
             CONTROLLER
         )
         self._errors = count(f"{SAP_PREFIX}_reconcile_errors", "Failed reconciliations.", "controller", "type")
-        requests = count(f"{SAP_PREFIX}_requests", "Requests to all clusters.", "controller", "method")
-        self._requests = cache(requests.labels)
+        self._requests = count(f"{SAP_PREFIX}_requests", "Requests to all clusters.", "controller", "method")
         self._operations = count(f"{SAP_PREFIX}_operations", "Reads and writes of dependents.", "controller", "action")
         self._events = count("events", "Events and notifications.", "to", "outcome")
 
@@ -35,10 +33,10 @@ class Counters:
         self._errors.labels(CONTROLLER, str(code or "other")).inc()
 
     def count_request(self, method: str) -> None:
-        self._requests(CONTROLLER, method).inc()
+        self._metrics.series(self._requests, controller=CONTROLLER, method=method).inc()
 
     def count_operation(self, action: str, count: int = 1) -> None:
-        self._operations.labels(CONTROLLER, action).inc(count)
+        self._metrics.series(self._operations, controller=CONTROLLER, action=action).inc(count)
 
     def count_event(
         self, to: Literal["component", "dependent", "receiver"], outcome: Literal["sent", "failed", "dropped"]

@@ -24,6 +24,7 @@ from tests.support.types import Object
 RUNS = int(os.environ.get("RUNS") or 3)
 BASELINE = os.environ.get("BASELINE")
 """A checkout of an earlier release, whose webhooks run as one more side."""
+assert not BASELINE or Path(BASELINE, "hooks").is_dir(), "BASELINE has no folder hooks: name the root of a checkout"
 BASELINE_LIMIT = 1.1
 _BASELINE_GOES_FIRST = cycle((False, True))  # so that neither version always gets the newer control plane
 PHASES = ("apply", "change", "delete")

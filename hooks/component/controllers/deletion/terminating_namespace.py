@@ -3,7 +3,8 @@
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.observe.ownership import is_deleting, is_owned_by, owner_id
+from hooks.component.engine.observe.kinds import read_owner
+from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.component import Component
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.names import RESULT_FINALIZER
@@ -19,12 +20,11 @@ async def release_finalizers(component: Component, ports: Ports, deadline: Deadl
     runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUN_KINDS]
     if not runs:
         return None
-    cluster_id, resources = await ports.kube.cluster_id(deadline), await ports.client.resources(deadline)
-    if isinstance(cluster_id, KubeFailure):
-        return cluster_id
+    owner, resources = await read_owner(component, ports.kube, deadline), await ports.client.resources(deadline)
+    if isinstance(owner, KubeFailure):
+        return owner
     if isinstance(resources, KubeFailure):
         return resources
-    owner = owner_id(cluster_id, component.namespace, component.name)
     for item in runs:
         resource = resources.find(item.group, item.kind)
         live = resource and await ports.client.get(resource, component.namespace, item.name, deadline)
