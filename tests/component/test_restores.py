@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from base64 import b64encode
 from uuid import UUID
 
 import pytest
@@ -63,8 +64,8 @@ async def test_a_restored_secret_alone_does_not_turn_the_installation_into_an_up
     assert (await user.status())["operation"]["type"] == "Install"
 
 
-def chart_with_password_hook() -> dict[str, str]:
-    metadata = {"name": "db", "annotations": {"helm.sh/hook": "pre-install"}}
+def chart_with_password_hook(events: str = "pre-install") -> dict[str, str]:
+    metadata = {"name": "db", "annotations": {"helm.sh/hook": events}}
     hook = secret("db") | {"metadata": metadata, "stringData": {"word": "{{ randAlpha 9 }}"}}
     return chart(db=yaml.safe_dump(hook), web=deployment("web", ready_after="0s"))
 
@@ -97,3 +98,23 @@ async def test_an_install_hook_does_not_replace_a_restored_password_before_the_f
     await user.annotate("Component", "app", {CONFIRM: f"restored:{fingerprint}"})
     await user.until_status("Ready")
     assert (await user.live("Secret", "db"))["data"] == saved["data"]
+
+
+@pytest.mark.parametrize("spec", [{}, {"skipHooks": True}], ids=["the hook is for upgrades", "hooks are skipped"])
+async def test_a_restored_hook_secret_needs_the_fingerprint_although_its_hook_does_not_run_yet(user, spec) -> None:
+    await user.install_files(chart_with_password_hook("pre-install,pre-upgrade"))
+    saved, fingerprint = await user.live("Secret", "db"), (await user.status())["keyFingerprint"]
+    await user.delete_and_wait("Component", "app")
+    await user.delete_and_wait("Secret", "db")
+    await user.apply(restored_copy(saved, annotations=saved["metadata"]["annotations"]))
+    await user.deploy_files(chart_with_password_hook("pre-install" if spec else "pre-upgrade"), **spec)
+    await user.until_status("Error", "would overwrite those in Secret default/db")
+    await user.annotate("Component", "app", {CONFIRM: f"restored:{fingerprint}"})
+    await user.until_status("Ready")
+    assert (await user.status())["keyFingerprint"] == fingerprint
+
+
+async def test_a_secret_of_the_user_can_stand_in_for_a_skipped_hook(user) -> None:
+    await user.apply(secret("db") | {"stringData": {"word": "chosen"}})
+    await user.install_files(chart_with_password_hook(), skipHooks=True)
+    assert (await user.live("Secret", "db"))["data"]["word"] == b64encode(b"chosen").decode()

@@ -29,7 +29,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import kinds, remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
-from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
 from hooks.component.model.status import Key
 from hooks.component.render.job import Redrawn, value_fingerprint
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET
@@ -104,8 +104,12 @@ async def protect_passwords(
 
 
 async def with_restored_hooks(desired: Desired, client: ClusterClient, deadline: Deadline) -> Desired | KubeFailure:
-    """Marks the Helm hooks whose Secrets exist, although neither the operator nor Helm has written them here."""
-    keys = filter(_is_secret, desired.running_hooks)
+    """Marks the Helm hooks whose Secrets exist, although neither the operator nor Helm has written them here.
+
+    A hook that does not run now counts only if an operator once wrote its Secret. A user may have made it instead.
+    """
+    running = desired.running_hooks
+    keys = filter(_is_secret, dict.fromkeys((*running, *(hook.key for hook in desired.secret_hooks))))
     found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
     if isinstance(found, KubeFailure):
         return found
@@ -113,6 +117,8 @@ async def with_restored_hooks(desired: Desired, client: ClusterClient, deadline:
     def is_restored(live: Raw) -> bool:
         """A restore may bring back `managedFields`. Their entries are then older than the Secret."""
         meta = live["metadata"]
+        if Key.of(live) not in running and OWNER_ID not in dict_at(meta, "annotations"):
+            return False
         created = parse_time(meta.get("creationTimestamp"))
         entries = (entry for entry in meta.get("managedFields") or () if entry.get("manager") in _HOOK_MANAGERS)
         times = filter(None, (parse_time(entry.get("time")) for entry in entries))

@@ -27,6 +27,7 @@ from hooks.component.engine.read.helm_hooks import (
     DELETE_EVENTS,
     HooksByEvent,
     SplitManifests,
+    events_of,
     read_hooks,
     read_objects,
     split_hooks,
@@ -48,7 +49,7 @@ from hooks.component.render.files import entry_folder, is_inside, read_values_fi
 from hooks.component.render.job import RenderJob
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.registry import find_source_type
-from hooks.component.sources.secrets import ReferencedData
+from hooks.component.sources.secrets import SECRET, ReferencedData
 
 MAX_INLINE_OBJECTS = 500
 """More objects than this are validated in a thread, so that other passes are not blocked."""
@@ -70,6 +71,8 @@ class Desired(NamedTuple):
     """The fingerprint of the random seed, if the templates use it."""
     tests: tuple[Dependent, ...] = ()
     """The chart's tests, if the spec or a request asks for them."""
+    secret_hooks: tuple[Dependent, ...] = ()
+    """In a Component's first operation, all Secrets that are Helm hooks, also those that do not run now."""
     restored_hooks: frozenset[Key] = frozenset()
     """The Helm hooks whose live Secrets are no leftovers of an earlier installation in this cluster."""
 
@@ -84,6 +87,11 @@ class Desired(NamedTuple):
         upgrading = self.operation.type is OperationType.UPGRADE
         hooks = {key: hook for key, hook in self.running_hooks.items() if upgrading or key in self.restored_hooks}
         return hooks | self.objects
+
+    @property
+    def seed_holders(self) -> dict[Key, Dependent]:
+        """The objects that must agree with a new seed. A restored hook Secret would lose its password later."""
+        return {hook.key: hook for hook in self.secret_hooks if hook.key in self.restored_hooks} | self.password_holders
 
 
 async def render_and_validate(
@@ -122,16 +130,31 @@ async def render_and_validate(
     if isinstance(objects, KubeFailure):
         return objects
     desired = Desired(rendered, operation, objects, validated[1], _kinds_and_names(parts.hooks), stored is not None)
-    has_tests = wants_tests(component.raw) and not component.spec.skipHooks
-    return await _with_tests(desired, parts, defaults, target, deadline) if has_tests else desired
+    return await _with_other_hooks(component, desired, parts, defaults, target, deadline)
 
 
-async def _with_tests(
-    desired: Desired, parts: SplitManifests, defaults: DependentDefaults, target: TargetCluster, deadline: Deadline
+async def _with_other_hooks(
+    component: Component,
+    desired: Desired,
+    parts: SplitManifests,
+    defaults: DependentDefaults,
+    target: TargetCluster,
+    deadline: Deadline,
 ) -> Desired | Fault | KubeFailure:
-    resources = await target.client.resources(deadline)
-    tests = resources if isinstance(resources, KubeFailure) else read_hooks(parts, (TEST,), defaults, resources)
-    return tests if isinstance(tests, Fault | KubeFailure) else desired._replace(tests=tests.get(TEST, ()))
+    """Adds the tests and `secret_hooks`. An invalid Secret is left out, because it matters only when it must run."""
+    assert component.spec is not None, "the caller has checked the spec"
+    has_tests = wants_tests(component.raw) and not component.spec.skipHooks
+    is_first = last_operation(component.status) is None
+    secrets = [hook for hook in parts.hooks if hook["kind"] == SECRET.kind] if is_first else []
+    if not (has_tests or secrets):
+        return desired
+    if isinstance(resources := await target.client.resources(deadline), KubeFailure):
+        return resources
+    if isinstance(tests := read_hooks(parts, (TEST,) if has_tests else (), defaults, resources), Fault):
+        return tests
+    results = (read_hooks(parts._replace(hooks=[hook]), events_of(hook), defaults, resources) for hook in secrets)
+    groups = (group for result in results if not isinstance(result, Fault) for group in result.values())
+    return desired._replace(tests=tests.get(TEST, ()), secret_hooks=tuple(hook for group in groups for hook in group))
 
 
 def wants_tests(component: Raw) -> bool:

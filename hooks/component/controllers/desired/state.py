@@ -97,7 +97,7 @@ async def _guard_generated_values(
     """Checks the live values against an unknown seed or the recorded one, and records the seed's fingerprint."""
     desired: Desired | Fault | KubeFailure = rendered
     lacks_fingerprint = seed.expected_fingerprint is None and ports.has_random_key()
-    if lacks_fingerprint and find_unknown_seed_objects(component, rendered.password_holders):
+    if lacks_fingerprint and find_unknown_seed_objects(component, rendered.seed_holders):
         desired = await _preserve_passwords(component, rendered, render, seed, target, deadline)
     elif seed.fingerprint == seed.expected_fingerprint:
         if refusal := await check_helm_passwords(component, rendered, seed, target.client, deadline):
@@ -171,8 +171,8 @@ async def _preserve_passwords(
         rerendered = await render(operation.model_copy(update={"takeover": takeover}), seed.read) if values else desired
         if not isinstance(rerendered, Desired):
             return rerendered
-        desired = rerendered
-    at_risk = find_unknown_seed_objects(component, desired.password_holders)
+        desired = rerendered._replace(restored_hooks=desired.restored_hooks)
+    at_risk = find_unknown_seed_objects(component, desired.seed_holders)
     return await check_overwrites(component, at_risk, reseeded, target.client, deadline) or desired
 
 
@@ -180,7 +180,7 @@ async def _render_reseeded(render: Render, operation: Operation) -> dict[Key, De
     """Renders with another seed. The fields that differ are the generated ones."""
     probe = await render(operation, probe_seed)
     if isinstance(probe, Desired):
-        return probe.running_hooks | probe.objects
+        return {hook.key: hook for hook in probe.secret_hooks} | probe.running_hooks | probe.objects
     return {} if isinstance(probe, Fault) else probe
 
 
