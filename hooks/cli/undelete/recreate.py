@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as names
+from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.release.metadata import read_metadata
 from hooks.cli.shared.object_client import (
@@ -25,9 +26,11 @@ from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.responses import json_body
-from hooks.kube.transport import JSON
+from hooks.kube.transport import JSON, path_of
 
-COPIED_STATUS_FIELDS = frozenset({"origin", "account", "installation", "appliedSpec", "defaultedFields"})
+COPIED_STATUS_FIELDS = frozenset(
+    {"origin", "account", "installation", "appliedSpec", "defaultedFields", "sentSecret", "secretDigest"}
+)
 COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
 RESUME_TIMEOUT = 10.0
 """Seconds to wait until the new object resumes. It does not resume if the user has suspended it or its Namespace."""
@@ -42,10 +45,12 @@ async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
 
 async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
     """Removes the old object, and hands its resource to a new one, even if a GitOps tool creates that first."""
+    await _set_secret_owner(objects, old, None)
     await objects.patch_metadata(old, _without_finalizers)
     new = await _create(objects, old) or await objects.get(old.key)
     if new is None or new.uid == old.uid:
         raise CommandError(f"{old.key} changed while it was being replaced")
+    await _set_secret_owner(objects, old, new)
     needs_status = bool(old.resource_id) and names.UNDELETE in new.annotations and not new.deleting
     has_status = needs_status and await _copy_status(objects, old, new, lambda obj: obj.suspended)
     await objects.patch_metadata(new, lambda live: _inherited_metadata(old, live))
@@ -53,6 +58,26 @@ async def recreate_object(objects: ObjectClient, old: ObjectView) -> None:
         clock = objects.cluster.clock
         give_up_at = clock.monotonic() + RESUME_TIMEOUT
         await _copy_status(objects, old, new, lambda obj: not obj.suspended or clock.monotonic() >= give_up_at)
+
+
+async def _set_secret_owner(objects: ObjectClient, old: ObjectView, new: ObjectView | None) -> None:
+    """Hands the connection Secret over. It has no owner in between, so that Kubernetes does not delete it.
+
+    If the user may not edit Secrets, it is deleted with the old object, and the operator writes it again.
+    """
+    owners = new and [
+        {"apiVersion": API_VERSION, "kind": new.key.kind, "name": new.key.name, "uid": new.uid, "controller": True}
+    ]
+    for name in dig(old.raw, "status", "connection", "names") or ():
+        path = path_of("/api/v1", "secrets", old.key.namespace, name)
+        result: object = await objects.cluster.get(path)
+        if isinstance(result, dict) and result.get("type") == CONNECTION:
+            meta = result["metadata"]
+            if all(owner["uid"] == old.uid for owner in meta.get("ownerReferences") or ()):
+                change = {"metadata": {"ownerReferences": owners, "uid": meta["uid"]}}
+                result = await objects.cluster.patch(path, change, FIELD_MANAGER)
+        if isinstance(result, KubeFailure) and not result.permanent:
+            raise CommandError(f"cannot keep the Secret {name} of {old.key}: {result.text}")
 
 
 async def _copy_status(

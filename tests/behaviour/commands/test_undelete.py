@@ -16,7 +16,7 @@ from tests.support import kinds
 from tests.support.adoption import with_annotations
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.cloud_commands import run_command
-from tests.support.databases import create_dbaas, database
+from tests.support.databases import create_dbaas, database, dbaas_user, grant
 from tests.support.manifests import project, vpc
 from tests.support.second_cluster import restore_status
 from tests.support.system import System, running_system
@@ -211,6 +211,26 @@ async def test_undelete_succeeds_in_a_suspended_namespace():
         assert await run_command(system, "undelete net-a") == 0
         await system.annotate("Namespace", "default", suspend=None)
         await assert_undeleted(system, writes)
+
+
+@pytest.mark.parametrize("is_suspended", [False, True])
+async def test_undelete_keeps_the_connection_secret_and_sends_no_password(is_suspended):
+    async def secret() -> dict:
+        return (await system.kube.get("/api/v1/namespaces/default/secrets/login")).json()
+
+    async with running_system(kinds=["DBaaSGrant"]) as system:
+        await create_dbaas(system, database(), dbaas_user(), grant(connectionSecret={"name": "login"}))
+        before, writes = await secret(), await system.writes()
+        await system.annotate("Namespace", "default", suspend=str(is_suspended).lower())
+        await asyncio.sleep(70)  # until the operator has read the Namespace again
+        for kind in ("DBaaSGrant", "DBaaSUser"):
+            await start_blocked_deletion(system, kind, "shop")
+            assert await run_command(system, f"undelete {kind}/shop") == 0
+        after = await secret()
+        assert (after["metadata"].get("uid"), after.get("data")) == (before["metadata"]["uid"], before["data"])
+        await system.annotate("Namespace", "default", suspend=None)
+        await assert_undeleted(system, writes)
+        assert (await secret())["code"] == 404
 
 
 async def test_a_pruned_volume_in_use_warns_of_lost_data_and_is_saved_by_undelete():
