@@ -305,8 +305,11 @@ class LifecycleMachine(RuleBasedStateMachine):
                 await self._delete(name)
             return not remaining
 
+        recorded = {item.get("status", {}).get("resourceID") for item in await self.system.objects()}
         for row in await self.system.resources():
-            if choices.has_foreign_tag(row["tags"]):
+            if choices.has_foreign_tag(row["tags"]) and row["id"] not in recorded:
+                self._foreign.add(row["id"])  # its object is gone, and has rightly left it to the other owner
+            elif choices.has_foreign_tag(row["tags"]):
                 await self.system.admin("POST", f"resources/{row['id']}", {"metadata": {"tags": ["by-hand"]}})
             # The simulator keeps a state that was set in the console until somebody changes it.
             stuck = row["state"] == "Deleting" and self.system.simulator.world.store.find(row["id"]).transition is None
