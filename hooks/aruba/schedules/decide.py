@@ -56,7 +56,9 @@ def due_run(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> Schedule
         # A value may be used again. The status is the same until this request is handled, and differs afterwards.
         handled = (schedule.status.get(field) for field in ("lastHandledRunAt", "lastScheduleTime"))
         name = unscheduled_name(schedule.meta.name, " ".join(map(str, (schedule.meta.uid, *handled, requested))))
-        return ScheduleRun(name, now.replace(microsecond=0), requested)
+        # Times have whole seconds and order the copies, so two runs may not have the same time.
+        second, last = now.replace(microsecond=0), last_run_time(schedule, facts, now)
+        return ScheduleRun(name, max(second, last + timedelta(seconds=1)) if last else second, requested)
     known = (schedule.meta.creationTimestamp, last_run_time(schedule, facts, now))
     time = schedule.timetable.latest(max(filter(None, known), default=now), now)
     return ScheduleRun(scheduled_name(schedule.meta.name, time), time) if time else None

@@ -266,6 +266,21 @@ async def test_each_new_value_of_the_annotation_run_at_starts_one_run():
         assert (len(await copy_names(system)), status["lastHandledRunAt"]) == (5, value)
 
 
+async def test_of_several_runs_within_a_second_the_last_one_counts_as_the_newest():
+    async def is_handled() -> bool:
+        return (await system.status(SCHEDULE, "nightly")).get("lastHandledRunAt") == value
+
+    async with running_system() as system:
+        await create_schedule(system, schedule(keep=1))
+        for value in "abcd":
+            earlier = await copy_names(system)
+            await system.annotate(SCHEDULE, "nightly", run_at=value)
+            await system.until(is_handled, every=0.01)
+        [newest] = set(await copy_names(system)) - set(earlier)
+        await asyncio.sleep(2 * RESYNC_SECONDS)
+        assert ((await system.status(SCHEDULE, "nightly"))["lastCopy"], await copy_names(system)) == (newest, [newest])
+
+
 async def test_copies_that_the_cloud_lets_expire_do_not_count_towards_keep():
     async with running_system() as system:
         await create_schedule(system)
