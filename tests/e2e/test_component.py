@@ -113,26 +113,29 @@ async def test_a_component_with_all_fields_waits_and_can_be_deleted(cluster: Con
 
 
 async def test_a_refused_change_of_a_pvc_loses_nothing(cluster: ControlPlane, tmp_path: Path) -> None:
-    """Only a real API server knows the immutable fields and the valid values."""
+    """Only a real API server knows the immutable fields and the valid values.
+
+    The PVC stays in the shared cluster, so no other test may use its name.
+    """
 
     def claim(mode: str, **annotations: str) -> str:
         spec = {"accessModes": [mode], "resources": {"requests": {"storage": "1Gi"}}}
-        return manifest("PersistentVolumeClaim", "data", spec=spec, **annotations)
+        return manifest("PersistentVolumeClaim", "orphaned-claim", spec=spec, **annotations)
 
     async with real_components(cluster, tmp_path) as user:
         await user.apply(blueprint("claims", claim("ReadWriteOnce")), component("claims", updatePolicy="Recreate"))
         await user.until_state("Processing", "claims", "not ready")
-        before = await live_uid(user, "PersistentVolumeClaim", "data")
+        before = await live_uid(user, "PersistentVolumeClaim", "orphaned-claim")
         for changed, text in (
-            (claim("ReadWriteMany"), "default/data with all data"),
+            (claim("ReadWriteMany"), "default/orphaned-claim with all data"),
             (claim("ReadWriteMany", update_policy="recreate", delete_policy="orphan"), "give the field its live value"),
             (claim("Sometimes", update_policy="recreate"), "failed a dry run"),
         ):
             await change_manifests(user, "claims", changed, state="Error", text=text)
-            assert await live_uid(user, "PersistentVolumeClaim", "data") == before
+            assert await live_uid(user, "PersistentVolumeClaim", "orphaned-claim") == before
         await user.patch("Component", "claims", {"spec": {"deletePolicy": "Orphan"}})
         await delete_with_blueprint(user, "claims")
-        assert await live_uid(user, "PersistentVolumeClaim", "data") == before
+        assert await live_uid(user, "PersistentVolumeClaim", "orphaned-claim") == before
 
 
 async def test_ordinary_edits_are_applied_or_come_with_advice(cluster: ControlPlane, tmp_path: Path) -> None:
