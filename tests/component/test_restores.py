@@ -118,3 +118,23 @@ async def test_a_secret_of_the_user_can_stand_in_for_a_skipped_hook(user) -> Non
     await user.apply(secret("db") | {"stringData": {"word": "chosen"}})
     await user.install_files(chart_with_password_hook(), skipHooks=True)
     assert (await user.live("Secret", "db"))["data"]["word"] == b64encode(b"chosen").decode()
+
+
+@pytest.mark.parametrize("annotations", [{}, {"helm.sh/hook": "pre-upgrade"}], ids=["an object", "a hook"])
+async def test_a_restored_secret_that_only_an_upgrade_renders_keeps_its_password(user, annotations) -> None:
+    password = {"stringData": {"word": "{{ randAlpha 9 }}"}}
+    db = yaml.safe_dump(secret("db") | password | {"metadata": {"name": "db", "annotations": annotations}})
+    files = chart(
+        other=yaml.safe_dump(secret("other") | password), upgrade="{{ if .Release.IsUpgrade }}\n" + db + "{{ end }}"
+    )
+    await user.install_files(files)
+    await user.install_files(files | {"values.yaml": "version: 2"}, as_revision=2)
+    saved = await user.live("Secret", "db")
+    await user.delete_and_wait("Component", "app")
+    if annotations:
+        await user.delete_and_wait("Secret", "db")
+    await user.apply(restored_copy(saved, annotations=saved["metadata"]["annotations"]))
+    await user.install_files(files)  # records the fingerprint of a new seed
+    await user.deploy_files(files | {"values.yaml": "version: 2"})
+    await user.until_status("Error", "another value for word in Secret default/db, because the existing value")
+    assert (await user.live("Secret", "db"))["data"] == saved["data"]

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from base64 import b64decode, b64encode
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping
 from contextlib import suppress
 from datetime import timedelta
 from typing import NamedTuple
@@ -82,15 +82,14 @@ async def protect_passwords(
         redrawn = await render_redrawn(tuple((reuse.value.decode(), _describe(reuse.place)) for reuse in avoidable))
         if not isinstance(redrawn, Desired):
             return redrawn
-        desired, renewed_places = redrawn, {reuse.place for reuse in avoidable}
+        desired = redrawn._replace(restored_hooks=desired.restored_hooks)
+        renewed_places = {reuse.place for reuse in avoidable}
         reuses = [reuse for reuse in reuses if reuse.place not in renewed_places]
-    changes = await _find_replaced(
-        component, desired.password_holders, _results(desired), render_reseeded, client, deadline
-    )
-    if isinstance(changes, KubeFailure):
-        return changes
-    change = "generate another value for" if changes else "use a generated value again, for"
-    changes = changes or {
+    replaced = await _find_replaced(component, desired, render_reseeded, client, deadline)
+    if isinstance(replaced, KubeFailure):
+        return replaced
+    change = "generate another value for" if replaced else "use a generated value again, for"
+    changes = {_describe(place): version for place, version in replaced.items()} or {
         f"{_describe(place)} (as in {_describe(source)})": desired.objects[place[0]].digest
         for place, source, *_ in reuses
     }
@@ -98,7 +97,9 @@ async def protect_passwords(
     if not changes or confirmation.is_given(component):
         return desired
     reason = "a call of a random function is new, has moved, or is in a changed text of tpl"
-    reason = reason if component.status.inventory else "the restored value comes from Helm or from other templates"
+    recorded = {item.key for item in component.status.inventory}
+    if not recorded or any(key not in recorded for key, _ in replaced):
+        reason = "the existing value comes from Helm, a backup or other templates"
     cause = f"the upgrade would {change} {list_first(list(changes))}, because {reason}"
     return _ask_for_values(component, cause, confirmation)
 
@@ -170,23 +171,23 @@ def _describe(place: Place) -> str:
 
 
 async def _find_replaced(
-    component: Component,
-    desired: Mapping[Key, Dependent],
-    results: Sequence[bytes],
-    render_reseeded: RenderReseeded,
-    client: ClusterClient,
-    deadline: Deadline,
-) -> dict[str, str] | KubeFailure:
-    """Describes the keys of Secrets and ConfigMaps that would get another generated value, each with its version."""
+    component: Component, desired: Desired, render_reseeded: RenderReseeded, client: ClusterClient, deadline: Deadline
+) -> dict[Place, str] | KubeFailure:
+    """Finds the keys of Secrets and ConfigMaps that would get another generated value, each with its version.
+
+    That includes objects that the Component is about to write for the first time, because they may exist already.
+    """
+    holders, results = desired.password_holders, _results(desired)
     # If the manifests show every result, all else that depends on the seed, such as a checksum, only follows them.
-    reseeded: Mapping[Key, Dependent] | KubeFailure | None = desired if _are_all_shown(results, desired) else None
+    reseeded: Mapping[Key, Dependent] | KubeFailure | None = holders if _are_all_shown(results, holders) else None
     results = [*results, *map(b64encode, results)]
-    changes: dict[str, str] = {}
-    # A restored Component has no inventory, and has forgotten which of its passwords Helm had generated.
+    changes: dict[Place, str] = {}
     digests = {item.key: item.digest for item in component.status.inventory}
-    for key, digest in (dict.fromkeys(desired, "") if _is_restored(component) else digests).items():
-        holder, resource = desired.get(key), PASSWORD_HOLDERS.get(key[:2])
-        if not (results and holder and resource) or holder.digest == digest or holder.create_only:
+    # A restored Component has no inventory, and has forgotten which of its passwords Helm had generated.
+    checked = holders if _is_restored(component) else {*desired.objects, *desired.restored_hooks, *digests}
+    for key, holder in holders.items():
+        resource = PASSWORD_HOLDERS.get(key[:2])
+        if not (results and resource and key in checked) or holder.digest == digests.get(key) or holder.create_only:
             continue
         live = await client.get(resource, key.namespace, key.name, deadline)
         if isinstance(live, KubeFailure):
@@ -199,7 +200,7 @@ async def _find_replaced(
                 return reseeded
             other = _contents(reseeded[key].body).get(name, b"") if key in reseeded else b""
             if any(_replaces_value(old, new, value) for value in (*results, *_derived_words(new, other))):
-                changes[f"{name} in {key}"] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
+                changes[key, name] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
     return changes
 
 

@@ -78,7 +78,7 @@ async def render_desired(
         return fault
     if not uses_seed(desired.rendered):
         return desired
-    if last is None:
+    if last is None or last.revision != desired.operation.revision:
         desired = await with_restored_hooks(desired, target.client, deadline)
     if not isinstance(desired, Desired):
         return desired
