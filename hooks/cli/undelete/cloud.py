@@ -25,7 +25,7 @@ from hooks.cli.undelete.pause_deletion import (
     too_late_message,
     try_hold,
 )
-from hooks.cli.undelete.recreate import check_replaceable, recreate_object, relabel_user
+from hooks.cli.undelete.recreate import RESUME_TIMEOUT, check_replaceable, recreate_object, relabel_user
 from hooks.common.text import capitalize
 
 
@@ -106,10 +106,14 @@ async def _wait_and_report(objects: ObjectClient, old: ObjectView) -> bool:
     live = await objects.get(old.key)
     # After it has copied the status, `recreate_object` has waited. So this is the Namespace's suspension, or a setting.
     suspended |= bool(live and live.suspended and live.resource_id)
+    clock = objects.cluster.clock
+    resumed_by = clock.monotonic() + (0 if suspended else RESUME_TIMEOUT)
 
     def is_settled(new: ObjectView) -> bool:
+        if new.suspended:
+            return clock.monotonic() >= resumed_by
         has_result = bool(new.resource_id) or not old.resource_id or new.phase == Phase.FAILED
-        return new.suspended if suspended else is_reconciled(new) and has_result
+        return not suspended and is_reconciled(new) and has_result
 
     if not suspended and live:
         await objects.annotate(live, objects.reconcile_annotation(live.key))
@@ -117,7 +121,8 @@ async def _wait_and_report(objects: ObjectClient, old: ObjectView) -> bool:
     if new is None:
         print_message(f"{old.key} was deleted again: stop the program that deletes it.")
         return False
-    is_back = not new.deleting and new.phase != Phase.FAILED and (suspended or old.resource_id in ("", new.resource_id))
+    has_resource = new.suspended or old.resource_id in ("", new.resource_id)
+    is_back = not new.deleting and new.phase != Phase.FAILED and has_resource
     headline = f"{'Undeleted' if is_back else 'Needs attention'}: {format_state(new)}"
     print(headline, *wrap_message(new.message), sep="\n", flush=True)
     return is_back

@@ -29,7 +29,7 @@ from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON, path_of
 
 COPIED_STATUS_FIELDS = frozenset(
-    {"origin", "account", "installation", "appliedSpec", "defaultedFields", "sentSecret", "secretDigest"}
+    {"origin", "account", "installation", "appliedSpec", "defaultedFields", "sentSecret", "secretDigest", "connection"}
 )
 COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
 RESUME_TIMEOUT = 10.0

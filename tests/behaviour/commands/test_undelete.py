@@ -202,13 +202,18 @@ async def test_suspended_objects_stay_suspended_and_keep_their_owner():
         await assert_undeleted(system, writes)
 
 
-async def test_undelete_succeeds_in_a_suspended_namespace():
+@pytest.mark.parametrize("may_patch_status", [True, False])
+async def test_undelete_succeeds_in_a_suspended_namespace(may_patch_status):
+    async def authorize(_method, request):
+        is_refused = "status" in request["content"] and not may_patch_status
+        return Response(403, json={"kind": "Status", "message": "denied"}) if is_refused else None
+
     async with running_with_vpc() as system:
         writes = await system.writes()
         await system.annotate("Namespace", "default", suspend="true")
         await asyncio.sleep(70)  # until the operator has read the Namespace again
         await system.delete("VPC", "net-a")
-        assert await run_command(system, "undelete net-a") == 0
+        assert await run_command(system, "undelete net-a", authorize) == 0
         await system.annotate("Namespace", "default", suspend=None)
         await assert_undeleted(system, writes)
 
@@ -223,7 +228,7 @@ async def test_undelete_keeps_the_connection_secret_and_sends_no_password(is_sus
         before, writes = await secret(), await system.writes()
         await system.annotate("Namespace", "default", suspend=str(is_suspended).lower())
         await asyncio.sleep(70)  # until the operator has read the Namespace again
-        for kind in ("DBaaSGrant", "DBaaSUser"):
+        for kind in ("DBaaSGrant", "DBaaSUser", "DBaaSGrant"):  # a suspended grant does not rewrite its status
             await start_blocked_deletion(system, kind, "shop")
             assert await run_command(system, f"undelete {kind}/shop") == 0
         after = await secret()
