@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from collections import Counter
+from itertools import count
 
 import pytest
 import yaml
@@ -26,7 +27,7 @@ from tests.support.component.cluster import KUBE
 from tests.support.component.running import ComponentSystem
 from tests.support.component.scenarios_watching import component_depending_on
 from tests.support.component.user import config_map, crd_manifest
-from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, query, record_requests
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, query, record_requests, respond_with_status
 from tests.unit.component.engine.manifests import valid_dependents
 
 LIST_ALL_COMPONENTS = ("GET", "/apis/core.cs.sap.com/v1alpha1/components")
@@ -59,19 +60,44 @@ async def test_an_idle_pass_checks_all_its_leases_with_one_request(cluster, user
     assert lease_requests == {"LIST leases": 1}
 
 
-async def test_after_a_lost_reply_the_objects_are_listed_and_not_written_again(cluster, user) -> None:
+async def test_the_lease_of_a_new_workload_is_created_without_a_read(cluster, user) -> None:
+    await user.deploy(deployment("a"))
+    await user.until_status("Processing", "is not ready")
+    counts = take_request_counts(cluster)
+    assert (counts["POST leases"], counts["GET leases"], counts["LIST leases"]) == (2, 0, 0)
+
+
+def lose_status_after_create(cluster: ComponentSystem, kind: str, name: str) -> list[int]:
+    """Fails the first write of the status after this object exists. The returned list then gets an element."""
     lost = []
 
-    async def fail_once_after_the_create(app, *request) -> None:
-        if not lost and await user.get("ConfigMap", "a"):
+    async def fail_once(app, *request) -> None:
+        if not lost and await cluster.user().get(kind, name):
             lost.append(1)
             app = Response(status_code=500)
         await app(*request)
 
-    inject(cluster.net, KUBE, fail_once_after_the_create, matching(path="/components/app/status$"))
+    inject(cluster.net, KUBE, fail_once, matching(path="/components/app/status$"))
+    return lost
+
+
+async def test_after_a_lost_reply_the_objects_are_listed_and_not_written_again(cluster, user) -> None:
+    lost = lose_status_after_create(cluster, "ConfigMap", "a")
     await user.install(config_map("a"))
     counts = take_request_counts(cluster)
     assert (lost, counts["PATCH configmaps"], counts["LIST configmaps"]) == ([1], 1, 1)
+
+
+async def test_after_a_lost_reply_an_existing_lease_does_not_keep_others_from_being_created(cluster, user) -> None:
+    lost = lose_status_after_create(cluster, "Deployment", "a")
+    posts = count()  # the Component's own Lease is the first, and that of the Deployment b the third
+    is_post = matching("POST", "/leases$")
+    fail = respond_with_status(500, "InternalError")
+    inject(cluster.net, KUBE_FOR_HOOKS, fail, lambda scope: is_post(scope) and next(posts) == 2)
+    await user.deploy(deployment("a"), deployment("b"))
+    await user.until_status("Processing", "is not ready")
+    leases = await cluster.client.get("/apis/coordination.k8s.io/v1/leases")
+    assert (lost, len(leases.json()["items"])) == ([1], 3)
 
 
 async def test_a_wait_for_a_workload_is_not_polled(cluster, user) -> None:

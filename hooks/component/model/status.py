@@ -243,6 +243,11 @@ class Item(ApiModel):
         return self.since is None
 
     @property
+    def is_unwritten(self) -> bool:
+        """Whether the object is recorded, but still waits for its first write."""
+        return self.phase is Phase.SCHEDULED_FOR_APPLICATION and not self.lastAppliedAt
+
+    @property
     def key(self) -> Key:
         return Key(self.group, self.kind, self.namespace, self.name)
 

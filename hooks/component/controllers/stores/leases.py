@@ -27,20 +27,23 @@ class LeaseStore:
         self.component = component
         self.client = client
         inventory = component.status.inventory if component.status.cluster in (None, LOCAL) else ()
-        self._namespaces = {item.namespace for item in inventory if item.key[:2] in WORKLOAD_KINDS}
+        workloads = (item for item in inventory if item.key[:2] in WORKLOAD_KINDS)
+        self._namespaces = {item.namespace for item in workloads if not item.is_unwritten}
         self._listed: dict[str, dict[str, Raw] | KubeFailure] = {}
 
     async def list_near_workloads(self, deadline: Deadline) -> list[Raw]:
-        """Returns the labelled Leases in the Namespaces of the recorded workloads, as far as they can be listed."""
+        """Returns the labelled Leases in the Namespaces of the applied workloads, as far as they can be listed."""
         listings = await run_concurrently(self._list(namespace, deadline) for namespace in sorted(self._namespaces))
         return [lease for listing in listings for lease in listing.values()]
 
     async def ensure(self, manifest: Raw, deadline: Deadline, *, is_new: bool = False) -> Raw | KubeFailure:
-        """Returns the Lease, which is created if it is missing. `is_new` says that it cannot exist yet."""
+        """Returns the Lease, which is created if it is missing. `is_new` saves the read if it is unlikely to exist."""
         label = {STORED_FOR: _label_value(self.component)}
         meta = manifest["metadata"] | {"labels": manifest["metadata"].get("labels", {}) | label}
         found = None if is_new else await self._find(meta["namespace"], meta["name"], deadline)
         result = found or await self.client.create(LEASES, manifest | {"metadata": meta}, deadline)
+        if is_new and isinstance(result, Stale):  # an earlier pass has created it, but its status was not stored
+            return await self.ensure(manifest, deadline)
         if isinstance(result, dict) and STORED_FOR not in (result["metadata"].get("labels") or {}):
             # An older release has created it.
             await self.client.patch(LEASES, result, {"metadata": {"labels": label}}, deadline)

@@ -9,7 +9,7 @@ once it has woken the Component. An idle pass checks its Leases with one list fo
 deleted removes its Leases first, which is cheaper.
 """
 
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterable, Mapping
 from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
@@ -25,7 +25,7 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.names import WATCHES_DELETION
 from hooks.component.model.resources import COMPONENT, LEASES, NAMESPACES, WORKLOADS
-from hooks.component.model.status import Key, State
+from hooks.component.model.status import Item, Key, State
 
 MISSING_LEASE_POLL = 30.0
 """Seconds between two passes while a workload has no Lease."""
@@ -71,14 +71,25 @@ async def ensure_watch_leases(outcome: Outcome, leases: LeaseStore, ports: Ports
     by_namespace: dict[str, dict[Key, Raw]] = {}
     for key, uid in outcome.workloads.items():
         by_namespace.setdefault(key.namespace, {})[key] = _lease_manifest(component, key, uid, location.cluster_id)
-    return all(await run_concurrently(_ensure_all(group, leases, ports, deadline) for group in by_namespace.values()))
+    new = _unwritten_keys(component.status.inventory) - _unwritten_keys(outcome.inventory or ())
+    groups = by_namespace.values()
+    return all(await run_concurrently(_ensure_all(group, new, leases, ports, deadline) for group in groups))
 
 
-async def _ensure_all(manifests: Mapping[Key, Raw], leases: LeaseStore, ports: Ports, deadline: Deadline) -> bool:
-    """Ensures the Leases of one Namespace. It stops at a failure, because the other requests would fail too."""
+def _unwritten_keys(inventory: Iterable[Item]) -> set[Key]:
+    return {item.key for item in inventory if item.is_unwritten}
+
+
+async def _ensure_all(
+    manifests: Mapping[Key, Raw], new: Container[Key], leases: LeaseStore, ports: Ports, deadline: Deadline
+) -> bool:
+    """Ensures the Leases of one Namespace. `new` are the workloads that this pass has written for the first time.
+
+    It stops at a failure, because the other requests would fail too.
+    """
     is_complete = True
     for key, manifest in manifests.items():
-        lease = await leases.ensure(manifest, deadline)
+        lease = await leases.ensure(manifest, deadline, is_new=key in new)
         if isinstance(lease, KubeFailure):
             if lease.permanent:
                 effect = f"The operator needs up to {MISSING_LEASE_POLL:.0f} s to notice a deletion of {key}"

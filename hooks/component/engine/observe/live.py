@@ -83,7 +83,7 @@ def _keys_to_list(
     recorded: dict[GroupKind, list[Key]] = {}
     for item in inventory:
         recorded.setdefault(item.key[:2], []).append(item.key)
-    unwritten = {item.key for item in filter(_is_unwritten, inventory) if item.key in absent and item.key in dependents}
+    unwritten = {item.key for item in inventory if item.is_unwritten and item.key in absent and item.key in dependents}
     return {kind: keys for kind, keys in recorded.items() if not unwritten.issuperset(keys)}
 
 
@@ -115,12 +115,8 @@ def _keys_to_get(
     recorded = {item.key: item for item in inventory if item.is_needed}
     for key in dependents:
         item = recorded.get(key)
-        if (item.phase is not Phase.COMPLETED and not _is_unwritten(item)) if item else key not in absent:
+        if (item.phase is not Phase.COMPLETED and not item.is_unwritten) if item else key not in absent:
             yield key
-
-
-def _is_unwritten(item: Item) -> bool:
-    return item.phase is Phase.SCHEDULED_FOR_APPLICATION and not item.lastAppliedAt
 
 
 class _LiveReader(NamedTuple):
