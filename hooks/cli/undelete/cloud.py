@@ -11,7 +11,7 @@ from hooks.aruba.model.annotations import MODE, SUSPEND
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.deleters import is_namespace_deleting
+from hooks.cli.shared.deleters import advise_cancellation, is_namespace_deleting
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectKey, ObjectView, format_state
@@ -26,6 +26,7 @@ from hooks.cli.undelete.pause_deletion import (
     try_hold,
 )
 from hooks.cli.undelete.recreate import RESUME_TIMEOUT, check_replaceable, recreate_object, relabel_user
+from hooks.common.advice import Message
 from hooks.common.text import capitalize
 
 
@@ -74,11 +75,13 @@ async def _resume_interrupted(
 
 
 async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectView]) -> bool:
+    still_deleting: dict[ObjectKey, ObjectView] = {}
     try:
         for old in on_hold:
             await recreate_object(objects, old)
         for old in on_hold:
-            await _relabel_users(objects, old)
+            users = await _relabel_users(objects, old)
+            still_deleting |= {user.key: user for user in users if user.deleting and not user.deletion_sent}
     except CommandError as error:
         if on_hold and await is_namespace_deleting(CachedReader(objects), on_hold[0]):
             cause = f"the deletion of {on_hold[0].key} is paused, but its Namespace is being deleted"
@@ -89,15 +92,19 @@ async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectV
         raise error.followed_by(f"Run the command again to finish; the objects are saved in {file}") from None
     UndeleteJournal.remove(file)
     results = [await _wait_and_report(objects, old) for old in on_hold]
+    for user in still_deleting.values():
+        cause = f"{user.key} refers to an undeleted object, but is still being deleted"
+        print_message(Message(cause, (advise_cancellation(user),)))
     return all(results)
 
 
-async def _relabel_users(objects: ObjectClient, old: ObjectView) -> None:
-    """Relabels the users that are suspended or being deleted. The operator relabels all others."""
+async def _relabel_users(objects: ObjectClient, old: ObjectView) -> list[ObjectView]:
+    """Relabels and returns the users that are suspended or being deleted. The operator relabels all others."""
     index = await list_visible_objects(objects, old.key.namespace)
-    for user in index.users(old.key):
-        if (user.suspended or user.deleting) and old.key in index.by_key:
-            await relabel_user(objects, user, old, index.by_key[old.key])
+    users = [user for user in index.users(old.key) if (user.suspended or user.deleting) and old.key in index.by_key]
+    for user in users:
+        await relabel_user(objects, user, old, index.by_key[old.key])
+    return users
 
 
 async def _wait_and_report(objects: ObjectClient, old: ObjectView) -> bool:

@@ -238,6 +238,21 @@ async def test_undelete_keeps_the_connection_secret_and_sends_no_password(is_sus
         assert (await secret())["code"] == 404
 
 
+async def test_undelete_names_an_object_that_refers_to_the_undeleted_one_and_is_still_being_deleted(capsys):
+    async with running_system(kinds=["DBaaSGrant"]) as system:
+        await create_dbaas(system, database(), dbaas_user(), grant())
+        writes = await system.writes()
+        for kind in ("DBaaSGrant", "DBaaSUser"):
+            await start_blocked_deletion(system, kind, "shop")
+        assert await run_command(system, "undelete DBaaSUser/shop") == 0
+        advised = capsys.readouterr().out.partition("is still being deleted")[2]
+        command = "undelete dbaasgrant.arubacloud.com/shop -n default"
+        assert command in advised
+        assert await run_command(system, command) == 0
+        assert "still being deleted" not in capsys.readouterr().out
+        await assert_undeleted(system, writes)
+
+
 async def test_a_pruned_volume_in_use_warns_of_lost_data_and_is_saved_by_undelete():
     async with running_system() as system:
         await kinds.create_subject(system, "CloudServer")
