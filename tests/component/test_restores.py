@@ -14,7 +14,7 @@ from hooks.component.model.resources import COMPONENT, LEASES
 from hooks.component.sources.secrets import SECRET
 from tests.support.component.app import deployment
 from tests.support.component.runs import hook_job
-from tests.support.component.user import component, config_map, secret
+from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.rendering import chart
 from tests.support.types import Object
 
@@ -120,21 +120,62 @@ async def test_a_secret_of_the_user_can_stand_in_for_a_skipped_hook(user) -> Non
     assert (await user.live("Secret", "db"))["data"]["word"] == b64encode(b"chosen").decode()
 
 
-@pytest.mark.parametrize("annotations", [{}, {"helm.sh/hook": "pre-upgrade"}], ids=["an object", "a hook"])
-async def test_a_restored_secret_that_only_an_upgrade_renders_keeps_its_password(user, annotations) -> None:
-    password = {"stringData": {"word": "{{ randAlpha 9 }}"}}
-    db = yaml.safe_dump(secret("db") | password | {"metadata": {"name": "db", "annotations": annotations}})
-    files = chart(
-        other=yaml.safe_dump(secret("other") | password), upgrade="{{ if .Release.IsUpgrade }}\n" + db + "{{ end }}"
-    )
+def secret_with_password(name: str, length: int = 9, **metadata) -> str:
+    password = {"stringData": {"word": f"{{{{ randAlpha {length} }}}}"}}
+    return yaml.safe_dump(secret(name) | password | {"metadata": {"name": name, **metadata}})
+
+
+def only_in_upgrades(manifest: str) -> str:
+    return "{{ if .Release.IsUpgrade }}\n" + manifest + "{{ end }}"
+
+
+async def upgrade_and_restore_secret(user, files: dict[str, str]) -> tuple[Object, str]:
+    """Leaves only a restored copy of the Secret `db`. Returns the original, and the fingerprint of its Component."""
     await user.install_files(files)
     await user.install_files(files | {"values.yaml": "version: 2"}, as_revision=2)
-    saved = await user.live("Secret", "db")
+    saved, fingerprint = await user.live("Secret", "db"), (await user.status())["keyFingerprint"]
     await user.delete_and_wait("Component", "app")
-    if annotations:
+    if await user.get("Secret", "db"):  # a hook outlives its Component
         await user.delete_and_wait("Secret", "db")
     await user.apply(restored_copy(saved, annotations=saved["metadata"]["annotations"]))
+    return saved, fingerprint
+
+
+@pytest.mark.parametrize("annotations", [{}, {"helm.sh/hook": "pre-upgrade"}], ids=["an object", "a hook"])
+async def test_a_restored_secret_that_only_an_upgrade_renders_keeps_its_password(user, annotations) -> None:
+    db = secret_with_password("db", annotations=annotations)
+    files = chart(other=secret_with_password("other"), upgrade=only_in_upgrades(db))
+    saved, _ = await upgrade_and_restore_secret(user, files)
     await user.install_files(files)  # records the fingerprint of a new seed
     await user.deploy_files(files | {"values.yaml": "version: 2"})
     await user.until_status("Error", "another value for word in Secret default/db, because the existing value")
+    assert (await user.live("Secret", "db"))["data"] == saved["data"]
+
+
+@pytest.mark.parametrize(("length", "state"), [(9, "Ready"), (12, "Error")], ids=["same template", "edited template"])
+async def test_a_late_fingerprint_replaces_only_the_values_of_the_new_seed(user, length, state) -> None:
+    def files(length: int) -> dict[str, str]:
+        return chart(other=secret_with_password("other"), upgrade=only_in_upgrades(secret_with_password("db", length)))
+
+    saved, fingerprint = await upgrade_and_restore_secret(user, files(9))
+    await user.install_files(files(9))  # records the fingerprint of a new seed
+    await user.deploy_files(files(length) | {"values.yaml": "version: 2"})
+    await user.until_status("Error", "another value for word in Secret default/db, because")
+    await user.annotate("Component", "app", {CONFIRM: f"restored:{fingerprint}"})
+    await asyncio.sleep(5)
+    assert (await user.status())["state"] == state
+    assert (await user.live("Secret", "db"))["data"] == saved["data"]
+
+
+async def test_a_restored_fingerprint_is_recorded_although_the_installation_generates_nothing(user) -> None:
+    files = chart(a=config_map("a"), upgrade=only_in_upgrades(secret_with_password("db")))
+    saved, fingerprint = await upgrade_and_restore_secret(user, files)
+    restored = component("app")
+    restored["metadata"]["annotations"] = {CONFIRM: f"restored:{fingerprint}"}
+    await user.apply(blueprint("app") | {"spec": {"files": files}}, restored)
+    await user.until_ready()
+    assert (await user.status()).get("keyFingerprint") == fingerprint
+    await user.deploy_files(files | {"values.yaml": "version: 2"})  # also removes the annotation
+    await asyncio.sleep(5)
+    assert (await user.status())["state"] == "Ready"
     assert (await user.live("Secret", "db"))["data"] == saved["data"]

@@ -136,6 +136,18 @@ async def test_a_restore_with_the_fingerprint_does_not_overwrite_helms_password(
     await user.until_status("Error", "pass them to the chart in spec.valuesFrom")
 
 
+async def test_a_late_fingerprint_does_not_overwrite_helms_password(user) -> None:
+    files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
+    await user.install_files(files)
+    earlier_fingerprint = (await user.status())["keyFingerprint"]
+    await user.delete_and_wait("Component", "app")
+    before = await install_password_with_helm(user, files)
+    await user.install_files(files, values={"n": 1})
+    await user.annotate("Component", "app", {CONFIRM: f"restored:{earlier_fingerprint}"})
+    await user.until_status("Error", "pass them to the chart in spec.valuesFrom")
+    assert (await user.live("Secret", "db"))["data"] == before["data"]
+
+
 async def test_passwords_are_kept_also_if_helm_has_managed_the_objects_in_between(user) -> None:
     files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
     await user.install_files(files, values={"n": 1}, deletePolicy="Orphan")

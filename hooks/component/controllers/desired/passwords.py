@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from base64 import b64decode, b64encode
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Container, Iterable, Mapping
 from contextlib import suppress
 from datetime import timedelta
 from typing import NamedTuple
@@ -67,12 +67,16 @@ class Reuse(NamedTuple):
 async def protect_passwords(
     component: Component,
     desired: Desired,
+    replaceable: Container[Key],
     render_reseeded: RenderReseeded,
     render_redrawn: Callable[[Redrawn], Awaitable[Desired | Fault | KubeFailure]],
     client: ClusterClient,
     deadline: Deadline,
 ) -> Desired | Fault | KubeFailure:
-    """Draws another value where a lookup has kept the first one. Any other change or reuse needs a confirmation."""
+    """Draws another value where a lookup has kept the first one. Any other change or reuse needs a confirmation.
+
+    The values in the objects `replaceable` may change without one.
+    """
     reuses = await _find_reused(component, desired, render_reseeded, client, deadline)
     if isinstance(reuses, KubeFailure):
         return reuses
@@ -88,6 +92,7 @@ async def protect_passwords(
     replaced = await _find_replaced(component, desired, render_reseeded, client, deadline)
     if isinstance(replaced, KubeFailure):
         return replaced
+    replaced = {place: version for place, version in replaced.items() if place[0] not in replaceable}
     change = "generate another value for" if replaced else "use a generated value again, for"
     changes = {_describe(place): version for place, version in replaced.items()} or {
         f"{_describe(place)} (as in {_describe(source)})": desired.objects[place[0]].digest

@@ -43,6 +43,11 @@ class RandomSeed:
         self.advice = Message()
         """What to do about the error that `read` has raised. Only the error's text passes through the templates."""
 
+    @property
+    def is_replaced_by_backup(self) -> bool:
+        """Whether the annotation names a backup's seed, although the Component has already used another one."""
+        return self.fingerprint != self.expected_fingerprint and self.fingerprint in self._from_backup
+
     async def read(self) -> bytes | KubeFailure:
         """Returns the seed. Raises BadInput if it is not the expected one, unless the user has confirmed that."""
         confirmation = Confirmation(NEW_KEY, self.expected_fingerprint)

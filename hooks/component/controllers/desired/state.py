@@ -76,8 +76,8 @@ async def render_desired(
         return desired
     if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
         return fault
-    if not uses_seed(desired.rendered):
-        return desired
+    if not uses_seed(desired.rendered):  # a later render may need the fingerprint of a backup
+        return desired._replace(seed_fingerprint=seed.expected_fingerprint)
     if last is None or last.revision != desired.operation.revision:
         desired = await with_restored_hooks(desired, target.client, deadline)
     if not isinstance(desired, Desired):
@@ -99,15 +99,26 @@ async def _guard_generated_values(
     lacks_fingerprint = seed.expected_fingerprint is None and ports.has_random_key()
     if lacks_fingerprint and find_unknown_seed_objects(component, rendered.seed_holders):
         desired = await _preserve_passwords(component, rendered, render, seed, target, deadline)
-    elif seed.fingerprint == seed.expected_fingerprint:
+    elif seed.fingerprint == seed.expected_fingerprint or seed.is_replaced_by_backup:
         if refusal := await check_helm_passwords(component, rendered, seed, target.client, deadline):
             return refusal
         reseed, redraw = (
             partial(_render_reseeded, render, rendered.operation),
             partial(render, rendered.operation, seed.read),
         )
-        desired = await protect_passwords(component, rendered, reseed, redraw, target.client, deadline)
+        replaceable = _keys_with_own_values(component, rendered) if seed.is_replaced_by_backup else ()
+        desired = await protect_passwords(component, rendered, replaceable, reseed, redraw, target.client, deadline)
     return desired._replace(seed_fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
+
+
+def _keys_with_own_values(component: Component, desired: Desired) -> set[Key]:
+    """Returns the objects whose generated values come from the recorded seed. A backup's seed is meant to replace them.
+
+    There are none if Helm has generated some of the values, because no seed can generate those again.
+    """
+    takeover = desired.operation.takeover
+    written = {item.key for item in component.status.inventory if not item.is_unwritten}
+    return set() if takeover and takeover.values else written
 
 
 async def _render_first_operation(
