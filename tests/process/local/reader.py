@@ -18,6 +18,8 @@ from tests.support.foreign_project import ForeignProject
 from tests.support.pages import Step, check_output, steps
 
 STATE_FOLDER = ".local/state/aruba-hooks/local"
+NOT_INHERITED = ("XDG_STATE_HOME", "MAKEFLAGS", "OPERATOR")
+"""`make sweep OPERATOR=…` exports the last two, which would change what `make local` starts."""
 
 
 class GuideReader:
@@ -29,7 +31,7 @@ class GuideReader:
         """All output of the first terminal so far."""
         self._foreground: Any = None
         """The process in the first terminal."""
-        inherited = {name: value for name, value in os.environ.items() if name != "XDG_STATE_HOME"}
+        inherited = {name: value for name, value in os.environ.items() if name not in NOT_INHERITED}
         variables = {"HOME": str(checkout), "PATH": f"{Path(sys.executable).parent}:{os.environ['PATH']}"}
         # The workers of pytest-xdist inherit a width of 80 columns, at which tables leave out their messages.
         self._environ = {**inherited, **variables, "KUBECONFIG": "/nonexistent", "COLUMNS": "120", **environ}
