@@ -161,9 +161,11 @@ async def test_a_late_fingerprint_replaces_only_the_values_of_the_new_seed(user,
     await user.install_files(files(9))  # records the fingerprint of a new seed
     await user.deploy_files(files(length) | {"values.yaml": "version: 2"})
     await user.until_status("Error", "another value for word in Secret default/db, because")
+    other = await user.live("Secret", "other")
     await user.annotate("Component", "app", {CONFIRM: f"restored:{fingerprint}"})
     await asyncio.sleep(5)
     assert (await user.status())["state"] == state
+    assert ((await user.live("Secret", "other"))["data"] != other["data"]) == (state == "Ready")
     assert (await user.live("Secret", "db"))["data"] == saved["data"]
 
 
