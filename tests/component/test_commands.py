@@ -17,10 +17,10 @@ from hooks.cli.install import api as install
 from hooks.cli.release import metadata as release
 from hooks.cli.shared import object_client
 from hooks.cli.shared.object_client import CommandError
-from tests.component.test_environment import both_operators
 from tests.component.test_incidents import add_pod
 from tests.support.component import pod_states
 from tests.support.component.app import deployment
+from tests.support.component.cloud_objects import both_operators
 from tests.support.component.commands import Commands  # its `root_causes` returns those of `why -o json`, by Kind/name
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.rollbacks import config_map_text, deploy_versions, until_rolled_back, version_manifests

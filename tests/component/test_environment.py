@@ -3,14 +3,10 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 
 from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT  # the demo's Component `shop`, and its cloud resources
 from tests.support.checks import assert_no_leftovers, rejected_writes
-from tests.support.component.running import running_components
-from tests.support.component.user import User
-from tests.support.system import System, running_system
+from tests.support.component.cloud_objects import both_operators
 
 USES = {  # for each kind, the kinds that must be deleted after it
     "CloudServer": ("BlockStorage", "ElasticIP", "KeyPair", "Subnet", "SecurityGroup"),
@@ -18,12 +14,6 @@ USES = {  # for each kind, the kinds that must be deleted after it
     **dict.fromkeys(("SecurityGroup", "Subnet"), ("VPC",)),
     **dict.fromkeys(("VPC", "BlockStorage", "ElasticIP", "KeyPair"), ("Project",)),
 }
-
-
-@asynccontextmanager
-async def both_operators() -> AsyncIterator[tuple[User, System]]:
-    async with running_components() as cluster, running_system(kubernetes=cluster.api) as system:
-        yield cluster.user(), system
 
 
 async def test_a_component_is_ready_after_its_cloud_resources_and_deletes_them_in_order_after_the_application() -> None:

@@ -12,9 +12,14 @@ import yaml
 
 from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
-from tests.component.test_environment import both_operators  # yields a user of Components and the Aruba system
 from tests.support.component.app import job, manifest
-from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both_operators
+from tests.support.component.cloud_objects import (
+    PROJECT,
+    PROTECTED,
+    both_operators,  # yields a user of Components and the Aruba system
+    disk,
+    running_both_operators,
+)
 from tests.support.component.commands import Commands
 from tests.support.component.runs import RunRecorder, hook_job, running_operator_and_job_recorder, with_ttl
 from tests.support.component.upgrades import PVC, claim_spec

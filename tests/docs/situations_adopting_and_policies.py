@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 
 from hooks.aruba.model.annotations import owner_tag
-from tests.behaviour.go_operator.test_takeover import ACTIVE, apply_go_object, start_webhooks
 from tests.docs.situation import Setup, Situation, Subject
 from tests.docs.situations_creating import create_foreign_vpc
 from tests.support import kinds
@@ -17,6 +16,7 @@ from tests.support.adoption import (
     with_resource_id,
 )
 from tests.support.console import stored_resource
+from tests.support.go_objects import ACTIVE, apply_go_object, start_webhooks
 from tests.support.go_operator import match_create
 from tests.support.shop import renamed
 from tests.support.system import HOOKS, System

@@ -13,7 +13,7 @@ import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
-from tests.docs.test_links import anchors
+from tests.docs.markdown import anchors
 
 ROOT = Path(__file__).parents[2]
 BACKGROUND = ROOT / "docs" / "background"

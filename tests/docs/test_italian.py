@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from tests.docs.test_links import BLOCK, prose  # a code block, and a page without its code blocks
+from tests.docs.markdown import BLOCK, prose  # a code block, and a page without its code blocks
 from tools.docs.derived import DOCS, generate_files, to_italian
 
 ENGLISH_ORIGINALS = {  # for each page in docs/it, the path of its original relative to docs

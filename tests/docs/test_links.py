@@ -4,34 +4,19 @@ from __future__ import annotations
 
 import re
 import subprocess
-from functools import cache
 from pathlib import Path
 
 import pytest
 
+from tests.docs.markdown import anchors, prose
+
 ROOT = Path(__file__).parents[2]
-BLOCK = re.compile(r"^( *)```.*?^\1```$", re.DOTALL | re.MULTILINE)
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 
 
 def pages() -> list[str]:
     listed = subprocess.run(["git", "ls-files", "*.md"], cwd=ROOT, capture_output=True, text=True, check=True)
     return [name for name in listed.stdout.splitlines() if (ROOT / name).exists()]
-
-
-@cache
-def prose(path: Path) -> str:
-    """Returns the page without its code blocks, in which a `#` starts no heading."""
-    return BLOCK.sub("", path.read_text())
-
-
-def anchors(text: str) -> set[str]:
-    """Returns the anchors that GitHub gives the headings of a page."""
-    repeats: dict[str, int] = {}
-    for title in re.findall(r"^#+ (.+)$", text, re.MULTILINE):
-        anchor = re.sub(r"[^\w\- ]", "", title.lower()).strip().replace(" ", "-")
-        repeats[anchor] = repeats.get(anchor, -1) + 1
-    return {f"{anchor}-{n}" if n else anchor for anchor, count in repeats.items() for n in range(count + 1)}
 
 
 def broken_links(text: str, page: Path) -> list[str]:

@@ -14,7 +14,6 @@ import pytest
 import yaml
 
 from tests.behaviour.status.test_gitops_health import ARGO_HEALTH
-from tests.behaviour.status.test_while_waiting import kstatus
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.processes import run_program
 from tests.e2e.system import RealSystem, display_name, real_system
@@ -22,6 +21,7 @@ from tests.support.apply_and_delete import all_active_and_ready, until_all_delet
 from tests.support.argo import health
 from tests.support.checks import assert_no_rejected_writes, is_active_and_ready
 from tests.support.stacks import stack_of
+from tests.support.status_samples import kstatus
 from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT
 from tests.support.watch_events import Event, watching

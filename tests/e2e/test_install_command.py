@@ -18,7 +18,7 @@ from tests.e2e.install_environment import (
     install_metacontroller,
 )
 from tests.e2e.pages import follow_page
-from tests.supply.test_image_runs import build_wheel, install
+from tests.supply.wheel import build_wheel, install
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import check_output, steps

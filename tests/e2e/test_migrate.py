@@ -12,7 +12,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.behaviour.go_operator.test_takeover import go_operator_finalizer
 from tests.e2e.controlplane.cluster import merge_patch
 from tests.e2e.gooperator.baseline import (
     CRD_NAMES,
@@ -29,6 +28,7 @@ from tests.e2e.install_environment import API_KEY, InstallEnvironment, install_e
 from tests.e2e.pages import follow_page
 from tests.support.adoption import Key, kind_and_name
 from tests.support.checks import is_current  # whether the status describes the current generation
+from tests.support.go_objects import go_operator_finalizer
 from tests.support.system import API, GROUP, PLURALS
 
 pytestmark = pytest.mark.real_time

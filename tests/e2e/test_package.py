@@ -13,7 +13,7 @@ import pytest
 from hooks.cli.deploy.bundle import MAX_BLUEPRINT_BYTES
 from tests.e2e.install_environment import install_environment
 from tests.e2e.programs import binary
-from tests.supply.test_image_runs import build_wheel, install
+from tests.supply.wheel import build_wheel, install
 from tests.support.pages import REPO_ROOT
 from tests.support.waiting import REAL_TIMEOUT
 

@@ -21,7 +21,7 @@ from hooks.common.http import AsyncClient
 from tests.e2e import debian
 from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
-from tests.supply.test_image_runs import build_wheel, read_url, write_mounted_files
+from tests.supply.wheel import build_wheel, read_url, write_mounted_files
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import REPO_ROOT
 from tests.support.waiting import REAL_TIMEOUT

@@ -7,7 +7,7 @@ import re
 import pytest
 import yaml
 
-from tests.docs.test_links import anchors
+from tests.docs.markdown import anchors
 from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, only, render
 from tests.support.pages import REPO_ROOT, steps
 from tools.charts import COMPONENT_RELEASE, Object

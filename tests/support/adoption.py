@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from copy import deepcopy
+from typing import Any
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from tests.kinds.data import kind_data
@@ -11,6 +12,7 @@ from tests.support import kinds
 from tests.support.checks import owner_tags
 from tests.support.databases import set_password, valid_password
 from tests.support.edits import nest_value, referenced_uris
+from tests.support.kinds import subject_status
 from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System
 from tests.support.types import MERGE_PATCH_HEADERS, Object
@@ -165,3 +167,21 @@ async def create_foreign_resource(system: System, kind: str, tags: list[str]) ->
             own = await system.admin("POST", "resources", {"kind": of, "projectId": project, "name": "other"})
             resource["properties"][member] = {"uri": own["uri"]}
     return str((await system.admin("POST", "resources", resource))["id"])
+
+
+async def create_resource_and_adopt_prerequisites(
+    system: System, kind: str, **options: Any
+) -> dict[tuple[str, str], str]:
+    """Creates the subject's resource without an object, and adopts everything it needs. Returns the IDs."""
+    items = kinds.prerequisites(kind)
+    ids = await create_orphaned_resources(system, *items, kinds.subject(kind), **options)
+    await system.apply_until_active(
+        *(with_resource_id(item, ids[kind_and_name(item)], adoption_policy="always") for item in items)
+    )
+    return ids
+
+
+async def has_another_resource(system: System, kind: str, resource: str) -> bool:
+    """Whether the subject is Active with a resource other than this one."""
+    status = await subject_status(system, kind)
+    return status["phase"] == "Active" and status.get("resourceID") != resource

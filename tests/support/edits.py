@@ -152,3 +152,16 @@ async def as_cloud_value(system: System, field: str, value: Any) -> Any:
     if field == "tags":
         return sorted(value)
     return await referenced_uris(system, field, value) if field in KIND_BY_REFERENCE_FIELD else value
+
+
+SPEC_EDITS = {
+    "Project": {"description": "another"},
+    "VPC": {"tags": ["tag-9"]},
+    "Subnet": {"tags": ["tag-9"]},
+    "SecurityGroup": {"tags": ["tag-9"]},
+    "SecurityRule": {"tags": ["tag-9"]},
+    "ElasticIP": {"billingPeriod": "Month"},
+    "BlockStorage": {"sizeGB": 50},
+    "CloudServer": {"elasticIPReference": None},
+}
+"""For each kind, a change of the spec that needs one request to the cloud."""

@@ -39,18 +39,18 @@ from tests.advice.shell import run_line
 from tests.component import test_import_helm as helm
 from tests.component.test_deploy_git import URL, running_source_controller
 from tests.component.test_deploy_values import chart  # has the PVC `data` only if `disk.enabled` is true
-from tests.component.test_environment import both_operators
 from tests.component.test_incidents import add_pod  # creates the Pod `pod-0` with an owner and a status
 from tests.support import kinds, shop
+from tests.support.cloud_plans import plan_report
 from tests.support.component import cloud_objects, deploying, pod_states
 from tests.support.component.app import deployment, manifest
+from tests.support.component.cloud_objects import both_operators
 from tests.support.component.commands import Commands
 from tests.support.component.running import HOOKS, running_components
 from tests.support.component.runs import hook_job
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import plan_report
 
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
 

@@ -21,8 +21,8 @@ from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import OUR_COMMAND
+from tests.process.local.manifests import PROJECT
 from tests.process.local.process import KUBECTL
-from tests.process.local.test_local_command import PROJECT
 
 pytestmark = pytest.mark.real_time
 

@@ -33,9 +33,9 @@ from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import run_line
 from tests.advice.sources import ManifestSource, apply_as_tool
-from tests.behaviour.commands.test_probe import ProbedCloud
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder
 from tests.support.component.user import config_map
+from tests.support.probing import ProbedCloud
 from tests.support.releases import extract_release
 from tests.unit.cli.test_release import system_without_operator, vpc_with_operator_metadata
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
@@ -12,6 +11,8 @@ from tests.support.adoption import (
     adopt_subject,
     create_foreign_resource,
     create_orphaned_resources,
+    create_resource_and_adopt_prerequisites,
+    has_another_resource,
     kind_and_name,
     set_tunnel_key,
     with_annotations,
@@ -32,18 +33,6 @@ async def is_stalled(system: System, kind: str, reason: str) -> bool:
     """Whether the subject has the condition Stalled, and this reason in its condition Ready."""
     item = await live_subject(system, kind)
     return condition(item, "Ready").get("reason") == reason and condition(item, "Stalled").get("status") == "True"
-
-
-async def create_resource_and_adopt_prerequisites(
-    system: System, kind: str, **options: Any
-) -> dict[tuple[str, str], str]:
-    """Creates the subject's resource without an object, and adopts everything it needs. Returns the IDs."""
-    items = kinds.prerequisites(kind)
-    ids = await create_orphaned_resources(system, *items, kinds.subject(kind), **options)
-    await system.apply_until_active(
-        *(with_resource_id(item, ids[kind_and_name(item)], adoption_policy="always") for item in items)
-    )
-    return ids
 
 
 @pytest.mark.quick
@@ -230,9 +219,3 @@ async def test_a_lost_adopted_resource_is_recreated_only_if_the_policy_allows_it
         await kinds.allow_risky_deletion(system, kind)
         await delete_subject(system, kind)
         assert item["status"]["resourceID"] not in await resource_ids(system)
-
-
-async def has_another_resource(system: System, kind: str, resource: str) -> bool:
-    """Whether the subject is Active with a resource other than this one."""
-    status = await subject_status(system, kind)
-    return status["phase"] == "Active" and status.get("resourceID") != resource

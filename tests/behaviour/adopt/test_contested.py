@@ -12,13 +12,12 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
-from tests.behaviour.adopt.test_adoption import create_resource_and_adopt_prerequisites
-from tests.behaviour.go_operator.test_takeover import ACTIVE, left_by_go, start_webhooks
 from tests.support import console, kinds
 from tests.support.adoption import (
     adopt_subject,
     create_foreign_resource,
     create_orphaned_resources,
+    create_resource_and_adopt_prerequisites,
     kind_and_name,
     with_annotations,
     with_resource_id,
@@ -26,6 +25,7 @@ from tests.support.adoption import (
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.faults import DelayedEvents, add_second_replica
+from tests.support.go_objects import ACTIVE, left_by_go, start_webhooks
 from tests.support.kinds import (
     delete_subject,
     has_ready_reason,

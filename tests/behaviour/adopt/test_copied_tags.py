@@ -10,9 +10,14 @@ import asyncio
 import pytest
 
 from hooks.aruba.model.annotations import owner_tag
-from tests.behaviour.adopt.test_adoption import has_another_resource
 from tests.support import kinds
-from tests.support.adoption import adopt_subject, annotations_patch, create_foreign_resource, with_annotations
+from tests.support.adoption import (
+    adopt_subject,
+    annotations_patch,
+    create_foreign_resource,
+    has_another_resource,
+    with_annotations,
+)
 from tests.support.checks import condition
 from tests.support.console import last_call_number, stored_resource
 from tests.support.kinds import (

@@ -6,14 +6,13 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.adopt.test_adoption import create_resource_and_adopt_prerequisites
 from tests.behaviour.adopt.test_contested import delete_crd, erase_status
-from tests.behaviour.go_operator.test_takeover import ACTIVE, WITHOUT_ID, left_by_go, start_webhooks
 from tests.support import kinds
 from tests.support.adoption import (
     adopt_subject,
     create_foreign_resource,
     create_orphaned_resources,
+    create_resource_and_adopt_prerequisites,
     kind_and_name,
     with_annotations,
     with_resource_id,
@@ -21,6 +20,7 @@ from tests.support.adoption import (
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.faults import DelayedEvents
+from tests.support.go_objects import ACTIVE, WITHOUT_ID, left_by_go, start_webhooks
 from tests.support.kinds import (
     delete_subject,
     has_ready_reason,

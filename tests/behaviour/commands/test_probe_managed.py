@@ -22,7 +22,7 @@ from hooks.common.http import Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC, Simulator
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.kube.kubeconfig import RestConfig
-from tests.behaviour.commands.test_probe import MANAGED_ASSUMPTIONS, MANAGED_QUIRKS, ProbedCloud
+from tests.support.probing import MANAGED_ASSUMPTIONS, MANAGED_QUIRKS, ProbedCloud
 from tests.support.time import LoopClock
 
 

@@ -10,8 +10,8 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.needs import NEEDS
 from hooks.cli.probe.options import OPTION_BY_KIND
-from tests.behaviour.commands.test_probe import ProbedCloud
 from tests.behaviour.commands.test_probe_trials import RewritingCloud
+from tests.support.probing import ProbedCloud
 
 REQUIRED_MEMBERS = [
     pytest.param(str(kind), need, id=f"{kind}-{need.member}")

@@ -11,7 +11,7 @@ from hooks.aruba.kinds import discover
 from hooks.cli.probe.optional_trials import TRIALS
 from hooks.common.http import Response
 from hooks.fakes.aruba_cloud import REALISTIC, Simulator
-from tests.behaviour.commands.test_probe import TRIAL_ASSUMPTIONS, TRIAL_QUIRKS, ProbedCloud, cloud_with_quirks
+from tests.support.probing import TRIAL_ASSUMPTIONS, TRIAL_QUIRKS, ProbedCloud, cloud_with_quirks
 from tests.support.time import LoopClock
 
 

@@ -9,15 +9,15 @@ from typing import Any
 import pytest
 
 from hooks.fakes.aruba_cloud import ADMIN_PATH
-from tests.behaviour.commands.test_probe import ProbedCloud
 from tests.fakes.contract.openapi import request_violations
 from tests.support import kinds
 from tests.support.adoption import adopt_subject, kind_and_name
+from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.databases import valid_password
 from tests.support.edits import edit, is_up_to_date
+from tests.support.probing import ProbedCloud
 from tests.support.system import running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 ROUTES = ("VPCPeeringRoute", "VPNRoute")
 CONNECTIVITY_KINDS = ("VPCPeering", "VPNTunnel", *ROUTES)

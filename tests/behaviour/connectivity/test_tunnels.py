@@ -9,11 +9,11 @@ import pytest
 from hooks.aruba.model.marks import USER_DATA
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from tests.behaviour.databases.test_connection import all_reports
 from tests.kinds.data.vpntunnel import ESP, IKE, put_properties
 from tests.support import kinds
 from tests.support.adoption import adopt_subject, create_orphaned_resources
 from tests.support.checks import assert_no_rejected_writes
+from tests.support.connection_secrets import all_reports
 from tests.support.console import last_call_number
 from tests.support.databases import set_password, until_reason_message, valid_password
 from tests.support.edits import edit, is_up_to_date

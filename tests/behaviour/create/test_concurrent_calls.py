@@ -11,6 +11,7 @@ from hooks.manifests.controllers import WEBHOOK_TIMEOUT
 from tests.support import kinds
 from tests.support.checks import condition, find_duplicates
 from tests.support.console import last_call_number
+from tests.support.edits import SPEC_EDITS
 from tests.support.faults import DelayedEvents, add_second_replica, inject
 from tests.support.kinds import (
     apply_with_create_fault,
@@ -163,19 +164,6 @@ async def test_the_resource_of_an_object_that_is_deleted_during_the_post_is_dele
         assert resource["deletedAt"] is not None
         assert len(await kinds.create_requests(system, kind)) == 1
         assert len(await kinds.deleted_paths(system, kind)) == 1
-
-
-SPEC_EDITS = {
-    "Project": {"description": "another"},
-    "VPC": {"tags": ["tag-9"]},
-    "Subnet": {"tags": ["tag-9"]},
-    "SecurityGroup": {"tags": ["tag-9"]},
-    "SecurityRule": {"tags": ["tag-9"]},
-    "ElasticIP": {"billingPeriod": "Month"},
-    "BlockStorage": {"sizeGB": 50},
-    "CloudServer": {"elasticIPReference": None},
-}
-"""For each kind, a change of the spec that needs one request to the cloud."""
 
 
 @pytest.mark.parametrize("replicas", [1, 2])

@@ -13,11 +13,10 @@ from starlette.responses import JSONResponse
 from hooks.common.http import ConnectError, Request, Response
 from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # a valid change of the spec, by kind
-from tests.behaviour.status.test_while_waiting import Sample, SubjectRecorder
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
+from tests.support.edits import SPEC_EDITS  # a valid change of the spec, by kind
 from tests.support.faults import Fault, inject, matching
 from tests.support.kinds import (
     apply_with_create_fault,
@@ -28,6 +27,7 @@ from tests.support.kinds import (
     subject_status,
 )
 from tests.support.manual_calls import HookCaller, kill_operator, restart_operator
+from tests.support.status_samples import Sample, SubjectRecorder
 from tests.support.system import CLOUD, System, running_system
 from tests.support.tenants import annotate_subject, until_subject_has_reason
 

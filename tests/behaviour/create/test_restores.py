@@ -14,11 +14,11 @@ import pytest
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
+from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.faults import DelayedEvents
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 KIND, VOLUME = "VolumeRestore", "BlockStorage"
 RESTORE_REQUESTS = {"method": "POST", "path": "/restores$"}

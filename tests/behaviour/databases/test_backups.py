@@ -12,6 +12,7 @@ import pytest
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes  # no write to the cloud has failed
+from tests.support.cloud_plans import plan_report
 from tests.support.databases import (
     allow_any_adoption,
     create_dbaas,
@@ -25,7 +26,6 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.system import System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import plan_report
 
 BACKUP = "DBaaSBackup"
 LOST_RESPONSE = {"match": {"method": "POST", "path": "/backups$"}, "times": 1, "then": {"drop": "after"}}

@@ -13,6 +13,7 @@ from hooks.aruba.model.marks import PASSWORD  # the type of a Secret that holds 
 from hooks.cli.plan.output import PlanReport
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
+from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
     allow_any_adoption,
@@ -28,7 +29,6 @@ from tests.support.databases import (
 from tests.support.faults import DIRECT_KUBE, FaultyKubernetes, inject, matching, respond_with_status
 from tests.support.importing import run_import
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 pytestmark = pytest.mark.kinds(*DBAAS_CHILD_KINDS)
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-from base64 import b64decode, b64encode
 from typing import Any
 
 import pytest
@@ -12,6 +11,14 @@ from hooks.aruba.model import annotations
 from hooks.aruba.model.marks import CONNECTION
 from tests.support import kinds
 from tests.support.adoption import with_annotations
+from tests.support.connection_secrets import (
+    WITH_SECRET,
+    all_reports,
+    assert_not_reported,
+    secret_url,
+    secret_values,
+    until_secret_value,
+)
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,
     create_dbaas,
@@ -32,28 +39,9 @@ from tests.support.tenants import in_namespace
 from tests.support.types import MERGE_PATCH_HEADERS
 
 GRANT, KAAS = "DBaaSGrant", "KaaS"
-WITH_SECRET = {"connectionSecret": {"name": "out"}}
 
 DEBUG_LOGGING = {"ARUBA_LOG_LEVEL": "debug"}
 with_database_kinds, with_cluster_kinds = pytest.mark.kinds(*DBAAS_CHILD_KINDS), pytest.mark.kinds(KAAS)
-
-
-def secret_url(name: str = "out", namespace: str = "default") -> str:
-    return f"/api/v1/namespaces/{namespace}/secrets/{name}"
-
-
-async def secret_values(system: System, name: str = "out", namespace: str = "default") -> dict[str, str]:
-    data = (await system.kube.get(secret_url(name, namespace))).json().get("data") or {}
-    return {key: b64decode(value).decode() for key, value in data.items()}
-
-
-async def until_secret_value(system: System, key: str, text: str | None, name: str = "out", within: float = 25) -> None:
-    """Waits until the key has this text, or for None until it is gone. The operator reads Secrets every 20 s."""
-
-    async def has_value() -> bool:
-        return (await secret_values(system, name)).get(key) == text
-
-    await system.until(has_value, within=within)
 
 
 async def create_grant(system: System) -> None:
@@ -75,16 +63,6 @@ async def kubeconfig(system: System, cluster_id: str, *, renew: bool = False) ->
 
 async def count_downloads(system: System) -> int:
     return len(await system.calls(path="/download"))
-
-
-async def all_reports(system: System) -> str:
-    """Returns all that the operator reports: objects, Events and log."""
-    return f"{await system.objects()} {await system.events()} {system.log.getvalue()}"
-
-
-async def assert_not_reported(system: System, *secrets: str) -> None:
-    reports = await all_reports(system)
-    assert [text for text in secrets if text in reports or b64encode(text.encode()).decode() in reports] == []
 
 
 @with_database_kinds

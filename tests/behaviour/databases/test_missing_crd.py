@@ -8,10 +8,10 @@ from hooks.aruba.model.catalog import Catalog
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import condition
+from tests.support.cloud_plans import plan_report
 from tests.support.faults import forbid
 from tests.support.kinds import delete_subject
 from tests.support.system import System, running_system
-from tests.unit.cli.test_plan_report import plan_report
 
 BACKUP = "DBaaSBackup"
 

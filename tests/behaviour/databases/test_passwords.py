@@ -10,9 +10,9 @@ import asyncio
 import pytest
 
 from hooks.aruba.model.annotations import SUSPEND
-from tests.behaviour.databases.test_connection import assert_not_reported, secret_values, until_secret_value
 from tests.support import kinds
 from tests.support.adoption import with_annotations, with_resource_id
+from tests.support.connection_secrets import assert_not_reported, secret_values, until_secret_value
 from tests.support.console import last_call_number
 from tests.support.databases import (
     DBAAS_CHILD_KINDS,

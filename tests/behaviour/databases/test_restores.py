@@ -11,11 +11,11 @@ from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
+from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.databases import allow_any_adoption, create_in_console, delete_in_console
 from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"
 RESTORE_REQUESTS = {"method": "POST", "path": "/restore$"}

@@ -7,9 +7,9 @@ import asyncio
 import pytest
 
 from tests.behaviour.databases import test_restores as restores
-from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import kinds, schedules
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason_message
+from tests.support.deletions import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 from tests.support.types import Object

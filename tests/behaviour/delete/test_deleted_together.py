@@ -10,31 +10,14 @@ from hooks.aruba.model.annotations import PROTECTION
 from tests.behaviour.connectivity.test_peerings import create_foreign_mirror, peering, vpc
 from tests.support import kinds
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason_message
+from tests.support.deletions import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support.manifests import cloud_object, ref
 from tests.support.stacks import stack_of
-from tests.support.system import System, running_system
+from tests.support.system import running_system
 from tests.support.types import Object
 
 RULES = (("SecurityRule", "egress-shop"), ("SecurityRule", "ingress-shop"))  # each object is a kind and a name
 GROUP, SERVER = ("SecurityGroup", "shop"), ("CloudServer", "shop")
-
-
-async def delete(system: System, *keys: tuple[str, str], pause: float = 0.0) -> None:
-    for key in keys:
-        await system.delete(*key)
-        await asyncio.sleep(pause)
-
-
-async def assert_nothing_is_deleted(system: System) -> None:
-    await asyncio.sleep(45)  # longer than the 30 s in which deletions count as requested together
-    assert await kinds.deleted_paths(system) == []
-
-
-async def until_objects_are_gone(system: System, *keys: tuple[str, str], within: float = 60) -> None:
-    async def are_gone() -> bool:
-        return not any([await system.get(*key) for key in keys])
-
-    await system.until(are_gone, within)
 
 
 def group(name: str) -> Object:

@@ -11,9 +11,9 @@ import asyncio
 import pytest
 
 from tests.behaviour.connectivity.test_peerings import peering
-from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import kinds
 from tests.support.databases import until_reason_message
+from tests.support.deletions import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support.manual_calls import kill_operator, restart_operator
 from tests.support.shop import resource_ids
 from tests.support.stacks import stack_of

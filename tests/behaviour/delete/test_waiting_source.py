@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from tests.behaviour.delete.test_deleted_together import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support import databases, kinds, shop
 from tests.support.databases import until_reason_message
+from tests.support.deletions import assert_nothing_is_deleted, delete, until_objects_are_gone
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 

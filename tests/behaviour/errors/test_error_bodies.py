@@ -9,12 +9,12 @@ from typing import Any
 
 import pytest
 
-from tests.behaviour.errors.test_every_refusal import NAME_ERROR, field_errors  # (field, message); a body of such pairs
 from tests.support import kinds
 from tests.support.backoff import assert_invalid_request_backoff
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.kinds import live_subject
+from tests.support.refusals import NAME_ERROR, field_errors  # (field, message); a body of such pairs
 from tests.support.reports import parse_log
 from tests.support.stubbed_cloud import ObjectPerResponse, StubbedCloud
 from tests.support.system import System, running_system

@@ -7,15 +7,15 @@ from collections import Counter
 
 import pytest
 
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # a valid patch of the spec, by kind
-from tests.behaviour.errors.test_every_refusal import NAME_ERROR, field_errors
-from tests.behaviour.status.test_while_waiting import SubjectRecorder
 from tests.support import kinds
 from tests.support.backoff import times_of
 from tests.support.checks import condition
 from tests.support.console import last_call_number
+from tests.support.edits import SPEC_EDITS  # a valid patch of the spec, by kind
 from tests.support.kinds import delete_subject, has_ready_reason, is_subject_gone, live_subject
 from tests.support.manual_calls import restart_operator
+from tests.support.refusals import NAME_ERROR, field_errors
+from tests.support.status_samples import SubjectRecorder
 from tests.support.system import SERVER_KINDS, System, running_system
 from tests.support.types import Object
 

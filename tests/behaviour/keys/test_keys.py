@@ -8,19 +8,19 @@ import re
 import pytest
 
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC
-from tests.behaviour.commands.test_probe import ProbedCloud
-from tests.behaviour.databases.test_connection import WITH_SECRET, secret_url, secret_values, until_secret_value
 from tests.support import kinds
 from tests.support.adoption import allow_adoption, with_resource_id
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import assert_no_rejected_writes
+from tests.support.cloud_plans import exit_codes, plan_report
+from tests.support.connection_secrets import WITH_SECRET, secret_url, secret_values, until_secret_value
 from tests.support.databases import create_in_console, until_reason_message
 from tests.support.empty_tenant import EMPTY_TENANT_FAULTS
 from tests.support.importing import run_import
 from tests.support.kinds import delete_subject
+from tests.support.probing import ProbedCloud
 from tests.support.system import running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 pytestmark = pytest.mark.kinds("KMSKey", "KMIP")
 

@@ -7,10 +7,10 @@ import pytest
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
+from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.databases import create_in_console, until_reason_message
 from tests.support.manifests import ref
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 REGISTRY = "ContainerRegistry"
 pytestmark = pytest.mark.kinds(REGISTRY)

@@ -11,13 +11,13 @@ import pytest
 
 from hooks.fakes.metacontroller.api import Resource
 from hooks.manifests.controllers import WEBHOOK_TIMEOUT
-from tests.behaviour.errors.test_every_refusal import RESPONSES  # error responses of the cloud, by name
 from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.backoff import assert_invalid_request_backoff
 from tests.support.checks import assert_no_duplicates, condition
 from tests.support.console import last_call_number
 from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.manual_calls import kill_operator, restart_operator
+from tests.support.refusals import RESPONSES  # error responses of the cloud, by name
 from tests.support.reports import parse_log
 from tests.support.stubbed_cloud import ObjectPerResponse
 from tests.support.system import System, running_system

@@ -17,6 +17,7 @@ from hooks.aruba.model.copy_record import namespace_digest
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.cloud_commands import run_command
+from tests.support.cloud_plans import plan_report
 from tests.support.databases import allow_any_adoption
 from tests.support.faults import forbid, inject, matching, pass_through, respond_with_status
 from tests.support.manifests import cloud_object
@@ -35,7 +36,6 @@ from tests.support.schedules import (
 )
 from tests.support.second_cluster import apply_saved_objects, restore_status
 from tests.support.system import HOOKS, KUBE, running_system
-from tests.unit.cli.test_plan_report import plan_report
 
 pytestmark = pytest.mark.kinds(*KINDS)  # VolumeRestore and Snapshot, which bring BackupSchedule with them
 REFUSE_BACKUPS = {"match": {"method": "POST", "path": "/backups$"}, "then": {"status": 503}}

@@ -13,9 +13,9 @@ import pytest
 from hooks.cli.plan import components
 from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
 from tests.behaviour.rename.test_moved_from import PROJECT, VOLUME, running_with_volume
+from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.shop import SHOP_KINDS, apply_and_wait, database_server, network, renamed, with_references
 from tests.support.system import running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 

@@ -14,13 +14,13 @@ from hooks.aruba.model.annotations import REPLACED, SUSPEND
 from tests.support import kinds
 from tests.support.adoption import with_annotations
 from tests.support.checks import condition
+from tests.support.cloud_plans import plan_report
 from tests.support.faults import inject, matching
 from tests.support.kinds import subject_message
 from tests.support.resizing import NEW_FLAVOR, resize, running_server, stack
 from tests.support.shop import renamed
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import plan_report
 
 RULE, JOB = "SecurityRule", "ScheduledJob"
 EDITS: dict[str, Object] = {RULE: {"port": 443}, JOB: {"cron": "0 5 * * *"}}

@@ -7,7 +7,6 @@ from copy import deepcopy
 
 import pytest
 
-from tests.behaviour.status.test_while_waiting import kstatus, record_creation
 from tests.support import kinds
 from tests.support.argo import Health, health
 from tests.support.checks import condition
@@ -15,6 +14,7 @@ from tests.support.console import change_attachments, set_in_cloud
 from tests.support.edits import is_up_to_date, objects_for_edits
 from tests.support.history import History, recording
 from tests.support.kinds import is_subject_gone, live_subject, until_message
+from tests.support.status_samples import kstatus, record_creation
 from tests.support.system import CLOUD, System, running_system
 from tests.support.tenants import until_subject_has_reason
 from tests.support.types import Object

@@ -8,10 +8,10 @@ import pytest
 
 from hooks.common.clock import seeded_random
 from hooks.common.reconcile.reply_cache import MAX_LAG
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # a valid change of the spec, by kind
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
+from tests.support.edits import SPEC_EDITS  # a valid change of the spec, by kind
 from tests.support.manual_calls import MANUAL_HOOKS, HookCaller, HookResponse, manual_calls
 from tests.support.time import EPOCH
 from tests.support.types import Object

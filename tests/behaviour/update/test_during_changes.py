@@ -13,7 +13,6 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.annotations import owner_tag
-from tests.behaviour.create.test_concurrent_calls import SPEC_EDITS  # a valid change of the spec, by kind
 from tests.support import kinds
 from tests.support.backoff import assert_invalid_request_backoff, times_of
 from tests.support.checks import condition
@@ -21,6 +20,7 @@ from tests.support.console import last_call_number
 from tests.support.edits import (
     ACTION_BY_REFERENCE_FIELD,
     EDITABLE_FIELDS,
+    SPEC_EDITS,  # a valid change of the spec, by kind
     as_cloud_value,
     cloud_value,
     create_for_edits,

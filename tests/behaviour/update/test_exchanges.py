@@ -11,6 +11,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.checks import condition
+from tests.support.cloud_plans import plan_report
 from tests.support.console import last_call_number
 from tests.support.faults import inject, matching
 from tests.support.manifests import name_of, ref
@@ -19,7 +20,6 @@ from tests.support.shop import renamed
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import plan_report
 
 Layout = Mapping[str, str]
 """Maps servers to attachments: `{"a": "b"}` gives server-a address-b and data-b, and `{"a": ""}` gives it neither."""

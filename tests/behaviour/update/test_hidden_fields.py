@@ -7,11 +7,11 @@ import asyncio
 import pytest
 
 from tests.support import kinds
+from tests.support.cloud_plans import plan_report
 from tests.support.databases import until_reason_message
 from tests.support.edits import is_up_to_date
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
-from tests.unit.cli.test_plan_report import plan_report
 
 RULE = "SecurityRule", kinds.name("SecurityRule")  # kind and name
 

@@ -19,12 +19,12 @@ from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_annotations, with_resource_id
 from tests.support.backoff import times_of
+from tests.support.cloud_plans import plan_report
 from tests.support.console import last_call_number
 from tests.support.edits import create_for_edits, edit, is_up_to_date, prepare_for_edits, try_patch
 from tests.support.kinds import delete_subject, until_message
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
-from tests.unit.cli.test_plan_report import plan_report
 
 pytestmark = pytest.mark.kinds("KaaS")
 

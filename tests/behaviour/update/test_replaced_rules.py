@@ -13,6 +13,7 @@ import pytest
 from hooks.aruba.model.annotations import DELETE_POLICY, REPLACED, RESOURCE_ID
 from tests.support import kinds
 from tests.support.checks import condition
+from tests.support.cloud_plans import plan_report
 from tests.support.faults import inject, matching
 from tests.support.kinds import delete_subject
 from tests.support.manifests import ref
@@ -20,7 +21,6 @@ from tests.support.shop import renamed
 from tests.support.stacks import stack_of
 from tests.support.system import CLOUD, HOOKS, KUBE, System, running_system
 from tests.support.types import MERGE_PATCH_HEADERS, Object
-from tests.unit.cli.test_plan_report import plan_report
 
 RULE = ("SecurityRule", "egress-shop")  # kind and name of the subject
 RULE_CREATES = {"method": "POST", "path": "securityRules"}  # the `match` of a fault rule, like the next two

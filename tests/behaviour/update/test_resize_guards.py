@@ -14,11 +14,12 @@ from collections.abc import Awaitable, Callable
 import pytest
 
 from hooks.aruba.model.marks import USER_DATA
-from tests.behaviour.go_operator.test_takeover import ACTIVE, apply_go_object, start_webhooks
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, with_resource_id
 from tests.support.cloud_commands import run_command
+from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.console import change_attachments, stored_resource
+from tests.support.go_objects import ACTIVE, apply_go_object, start_webhooks
 from tests.support.manifests import cloud_object, ref
 from tests.support.resizing import (
     NEW_FLAVOR,
@@ -35,7 +36,6 @@ from tests.support.resizing import (
 from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
 from tests.support.shop import renamed, until_all_ready
 from tests.support.system import HOOKS, System, running_system
-from tests.unit.cli.test_plan_report import exit_codes, plan_report
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "20s"}  # how often the operator reads the cloud
 Prepare = Callable[[System], Awaitable[object]]

@@ -18,10 +18,10 @@ from hooks.common.telemetry.log import create_logger
 from hooks.common.telemetry.metrics import Metrics
 from hooks.fakes.lean_client import LeanClient
 from tests.support import kinds
+from tests.support.cloud_plans import plan_report
 from tests.support.faults import FaultyKubernetes, forbid
 from tests.support.kinds import delete_subject
 from tests.support.system import HOOKS, KUBE, System, running_system
-from tests.unit.cli.test_plan_report import plan_report
 
 OPTIONAL_PLURALS = [kind.names.plural for kind in discover() if kind.group]  # a kind group, not an API group
 

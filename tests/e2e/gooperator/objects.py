@@ -6,10 +6,10 @@ import json
 from copy import deepcopy
 from typing import NamedTuple
 
-from tests.behaviour.go_operator.test_takeover import ACTIVE, CREATED_PHASES, GoState, go_operator_finalizer, go_status
 from tests.e2e.install_environment import InstallEnvironment
 from tests.support import kinds
 from tests.support.adoption import Key, kind_and_name
+from tests.support.go_objects import ACTIVE, CREATED_PHASES, GoState, go_operator_finalizer, go_status
 from tests.support.stacks import stack_of
 from tests.support.system import API, PLURALS
 from tests.support.types import Object

@@ -17,7 +17,7 @@ from tests.manifests.chart.rendering import (
     render,
     render_error,
 )
-from tests.manifests.chart.test_render import schema_errors
+from tests.manifests.schemas import schema_errors
 from tools.charts import NAMESPACE
 
 POD_SPEC_VALUES = {

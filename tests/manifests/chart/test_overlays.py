@@ -13,8 +13,8 @@ import yaml
 
 from hooks.cli import generate
 from tests.manifests.chart.rendering import HOOKS_NAME, of_kind, only, pod_spec, render
-from tests.manifests.chart.test_render import CLUSTER_WIDE, KINDS_WITHOUT_SCHEMA, schema_errors
 from tests.manifests.commands import kustomize
+from tests.manifests.schemas import CLUSTER_WIDE, KINDS_WITHOUT_SCHEMA, schema_errors
 from tests.support.pages import steps
 from tests.support.types import Object
 from tools import overlays

@@ -28,8 +28,8 @@ from tests.manifests.chart.rendering import (
     pod_spec,
     render,
 )
-from tests.manifests.chart.test_render import KINDS_WITHOUT_SCHEMA, schema_errors
 from tests.manifests.chart.test_restricted import pod_security_violations
+from tests.manifests.schemas import KINDS_WITHOUT_SCHEMA, schema_errors
 from tests.support.pages import steps
 from tools.charts import COMPONENT_RELEASE, REPO_ROOT, render_chart
 

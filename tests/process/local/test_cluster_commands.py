@@ -11,8 +11,8 @@ import pytest
 from hooks.__main__ import main
 from hooks.cli.completion.candidates import NameQuery, look_up
 from hooks.cli.completion.lookup import find_names
+from tests.process.local.manifests import METACONTROLLER_CRDS, PROJECT, VPC
 from tests.process.local.process import LocalModeProcess, running_local_mode
-from tests.process.local.test_local_command import METACONTROLLER_CRDS, PROJECT, VPC
 from tests.support import kinds
 
 VPC_WITH_FINALIZER = VPC.replace(

@@ -8,26 +8,12 @@ from textwrap import indent
 
 import pytest
 
+from tests.process.local.manifests import METACONTROLLER_CRDS, PROJECT, VPC
 from tests.process.local.process import LocalModeProcess
 from tests.support import kinds
-from tests.support.pages import REPO_ROOT
 from tests.support.waiting import until_blocking
 
-PROJECT = """
-apiVersion: arubacloud.com/v1alpha1
-kind: Project
-metadata: {name: shop, namespace: default}
-spec: {tenant: t-100}
-"""
-VPC = """
-apiVersion: arubacloud.com/v1alpha1
-kind: VPC
-metadata: {name: net-a, namespace: default}
-spec: {tenant: t-100, region: ITBG-Bergamo, projectReference: {name: shop, namespace: default}}
-"""
 LIST_PREFIX = "apiVersion: v1\nkind: List\nitems:\n-"
-
-METACONTROLLER_CRDS = (REPO_ROOT / "helm/aruba-cloud-operator/charts/metacontroller/crds/kinds.yaml").read_text()
 
 
 def test_local_mode_reports_its_urls_its_kubeconfig_and_its_pid(local: LocalModeProcess) -> None:

@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 import trustme
 
+from tests.process.local.manifests import PROJECT  # the manifest of the Project `shop`
 from tests.process.local.real_metacontroller import NEEDS_METACONTROLLER, real_metacontroller
-from tests.process.local.test_local_command import PROJECT  # the manifest of the Project `shop`
 from tests.process.serve.certificates import write_certificate
 
 TOKEN = "token-of-metacontroller-1"

@@ -13,7 +13,7 @@ import yaml
 from hooks.component.model.names import DELETE_POLICY, RECONCILE_AT, ROLLBACK
 from tests.support.component.app import AppUser
 from tests.support.component.running import ComponentSystem, running_components
-from tests.support.component.user import blueprint, component
+from tests.support.component.user import User, blueprint, component
 from tests.support.faults import KUBE_FOR_HOOKS
 from tests.support.system import System, running_system
 
@@ -164,3 +164,9 @@ async def running_both_operators(**options: Any) -> AsyncIterator[PlatformTeam]:
         running_system(kubernetes=cluster.api, environ=environ, **{"kinds": KINDS, **options}) as system,
     ):
         yield PlatformTeam(cluster.user(), system, cluster)
+
+
+@asynccontextmanager
+async def both_operators() -> AsyncIterator[tuple[User, System]]:
+    async with running_components() as cluster, running_system(kubernetes=cluster.api) as system:
+        yield cluster.user(), system

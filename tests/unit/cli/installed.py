@@ -11,7 +11,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import operator_names
 from hooks.cli.doctor.aruba import check_operator
-from hooks.cli.doctor.finding import Finding
+from hooks.cli.doctor.finding import Finding, Level
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
 from hooks.manifests import composite_controllers
@@ -143,3 +143,12 @@ def custom_object(object_kind: str, name: str, finalizers: tuple[str, ...] = (),
     listed = [{"type": kind, **fields} for kind, fields in conditions.items()]
     metadata = {"name": name, "namespace": "default", "finalizers": list(finalizers)}
     return {"kind": object_kind, "metadata": metadata, "status": {"conditions": listed}}
+
+
+def problems(findings: list[Finding]) -> list[Finding]:
+    return [finding for finding in findings if finding.level is not Level.OK]
+
+
+async def only_problem(installation: InstalledCluster) -> Finding:
+    (found,) = problems(await installation.run_doctor())
+    return found

@@ -18,21 +18,12 @@ from tests.support import kinds
 from tests.support.time import LoopClock
 from tests.support.types import Object
 from tests.unit.cli import installed  # the API paths and objects of a complete installation
-from tests.unit.cli.installed import InstalledCluster, api_error
+from tests.unit.cli.installed import InstalledCluster, api_error, only_problem, problems
 
 VPC_CRD = f"{installed.CRDS}/vpcs.arubacloud.com"
 METACONTROLLER_CRD = f"{installed.CRDS}/compositecontrollers.metacontroller.k8s.io"
 
 KIND_COUNT = len(kinds.CORE_KINDS)
-
-
-def problems(findings: list[Finding]) -> list[Finding]:
-    return [finding for finding in findings if finding.level is not Level.OK]
-
-
-async def only_problem(installation: InstalledCluster) -> Finding:
-    (found,) = problems(await installation.run_doctor())
-    return found
 
 
 @pytest.fixture

@@ -4,8 +4,16 @@ from __future__ import annotations
 
 from hooks.aruba.kinds import discover
 from hooks.cli.doctor.kind_groups import SECRET_ACCESS_OBJECTS  # a ClusterRole, an admission policy and its binding
-from tests.unit.cli.installed import ARUBA_API, CRDS, DEPLOYMENTS, InstalledCluster, custom_object, hooks_deployment
-from tests.unit.cli.test_doctor import only_problem, problems
+from tests.unit.cli.installed import (
+    ARUBA_API,
+    CRDS,
+    DEPLOYMENTS,
+    InstalledCluster,
+    custom_object,
+    hooks_deployment,
+    only_problem,
+    problems,
+)
 
 
 def installation_with(controllers: str, setting: str) -> InstalledCluster:

@@ -10,8 +10,10 @@ from hooks.cli.shared.operators import ARUBA
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from tests.unit.cli import installed  # objects and API paths of an installed operator
-from tests.unit.cli.installed import InstalledCluster  # a Kubernetes API with scripted responses
-from tests.unit.cli.test_doctor import problems  # the findings whose level is not OK
+from tests.unit.cli.installed import (
+    InstalledCluster,  # a Kubernetes API with scripted responses
+    problems,  # the findings whose level is not OK
+)
 
 WORKERS = ("--workers=20",)
 

@@ -20,8 +20,7 @@ from tests.support.component.user import config_map
 from tests.support.pages import REPO_ROOT
 from tests.support.releases import extract_release
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error
-from tests.unit.cli.test_doctor import only_problem
+from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error, only_problem
 
 
 async def test_a_plural_that_another_api_group_also_has_is_reported() -> None:

@@ -12,15 +12,12 @@ import yaml
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects  # the in-memory objects on which a plan runs the engine
 from hooks.aruba.planning.values import created_values  # the fields that a plan shows for a new resource
-from hooks.aruba.settings import Settings
 from hooks.cli.plan.admission import check_admission  # dry runs at the API server; returns notes and refusals
-from hooks.cli.plan.cloud import plan_aruba
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, exit_code
-from hooks.cli.shared.cloud import RetryingCloud
+from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncClient
-from hooks.common.parsing.documents import read_objects
+from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.system import running_system
 from tests.support.time import LoopClock
 
@@ -35,20 +32,6 @@ def demo_stack():
 def project(tenant="ARU-1", **metadata):
     head = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project"}
     return {**head, "metadata": {"name": "shop", **metadata}, "spec": {"tenant": tenant}}
-
-
-async def plan_report(system, *items, delete=False, prune=None, namespace="default", **environ):
-    settings = Settings.load({}, {}, system.environ | environ).settings
-    manifests = read_objects({"a.yaml": json.dumps({"kind": "List", "items": items})})
-    async with RetryingCloud(settings, AsyncClient(transport=system.net), system.clock, "", lambda text: None) as cloud:
-        return await plan_aruba(
-            manifests, ApiClient(system.kube, system.clock, namespace), cloud, settings, delete=delete, prune=prune
-        )
-
-
-def exit_codes(report):
-    """Returns the exit code without and with --detailed-exitcode: 1 for a failure, and with it 2 for changes."""
-    return exit_code([report], detailed=False), exit_code([report], detailed=True)
 
 
 async def test_plans_for_the_creation_change_and_deletion_of_a_stack():

@@ -15,7 +15,7 @@ from hooks.cli.shared.operators import ARUBA, INSTALL_LABELS  # labels of a rele
 from hooks.cli.shared.setup import OperatorSetup, find_setup  # how an operator was installed
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
-from tests.unit.cli.test_doctor import only_problem, problems  # the problems among the findings of `doctor`
+from tests.unit.cli.installed import only_problem, problems  # the problems among the findings of `doctor`
 
 SECRETS = "/api/v1/namespaces/ops/secrets"
 RELEASE = {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}  # marks ownership
