@@ -1,0 +1,204 @@
+"""Cloud resources without an object stop a deletion that would destroy them, or that would fail halfway."""
+
+import pytest
+
+from hooks.aruba.engine.decide.objections import ObjectionEffect
+from hooks.aruba.engine.decide.step import Step
+from tests.unit.aruba.engine.deletions import (
+    ALLOWED,
+    CASCADING,
+    CLOUD_DOWN,
+    IN_USE,
+    INCOMPLETE,
+    NOT_FOUND,
+    ORPHANED,
+    TENANT_FORBIDDEN,
+    DeletionPass,
+    decision,
+    deleted,
+    namespace,
+    obj,
+    path,
+    refer,
+    row,
+    tag,
+    used_by,
+)
+
+BLOCK = ObjectionEffect.BLOCK
+INVENTORY = "/projects/project-id/resources"
+WAS_BLOCKED = {"DeletionBlocked": "DeletionBlocked"}
+OF_VOLUME = {"uri": f"{path('BlockStorage')}/blockstorage-id"}
+BACKUP = row("backup", {"sourceVolume": OF_VOLUME})
+SNAPSHOT = row("snapshot", {"volume": OF_VOLUME})
+
+# Data
+
+
+@pytest.mark.parametrize("listing", [[row("orders")], CLOUD_DOWN, INCOMPLETE])
+async def test_only_the_own_delete_policy_of_a_server_deletes_databases_without_an_object(listing):
+    cloud = {path("DBaaSDatabase"): listing}
+    policy = {"delete-policy": "delete"}
+    assert await decision(deleted("Project", policy), obj("DBaaS"), namespace("default", policy), cloud=cloud) is BLOCK
+    assert await decision(deleted("Project", ALLOWED), obj("DBaaS", ALLOWED), cloud=cloud) is BLOCK
+    assert await decision(deleted("Project", origin="Adopted"), obj("DBaaS"), cloud=cloud) is BLOCK
+    assert await decision(deleted("Project"), obj("DBaaS", policy), cloud=cloud) is Step.DELETE_CHILDREN
+
+
+@pytest.mark.parametrize("state", ["Active", "Deleting"])
+async def test_no_annotation_deletes_a_key_without_an_object(state):
+    kms = deleted("KMS", ALLOWED | {"delete-policy": "delete"})
+    assert await decision(kms, obj("KMSKey"), cloud={path("KMSKey"): [row("stray", state=state)]}) is BLOCK
+
+
+async def test_a_404_means_no_contents_only_for_a_descendant():
+    cloud = {path("DBaaSDatabase"): NOT_FOUND}
+    assert await decision(deleted("DBaaS"), obj("DBaaSUser"), cloud=cloud) is BLOCK
+    assert await decision(deleted("Project"), obj("DBaaS"), cloud=cloud) is Step.DELETE_CHILDREN
+
+
+@pytest.mark.parametrize(("recorded_id", "expected"), [("", Step.DELETE_CHILDREN), ("orders~0123456789ab", BLOCK)])
+async def test_a_database_of_the_requested_name_is_managed_unless_another_id_is_recorded(recorded_id, expected):
+    database = obj("DBaaSDatabase", {"requested": "orders dbaasdatabase-uid"}, resourceID=recorded_id)
+    cloud = {path("DBaaSDatabase"): [row("orders")], path("DBaaSUser"): [row("stray")]}
+    assert await decision(deleted("DBaaS"), database, cloud=cloud) is expected
+
+
+# Other contents
+
+
+@pytest.mark.parametrize(
+    ("found", "expected"),
+    [
+        (row("stray"), BLOCK),
+        (row("subnet", id="another-id", tags=[tag("another")]), BLOCK),
+        (row("mirror", private={"originalRequest": False, "reversedVpcPeeringId": "another-id"}), BLOCK),
+        (row("mirror", private={"originalRequest": False, "reversedVpcPeeringId": "subnet-id"}), Step.DELETE_CHILDREN),
+        (row("SUBNET"), Step.DELETE_CHILDREN),
+        (row("tagged", tags=[tag("subnet")]), Step.DELETE_CHILDREN),
+        (row("stray", state="Deleting"), Step.DELETE_CHILDREN),
+        (row("stray", state="Deleted"), Step.DELETE_CHILDREN),
+        (row("preset", private={"unremovable": True}), Step.DELETE_CHILDREN),
+    ],
+)
+async def test_no_child_is_deleted_while_a_resource_would_remain_inside(found, expected):
+    cloud = {path("Subnet"): [found]}
+    subnet = obj("Subnet", {"requested": "subnet subnet-uid"})
+    assert await decision(deleted("VPC"), subnet, cloud=cloud) is expected
+    assert await decision(deleted("VPC", ALLOWED), subnet, cloud=cloud) is Step.DELETE_CHILDREN
+    assert await decision(deleted("VPC", origin="Adopted"), subnet, cloud=cloud) is Step.DELETE_CHILDREN
+
+
+async def test_a_failed_listing_blocks_if_data_is_at_stake_or_the_deletion_was_blocked():
+    cloud = {path("Subnet"): CLOUD_DOWN}
+    assert await decision(deleted("Project"), obj("VPC"), obj("BlockStorage"), cloud=cloud) is BLOCK
+    assert await decision(deleted("Project", conditions=WAS_BLOCKED), obj("VPC"), cloud=cloud) is BLOCK
+    assert await decision(deleted("Project"), obj("VPC"), cloud=cloud) is Step.DELETE_CHILDREN
+
+
+@pytest.mark.parametrize(
+    "cloud",
+    [
+        {INVENTORY: [row("stray", uri=f"{path('ElasticIP')}/stray-id")]},
+        {INVENTORY: CLOUD_DOWN, path("ElasticIP"): [row("stray")]},
+        {path("Snapshot"): [SNAPSHOT]},
+    ],
+)
+async def test_the_contents_of_a_project_are_found_with_or_without_its_inventory(cloud):
+    assert await decision(deleted("Project"), obj("BlockStorage"), obj("KaaS"), cloud=cloud) is BLOCK
+    assert await decision(deleted("Project", ALLOWED), obj("BlockStorage"), cloud=cloud) is Step.DELETE_CHILDREN
+
+
+@pytest.mark.parametrize(("failure", "expected"), [(CLOUD_DOWN, BLOCK), (NOT_FOUND, Step.DELETE_CHILDREN)])
+async def test_a_temporary_failure_of_the_inventory_does_not_end_a_block(failure, expected):
+    project = deleted("Project", conditions=WAS_BLOCKED)
+    assert await decision(project, obj("VPC"), cloud={INVENTORY: failure}) is expected
+
+
+@pytest.mark.parametrize(("cluster", "expected"), [("kaas", Step.DELETE_CHILDREN), ("foreign", BLOCK)])
+async def test_only_the_parts_of_a_managed_cluster_count_as_managed(cluster, expected):
+    parts = {"nodecidr": {"uri": f"{path('Subnet')}/nodes-id"}}
+    cloud = {path("KaaS"): [row(cluster, parts)], path("Subnet"): [row("nodes")]}
+    assert await decision(deleted("Project"), obj("VPC"), obj("KaaS"), cloud=cloud) is expected
+
+
+@pytest.mark.parametrize(
+    ("other", "expected"),
+    [
+        (deleted("Subnet", name="stray", conditions=IN_USE), Step.DELETE_CHILDREN),
+        (deleted("Subnet", name="stray", conditions=IN_USE, namespace="away"), BLOCK),
+        (deleted("Subnet", name="stray"), BLOCK),
+        (obj("Subnet", name="stray", conditions=IN_USE), BLOCK),
+    ],
+)
+async def test_a_resource_with_a_broken_reference_blocks_unless_its_deletion_waits_only_for_users(other, expected):
+    refer(other, "vpcReference", "misspelt")
+    assert await decision(deleted("VPC"), obj("Subnet"), other, cloud={path("Subnet"): [row("stray")]}) is expected
+
+
+@pytest.mark.parametrize(
+    "cloud",
+    [
+        {f"{path('VPC')}/vpc-id": row("vpc", used_by("CloudServer", "stray"))},
+        {f"{path('VPC')}/vpc-id": CLOUD_DOWN},
+        {path("Subnet"): [row("subnet", used_by("CloudServer", "stray"))]},
+    ],
+)
+async def test_no_child_is_deleted_while_a_resource_without_an_object_may_use_the_tree(cloud):
+    assert await decision(deleted("VPC", conditions=WAS_BLOCKED), obj("Subnet"), cloud=cloud) is BLOCK
+
+
+async def test_the_contents_and_the_copies_come_from_recent_listings():
+    deletion = DeletionPass(deleted("DBaaS"), obj("DBaaSUser"))
+    await deletion.assess()
+    assert deletion.cloud.max_ages[path("DBaaSDatabase")] <= 1
+    assert deletion.cloud.max_ages[path("DBaaSBackup")] <= 2
+
+
+async def test_the_cloud_is_not_read_with_a_forbidden_tenant():
+    for origin in ("Created", "Adopted"):
+        deletion = DeletionPass(deleted("Project", origin=origin), obj("DBaaS"), tenant_violations=TENANT_FORBIDDEN)
+        await deletion.assess()
+        assert deletion.cloud.max_ages == {}
+
+
+# Copies
+
+
+async def test_a_volume_with_a_backup_in_the_cloud_is_deleted_only_with_its_own_consent():
+    cloud = {path("Backup"): [BACKUP]}
+    project = deleted("Project", ALLOWED, conditions=CASCADING)
+    assert await decision(deleted("BlockStorage"), project, cloud=cloud) is BLOCK
+    assert await decision(deleted("BlockStorage", resourceID=""), cloud=cloud) is BLOCK
+    assert await decision(deleted("BlockStorage", ALLOWED), cloud=cloud) is Step.DELETE
+
+
+@pytest.mark.parametrize(
+    ("server", "expected"),
+    [
+        (deleted("DBaaS", ALLOWED, conditions=CASCADING), Step.DELETE),
+        (deleted("DBaaS", conditions=CASCADING), BLOCK),
+        (obj("DBaaS", ALLOWED), BLOCK),
+    ],
+)
+async def test_the_consent_of_a_deleted_server_covers_the_backups_of_its_databases(server, expected):
+    cloud = {path("DBaaSBackup"): [row("backup")]}
+    assert await decision(deleted("DBaaSDatabase"), server, cloud=cloud) is expected
+
+
+@pytest.mark.parametrize(
+    "cloud", [{path("Backup"): [BACKUP]}, {path("Snapshot"): [SNAPSHOT]}, {path("Backup"): CLOUD_DOWN}]
+)
+async def test_remaining_copies_are_found_before_children_or_other_copies_are_deleted(cloud):
+    assert await decision(deleted("Project", origin="Adopted"), obj("BlockStorage"), cloud=cloud) is BLOCK
+    assert await decision(deleted("BlockStorage"), deleted("Backup", name="another"), cloud=cloud) is BLOCK
+
+
+async def test_the_backups_of_a_server_are_found_before_its_children_are_deleted():
+    assert await decision(deleted("DBaaS"), obj("DBaaSUser"), cloud={path("DBaaSBackup"): [row("backup")]}) is BLOCK
+
+
+@pytest.mark.parametrize(("annotations", "expected"), [({}, Step.DELETE_CHILDREN), (ORPHANED, BLOCK)])
+async def test_a_copy_with_an_object_blocks_only_if_its_resource_is_kept(annotations, expected):
+    tree = (deleted("Project", origin="Adopted"), obj("BlockStorage"), obj("Backup", annotations))
+    assert await decision(*tree, cloud={path("Backup"): [BACKUP]}) is expected

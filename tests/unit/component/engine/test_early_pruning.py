@@ -1,0 +1,140 @@
+"""A dropped workload is deleted before its successor is ready only if it may be in the way, and nothing is lost."""
+
+from datetime import timedelta
+
+import pytest
+
+from hooks.common.times import format_time
+from hooks.component.engine.decide.early_pruning import with_early_pruning
+from hooks.component.engine.decide.steps import Plan, RelatedState
+from hooks.component.engine.observe.ownership import OwnedPvcs
+from hooks.component.model.status import Key
+from tests.unit.component.engine.deletions import (
+    CONFIRM_PRUNING,
+    CRD,
+    DELETES_PVCS,
+    EARLIER,
+    KEEP,
+    NOW,
+    OTHER,
+    PVC,
+    deleted_names,
+    inventory,
+    live,
+    policies,
+    record,
+    snapshot,
+)
+
+OLD = live("Deployment", "old")
+AUTOSCALER = live("HorizontalPodAutoscaler", "autoscaler")
+WEBHOOK = live("ValidatingWebhookConfiguration", "webhook")
+
+
+def successor(kind="Deployment", created=NOW, **fields):
+    return live(kind, "new", creationTimestamp=format_time(created), **fields)
+
+
+def successor_with_pod(**pod):
+    return successor(spec={"template": {"spec": pod}})
+
+
+BLOCKED = successor("StatefulSet")
+
+
+def pruned_early(*dropped, new=BLOCKED, readiness="InProgress", records=(), **fields):
+    items = inventory(dropped, changed=[record(new, since=None, status=readiness), *records])
+    fields.setdefault("policies", policies(current_rules=True))
+    plan = with_early_pruning(Plan(tuple(items.values())), snapshot(dropped, [new], **fields))
+    return set(deleted_names(plan))
+
+
+@pytest.mark.parametrize(
+    "new",
+    [
+        successor("DaemonSet"),
+        successor(spec={"strategy": {"type": "Recreate"}}),
+        successor(spec={"strategy": {"rollingUpdate": {"maxSurge": 0}}}),
+        successor(spec={"strategy": {"rollingUpdate": {"maxSurge": "0%"}}}),
+        successor(status={"conditions": [{"type": "ReplicaFailure", "status": "True"}]}),
+        successor_with_pod(hostNetwork=True),
+        successor_with_pod(containers=[{"ports": [{"hostPort": 80}]}]),
+        successor_with_pod(volumes=[{"persistentVolumeClaim": {"claimName": "data"}}]),
+    ],
+)
+def test_workloads_and_webhooks_make_room_for_a_successor_that_cannot_run_beside_them(new):
+    assert pruned_early(OLD, WEBHOOK, live("ConfigMap"), live("Job"), new=new) == {"old", "webhook"}
+
+
+def test_the_old_workload_keeps_serving_unless_its_successor_cannot_be_scheduled():
+    new = successor()
+    assert pruned_early(OLD, WEBHOOK, AUTOSCALER, new=new) == {"autoscaler"}
+    assert pruned_early(OLD, new=new, related=RelatedState(unschedulable={Key.of(new)})) == {"old"}
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        {"readiness": "Current"},
+        {"readiness": None},
+        {"new": successor("Job")},
+        {"new": successor("StatefulSet", namespace="away")},
+        {"new": successor("StatefulSet", created=EARLIER - timedelta(seconds=61))},
+    ],
+)
+def test_only_a_new_and_unready_workload_in_the_same_namespace_is_a_successor(case):
+    assert pruned_early(OLD, **case) == set()
+
+
+def test_a_dropped_workload_is_not_the_successor_of_another():
+    assert pruned_early(OLD, records=[record(BLOCKED, status="InProgress")]) == set()
+
+
+def test_a_webhook_is_kept_unless_a_workload_is_replaced():
+    assert pruned_early(WEBHOOK) == set()
+    assert pruned_early(WEBHOOK, live("Deployment", "old", KEEP)) == set()
+
+
+def test_a_rollback_also_makes_room_for_an_older_workload():
+    older = successor("StatefulSet", created=EARLIER - timedelta(days=1))
+    assert pruned_early(OLD, new=older, policies=policies(current_rules=True, rolls_back=True)) == {"old"}
+
+
+def test_an_operation_that_an_earlier_release_has_begun_prunes_nothing_early():
+    assert pruned_early(OLD, AUTOSCALER, policies=policies()) == set()
+
+
+@pytest.mark.parametrize(
+    "old",
+    [
+        live("Deployment", owner=OTHER),
+        live("Deployment", owner=None),
+        live("Deployment", "old", CONFIRM_PRUNING),
+        live("Deployment", deleting=True),
+        live("StatefulSet", spec=DELETES_PVCS),
+    ],
+    ids=["foreign", "unowned", "unconfirmed", "terminating", "with-data"],
+)
+def test_only_a_workload_that_may_be_deleted_without_loss_is_pruned_early(old):
+    assert pruned_early(old) == set()
+
+
+def test_a_workload_that_owns_a_pvc_is_not_pruned_early():
+    assert pruned_early(OLD, owned_pvcs={Key.of(OLD): OwnedPvcs((live(PVC),))}) == set()
+
+
+def test_early_pruning_respects_the_delete_order():
+    assert pruned_early(OLD, live("ConfigMap"), records=[record(OLD, deleteOrder=1)]) == set()
+
+
+@pytest.mark.parametrize(
+    ("other", "pruned"),
+    [
+        (live("Widget", finalizers=["x.io/cleanup"]), {"autoscaler"}),
+        (live(CRD), {"autoscaler"}),
+        (live("Widget"), {"autoscaler", "old"}),
+        (live("ConfigMap", finalizers=["x.io/cleanup"]), {"autoscaler", "old"}),
+    ],
+)
+def test_a_workload_is_kept_while_it_may_be_the_controller_of_a_dropped_object(other, pruned):
+    assert pruned_early(OLD, AUTOSCALER, other) == pruned
