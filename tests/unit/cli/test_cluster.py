@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import pytest
 from pytest_httpx2 import HTTPXMock
 
+from hooks.aruba.kinds import discover
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
@@ -11,6 +13,7 @@ from hooks.common.kube_types.results import KubeFailure
 from tests.support.manifests import vpc
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import InstalledCluster, api_error
+from tests.unit.cli.stored_cluster import NO_RESPONSE, StoredCluster
 
 
 async def test_missing_objects_are_none_and_other_errors_are_failures() -> None:
@@ -47,3 +50,30 @@ def test_dig_returns_none_for_a_missing_field_and_path_name_omits_a_missing_name
     assert dig(None, "x") is None
     assert path_name(item) == "a"
     assert path_name({"metadata": {"name": "a", "namespace": "n"}}) == "n/a"
+
+
+async def test_every_page_is_requested_with_the_selector_and_the_headers(httpx2_mock: HTTPXMock) -> None:
+    httpx2_mock.add_response(json={"items": [], "metadata": {"continue": "next"}})
+    httpx2_mock.add_response(json={"items": []})
+    async with AsyncClient(base_url="http://kube.test") as client:
+        await ApiClient(client, LoopClock()).list_items("/api/v1/secrets", "owner=shop", {"Accept": "metadata"})
+    sent = [
+        (request.url.params.get("labelSelector"), request.headers["Accept"]) for request in httpx2_mock.get_requests()
+    ]
+    assert sent == [("owner=shop", "metadata"), ("owner=shop", "metadata")]
+
+
+async def test_a_failure_on_a_later_page_does_not_give_a_partial_list(httpx2_mock: HTTPXMock) -> None:
+    httpx2_mock.add_response(json={"items": [vpc()], "metadata": {"continue": "next"}})
+    httpx2_mock.add_response(status_code=410)
+    async with AsyncClient(base_url="http://kube.test") as client:
+        assert isinstance(await ApiClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs"), KubeFailure)
+
+
+@pytest.mark.parametrize("code", [401, 403, 503, NO_RESPONSE])
+async def test_a_failed_request_does_not_mean_that_a_kind_is_not_served(code) -> None:
+    cluster = StoredCluster()
+    cluster.respond("/apis", code)
+    assert list(await cluster.api.served_kinds(discover())) == list(discover())
+    assert await cluster.api.serves_schedules()
+    assert isinstance(await cluster.api.post("/apis/reviews", {}), KubeFailure)

@@ -1,0 +1,301 @@
+"""What `remove` refuses to delete. No operator runs, so a Component without a finalizer is gone at once."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from hooks.cli import remove
+from hooks.cli.shared.deployed import MANAGED_LABEL
+from hooks.cli.shared.object_client import CommandError
+from hooks.component.model.names import DELETE_POLICY
+from hooks.component.sources.secret_files import SECRET_TYPE
+from tests.unit.cli.stored_cluster import CRD, DELETING, PVC, StoredCluster, owned_by, record
+
+REMOVE = "component remove app --timeout 1s"
+DEPLOYED = {"labels": {MANAGED_LABEL: "true"}}
+SOURCE_FIELDS = {"Blueprint": "blueprint", "GitRepository": "fluxGitRepository"}
+FILES = "blueprint-files-app"
+
+
+def deployed(source="Blueprint", inventory=()):
+    """Returns a cluster with the Component app, its source from `deploy`, and the objects of its inventory."""
+    cluster = StoredCluster()
+    cluster.add(source, "app", DEPLOYED)
+    spec = {"sourceRef": {SOURCE_FIELDS[source]: {"name": "app"}}}
+    cluster.add("Component", "app", spec=spec, status={"inventory": list(inventory)})
+    for entry in inventory:
+        cluster.add(entry["kind"], entry["name"], owned_by("app"), spec={})
+    return cluster
+
+
+def add_secret_files(cluster, secret_type=SECRET_TYPE, digest="digest"):
+    cluster.edit("Blueprint", "app", spec={"secretFilesDigest": digest})
+    cluster.add("Secret", FILES, type=secret_type)
+
+
+async def assert_refused(cluster, text):
+    with pytest.raises(CommandError, match=text):
+        await cluster.run(REMOVE)
+    assert cluster.writes == []
+
+
+async def test_the_component_is_deleted_first_and_its_source_last():
+    cluster = deployed()
+    add_secret_files(cluster)
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.writes == ["DELETE Component/app", f"DELETE Secret/{FILES}", "DELETE Blueprint/app"]
+
+
+async def test_a_dry_run_deletes_nothing():
+    cluster = deployed()
+    assert await cluster.run(f"{REMOVE} --dry-run --delete-data") == 0
+    assert cluster.writes == []
+
+
+async def test_a_second_run_deletes_the_source_of_a_component_that_is_gone():
+    cluster = deployed()
+    cluster.drop("Component", "app")
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.writes == ["DELETE Blueprint/app"]
+
+
+@pytest.mark.parametrize("name", ["vpc/app", "app other", "component/"])
+async def test_only_the_name_of_one_component_is_accepted(name):
+    with pytest.raises(CommandError, match="is not a Component name"):
+        await deployed().run(f"component remove {name}")
+
+
+@pytest.mark.parametrize("kind", ["Kustomization", "HelmChart"])
+@pytest.mark.parametrize(
+    ("namespace", "reference", "is_kept"),
+    [
+        pytest.param("default", {}, True, id="same Namespace"),
+        pytest.param("other", {"namespace": "default"}, True, id="from another Namespace"),
+        pytest.param("other", {}, False, id="within another Namespace"),
+        pytest.param("default", {"namespace": "other"}, False, id="to another Namespace"),
+        pytest.param("default", {"name": "other"}, False, id="another name"),
+        pytest.param("default", {"kind": "Bucket"}, False, id="another kind"),
+    ],
+)
+async def test_a_git_repository_is_kept_if_flux_reads_it(kind, namespace, reference, is_kept):
+    cluster = deployed("GitRepository")
+    spec = {"sourceRef": {"kind": "GitRepository", "name": "app", **reference}}
+    cluster.add(kind, "reader", {"namespace": namespace}, spec=spec)
+    assert await cluster.run(REMOVE) == 0
+    assert bool(cluster.get("GitRepository", "app")) == is_kept
+
+
+@pytest.mark.parametrize(
+    ("metadata", "source", "is_kept"),
+    [
+        ({"name": "other"}, {"blueprint": {"name": "app"}}, True),
+        ({"namespace": "other"}, {"blueprint": {"name": "app", "namespace": "default"}}, True),
+        ({"namespace": "other"}, {"blueprint": {"name": "app"}}, False),
+        ({"name": "other"}, {"fluxGitRepository": {"name": "app"}}, False),
+        ({"name": "other", **DELETING}, {"blueprint": {"name": "app"}}, False),
+    ],
+)
+async def test_a_blueprint_and_its_secret_are_kept_if_another_component_uses_them(metadata, source, is_kept):
+    cluster = deployed()
+    add_secret_files(cluster)
+    cluster.add("Component", "app", metadata, spec={"sourceRef": source})
+    assert await cluster.run(REMOVE) == 0
+    assert bool(cluster.get("Blueprint", "app")) == is_kept
+    assert bool(cluster.get("Secret", FILES)) == is_kept
+
+
+@pytest.mark.parametrize("code", [403, 503])
+@pytest.mark.parametrize("path", ["v1alpha1/components", "v1/kustomizations", "v1/helmcharts"])
+async def test_a_source_is_kept_if_its_users_cannot_be_listed_in_all_namespaces(path, code):
+    cluster = deployed("GitRepository")
+    cluster.respond(path, code)
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.writes == ["DELETE Component/app"]
+
+
+async def test_removing_a_blueprint_needs_no_permission_for_flux():
+    cluster = deployed()
+    cluster.respond("fluxcd", 403)
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.get("Blueprint", "app") is None
+
+
+@pytest.mark.parametrize(("secret_type", "digest"), [("Opaque", "digest"), (SECRET_TYPE, None)])
+async def test_a_secret_that_only_has_the_name_of_the_secret_files_is_kept(secret_type, digest):
+    cluster = deployed()
+    add_secret_files(cluster, secret_type, digest)
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.get("Secret", FILES)
+
+
+async def test_a_source_of_the_same_name_that_deploy_has_not_created_is_kept():
+    cluster = deployed()
+    cluster.add("GitRepository", "app")
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.get("GitRepository", "app")
+
+
+@pytest.mark.parametrize(
+    ("kind", "change"),
+    [
+        ("Blueprint", {"metadata": {"labels": None}}),
+        ("Component", {"spec": {"sourceRef": {"blueprint": {"name": "other"}}}}),
+        ("Component", {"spec": {"sourceRef": {"blueprint": {"namespace": "other"}}}}),
+    ],
+)
+async def test_a_component_that_deploy_has_not_created_is_refused(kind, change):
+    cluster = deployed()
+    cluster.edit(kind, "app", **change)
+    await assert_refused(cluster, "does not use a source that deploy has created")
+
+
+async def test_a_component_with_an_invalid_status_is_refused():
+    cluster = deployed()
+    cluster.edit("Component", "app", status={"inventory": [{"kind": PVC}]})
+    await assert_refused(cluster, "status cannot be read")
+
+
+@pytest.mark.parametrize(("namespace", "may_list_all"), [("other", True), ("default", False)])
+async def test_a_dependency_of_another_component_is_refused(namespace, may_list_all):
+    cluster = deployed()
+    spec = {"dependencies": [{"name": "app", "namespace": "default"}]}
+    cluster.add("Component", "web", {"namespace": namespace}, spec=spec)
+    if not may_list_all:
+        cluster.respond("v1alpha1/components", 403)
+    await assert_refused(cluster, "these Components depend on default/app")
+
+
+@pytest.mark.parametrize(
+    ("source", "path", "code"),
+    [
+        ("Blueprint", "/components/app", 503),
+        ("Blueprint", "/components$", 403),
+        ("Blueprint", "/gitrepositories/app", 503),
+        ("GitRepository", "/gitrepositories/app", 403),
+        ("GitRepository", "/blueprints/app", 403),
+    ],
+)
+async def test_nothing_is_deleted_after_a_failed_read(source, path, code):
+    cluster = deployed(source)
+    cluster.respond(f"GET .*{path}", code)
+    await assert_refused(cluster, "nothing was deleted: .*injected failure")
+
+
+async def test_data_is_deleted_only_with_consent():
+    cluster = deployed(inventory=[record("ConfigMap", "settings"), record(PVC, "data")])
+    await assert_refused(cluster, f"data would be lost with {PVC} default/data")
+    assert await cluster.run(f"{REMOVE} --delete-data") == 0
+
+
+@pytest.mark.parametrize("kind", [PVC, "StatefulSet", "BlockStorage"])
+@pytest.mark.parametrize(("path", "code"), [("/data$", 403), ("/data$", 503), ("/apis$", 503)])
+async def test_an_object_that_cannot_be_read_may_have_data(kind, path, code):
+    cluster = deployed(inventory=[record(kind, "data")])
+    cluster.respond(path, code)
+    await assert_refused(cluster, "data would be lost")
+
+
+async def test_an_object_whose_api_group_is_unavailable_may_have_data():
+    cluster = deployed(inventory=[record("StatefulSet", "data")])
+    cluster.unavailable_groups = {"apps", "batch"}
+    await assert_refused(cluster, "data would be lost")
+
+
+async def test_a_pvc_in_another_cluster_needs_consent_although_this_cluster_lacks_it():
+    cluster = deployed(inventory=[record(PVC, "data")])
+    cluster.drop(PVC, "data")
+    cluster.edit("Component", "app", spec={"kubeConfig": {"secretRef": {"name": "far"}}})
+    await assert_refused(cluster, "data would be lost")
+
+
+@pytest.mark.parametrize("can_list_pvcs", [True, False])
+async def test_an_object_that_may_own_a_pvc_needs_consent(can_list_pvcs):
+    cluster = deployed(inventory=[record("Kustomization", "db")])
+    owner = cluster.get("Kustomization", "db")
+    reference = {"apiVersion": owner["apiVersion"], "kind": "Kustomization", "name": "db"}
+    cluster.add(PVC, "data", {"ownerReferences": [reference | {"uid": owner["metadata"]["uid"]}]})
+    if not can_list_pvcs:
+        cluster.respond("/persistentvolumeclaims$", 503)
+    await assert_refused(cluster, "data would be lost")
+
+
+async def test_the_data_of_a_child_component_needs_consent():
+    cluster = deployed(inventory=[record("Component", "child")])
+    spec = {"sourceRef": {"blueprint": {"name": "child"}}}
+    cluster.edit("Component", "child", spec=spec, status={"inventory": [record(PVC, "data")]})
+    cluster.add(PVC, "data", owned_by("child"))
+    await assert_refused(cluster, "data would be lost")
+
+
+@pytest.mark.parametrize("entry", [record("ConfigMap", "a"), record(CRD, "a"), record(PVC, "a", deletePolicy="Orphan")])
+async def test_an_unreadable_object_needs_no_consent_if_its_record_rules_out_a_loss(entry):
+    cluster = deployed(inventory=[entry])
+    cluster.respond("/a$", 403)
+    assert await cluster.run(REMOVE) == 0
+
+
+async def test_an_unreadable_pvc_that_is_only_protected_from_pruning_needs_consent():
+    cluster = deployed(inventory=[record(PVC, "data", deletePolicy="OrphanOnApply")])
+    cluster.respond("/data$", 403)
+    await assert_refused(cluster, "data would be lost")
+
+
+@pytest.mark.parametrize(
+    "metadata", [owned_by("other"), owned_by("app", "not-default"), {"annotations": {DELETE_POLICY: "orphan"}}]
+)
+async def test_a_foreign_or_protected_pvc_is_listed_as_kept(metadata, capsys):
+    cluster = deployed(inventory=[record(PVC, "data"), record("ConfigMap", "settings")])
+    cluster.edit(PVC, "data", metadata=metadata)
+    assert await cluster.run(REMOVE) == 0
+    deleted, kept = capsys.readouterr().out.split("Will be kept")
+    assert "default/settings" in deleted
+    assert "default/data" in kept
+
+
+async def test_only_the_namespace_of_a_protected_object_needs_no_consent():
+    inventory = [record(PVC, "data", deletePolicy="Orphan"), record("Namespace", "default"), record("Namespace", "b")]
+    await assert_refused(deployed(inventory=inventory), r"data would be lost with Namespace b\. ")
+
+
+async def test_nothing_is_deleted_if_the_plan_for_the_cloud_fails(monkeypatch):
+    async def failing_plan(*_arguments):
+        return SimpleNamespace(succeeds=False)
+
+    monkeypatch.setattr(remove, "plan_writes", failing_plan)
+    monkeypatch.setattr(remove, "print_cloud_plan", lambda *_arguments: None)
+    await assert_refused(deployed(), "would not finish")
+
+
+async def test_a_running_deletion_is_not_requested_again_and_keeps_its_source():
+    cluster = deployed(inventory=[record(PVC, "data")])
+    cluster.edit("Component", "app", metadata=DELETING)
+    cluster.add("Component", "web", spec={"dependencies": [{"name": "app"}]})
+    await assert_refused(cluster, "is still being deleted")
+
+
+async def test_a_component_that_was_replaced_after_the_checks_is_not_deleted():
+    cluster = deployed()
+    cluster.before("DELETE", lambda: cluster.add("Component", "app"))
+    await assert_refused(cluster, "cannot delete Component")
+
+
+async def test_a_component_that_somebody_else_deletes_first_is_no_error():
+    cluster = deployed()
+    cluster.before("DELETE", lambda: cluster.drop("Component", "app"))
+    assert await cluster.run(REMOVE) == 0
+
+
+async def test_the_source_is_kept_if_the_component_is_created_again():
+    cluster = deployed()
+    cluster.before("DELETE", lambda: cluster.before("GET", lambda: cluster.add("Component", "app")))
+    with pytest.raises(CommandError, match="somebody has created it again"):
+        await cluster.run(REMOVE)
+    assert cluster.writes == ["DELETE Component/app"]
+
+
+async def test_the_source_is_kept_while_it_is_unknown_whether_the_component_is_gone():
+    cluster = deployed()
+    cluster.before("DELETE", lambda: cluster.respond("GET .*/components/app", 503))
+    with pytest.raises(CommandError, match="is still being deleted"):
+        await cluster.run(REMOVE)
+    assert cluster.writes == ["DELETE Component/app"]

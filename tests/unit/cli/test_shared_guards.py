@@ -1,0 +1,230 @@
+"""The commands change only the objects that were named, and never take a failed read for a missing object."""
+
+import pytest
+
+from hooks.aruba.model.annotations import RECONCILE_AT, SUSPEND
+from hooks.cli.shared.cached_reader import MAX_SINGLE_GETS, CachedReader
+from hooks.cli.shared.components import annotate_component, find_component
+from hooks.cli.shared.object_client import CommandError, is_reconciled
+from hooks.cli.shared.owned_objects import OwnedObjectReader
+from hooks.cli.shared.views import ObjectKey, parse_component
+from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.read.component import read_component
+from hooks.component.model import names
+from hooks.component.model.status import Key
+from tests.unit.cli.stored_cluster import DELETING, NO_RESPONSE, StoredCluster, new_object
+
+VPC = ObjectKey("VPC", "default", "net")
+JOB = Key("batch", "Job", "default", "migrate")
+
+
+@pytest.fixture
+def cluster():
+    """Has the Project shop, the VPC net and the Component app, both in the Namespace default and in another one."""
+    cluster = StoredCluster()
+    for namespace in ("default", "other"):
+        cluster.add("Project", "shop", {"namespace": namespace})
+        cluster.add("VPC", "net", {"namespace": namespace}, spec={"projectReference": {"name": "shop"}})
+        cluster.add("Component", "app", {"namespace": namespace})
+    cluster.respond("/v1alpha1$", 200, {"resources": []})  # both API groups are served
+    return cluster
+
+
+@pytest.mark.parametrize("code", [403, 503])
+@pytest.mark.parametrize(("plugin", "kind"), [("aruba", "VPC"), ("component", "Component")])
+async def test_suspend_all_fails_if_it_cannot_list_one_of_its_kinds(cluster, plugin, kind, code):
+    cluster.respond(f"/{kind.lower()}s$", code)
+    with pytest.raises(CommandError, match=f"cannot list the kind {kind}"):
+        await cluster.run(f"{plugin} suspend --all --no-wait")
+    assert cluster.writes == []
+
+
+@pytest.mark.parametrize(("plugin", "path"), [("aruba", "/components$"), ("component", "/vpcs$")])
+async def test_suspend_all_needs_no_permission_for_the_other_operator(cluster, plugin, path):
+    cluster.respond(path, 403)
+    assert await cluster.run(f"{plugin} suspend --all --no-wait") == 0
+
+
+@pytest.mark.parametrize(
+    ("line", "writes"),
+    [
+        ("aruba suspend --all", ["PATCH Project/shop", "PATCH VPC/net"]),
+        ("component suspend --all", ["PATCH Component/app"]),
+        ("aruba suspend net", ["PATCH VPC/net"]),
+    ],
+)
+async def test_suspend_changes_only_the_selected_objects_of_one_namespace(cluster, line, writes):
+    assert await cluster.run(f"{line} --no-wait") == 0
+    assert cluster.writes == writes
+
+
+async def test_suspend_all_fails_in_an_empty_namespace(cluster):
+    with pytest.raises(CommandError, match="there are no cloud objects"):
+        await cluster.run("aruba suspend --all -n empty")
+
+
+async def test_a_name_that_may_mean_several_objects_is_refused(cluster):
+    cluster.add("VPC", "shop")
+    with pytest.raises(CommandError, match="2 objects are named"):
+        await cluster.run("aruba suspend shop")
+    cluster.respond("/vpcs$", 403)
+    with pytest.raises(CommandError, match="cannot look up"):
+        await cluster.run("aruba suspend shop")
+    with pytest.raises(CommandError, match="2 Components are named"):
+        await find_component(cluster.api, ["app"], "")
+    assert cluster.writes == []
+
+
+async def test_suspend_fails_if_the_operator_does_not_confirm_it(cluster):
+    with pytest.raises(CommandError, match="did not confirm"):
+        await cluster.run("aruba suspend vpc/net")
+
+
+async def test_suspend_fails_for_a_component_whose_deletion_continues(cluster):
+    cluster.edit("Component", "app", metadata=DELETING)
+    with pytest.raises(CommandError, match="does not stop the deletion"):
+        await cluster.run("component suspend app")
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "field"),
+    [("VPC", "net", ("metadata", "annotations", SUSPEND)), ("Component", "app", ("spec", "suspend"))],
+)
+async def test_only_resume_ends_a_suspension(cluster, kind, name, field):
+    for command, is_suspended in (("suspend", True), ("reconcile", True), ("resume", False)):
+        await cluster.run(f"aruba {command} {kind}/{name} --no-wait")
+        assert bool(dig(cluster.get(kind, name), *field)) == is_suspended
+
+
+@pytest.mark.parametrize(
+    ("command", "failure", "requests_pass"),
+    [("resume", "timeout", False), ("resume", None, True), ("reconcile", "timeout", True), ("suspend", None, False)],
+)
+async def test_only_reconcile_repeats_an_upgrade_that_was_rolled_back(cluster, command, failure, requests_pass):
+    cluster.edit("Component", "app", status={"operation": {"rollback": {"failure": failure}}})
+    await cluster.run(f"component {command} app --no-wait")
+    annotations = cluster.get("Component", "app")["metadata"]["annotations"]
+    assert (names.RECONCILE_AT in annotations) == requests_pass
+
+
+@pytest.mark.parametrize("moment", ["GET", "PATCH"])
+async def test_a_patch_skips_an_object_that_was_replaced(cluster, moment):
+    vpc = await cluster.objects.get(VPC)
+    cluster.before(moment, lambda: cluster.add("VPC", "net"))
+    await cluster.objects.annotate(vpc, {RECONCILE_AT: "now"})
+    assert cluster.writes == []
+
+
+async def test_a_patch_skips_an_object_that_was_deleted(cluster):
+    vpc = await cluster.objects.get(VPC)
+    cluster.before("PATCH", lambda: cluster.drop("VPC", "net"))
+    await cluster.objects.annotate(vpc, {RECONCILE_AT: "now"})
+    assert cluster.writes == []
+
+
+async def test_a_patch_is_computed_again_after_a_concurrent_edit(cluster):
+    def add_finalizer(live):
+        return {"finalizers": [*live.raw["metadata"].get("finalizers", ()), "ours"]}
+
+    cluster.before("PATCH", lambda: cluster.edit("VPC", "net", metadata={"finalizers": ["theirs"]}))
+    await cluster.objects.patch_metadata(await cluster.objects.get(VPC), add_finalizer)
+    assert cluster.get("VPC", "net")["metadata"]["finalizers"] == ["theirs", "ours"]
+
+
+@pytest.mark.parametrize(
+    ("method", "code", "text"),
+    [
+        ("GET", NO_RESPONSE, "cannot read"),
+        ("PATCH", NO_RESPONSE, "cannot change"),
+        ("PATCH", 403, "cannot change"),
+        ("PATCH", 409, "keeps changing"),
+    ],
+)
+async def test_a_patch_that_does_not_succeed_ends_the_command(cluster, method, code, text):
+    vpc = await cluster.objects.get(VPC)
+    cluster.respond(method, code)
+    with pytest.raises(CommandError, match=text):
+        await cluster.objects.annotate(vpc, {RECONCILE_AT: "now"})
+
+
+async def test_a_component_that_was_replaced_is_not_annotated(cluster):
+    component = read_component(cluster.get("Component", "app"))
+    cluster.add("Component", "app")
+    with pytest.raises(CommandError, match="cannot annotate"):
+        await annotate_component(cluster.api, component, names.ROLLBACK, "1")
+
+
+@pytest.mark.parametrize(
+    ("path", "code", "text"), [("/vpcs$", NO_RESPONSE, "cannot list the kind VPC"), ("arubacloud", 404, "has no CRDs")]
+)
+async def test_the_list_of_cloud_objects_is_complete_or_fails(cluster, path, code, text):
+    cluster.respond(path, code)
+    with pytest.raises(CommandError, match=text):
+        await cluster.objects.list_cloud_objects("")
+
+
+@pytest.mark.parametrize("change", [{"cluster": "https://far.test"}, {"group": "example.org"}, {"kind": "Widget"}])
+def test_an_object_of_another_cluster_group_or_kind_is_not_taken_for_ours(cluster, change):
+    for key in (VPC, ObjectKey("Component", "default", "app", names.GROUP)):
+        assert cluster.objects.supports(key)
+        assert not cluster.objects.supports(key._replace(**change))
+
+
+@pytest.mark.parametrize(
+    ("change", "expected"),
+    [
+        ({}, True),
+        ({"lastHandledReconcileAt": "earlier"}, False),
+        ({"observedGeneration": 1}, False),
+        ({"state": "Processing"}, False),
+        ({"state": "Processing", "processingSince": "now"}, True),
+        (
+            {
+                "state": "Processing",
+                "processingSince": "now",
+                "conditions": [{"type": "Ready", "reason": "Restarting"}],
+            },
+            False,
+        ),
+    ],
+)
+def test_only_the_status_of_the_requested_pass_counts_as_reconciled(change, expected):
+    metadata = {"generation": 2, "annotations": {names.RECONCILE_AT: "now"}}
+    status = {"state": "Ready", "observedGeneration": 2, "lastHandledReconcileAt": "now", **change}
+    assert is_reconciled(parse_component(new_object("Component", "app", metadata, status=status))) == expected
+
+
+async def read_job_in_all_ways(cluster):
+    reader = OwnedObjectReader(cluster.api)
+    cached = await CachedReader(cluster.objects).get(ObjectKey(*JOB.object_name))
+    return [await reader.read_metadata(JOB, "v1"), await reader.read(JOB, "v1"), cached]
+
+
+@pytest.mark.parametrize(("path", "code"), [("/jobs", 403), ("/jobs", 503), ("/apis$", 503)])
+async def test_a_dependent_that_cannot_be_read_does_not_count_as_missing(cluster, path, code):
+    assert await read_job_in_all_ways(cluster) == [None, None, None]
+    cluster.respond(path, code)
+    assert [result.code for result in await read_job_in_all_ways(cluster)] == [code, code, code]
+    assert await OwnedObjectReader(cluster.api).list_kind(JOB[:2], "default") is None
+
+
+async def test_a_dependent_whose_api_group_is_unavailable_does_not_count_as_missing(cluster):
+    cluster.unavailable_groups = {"batch"}
+    for result in await read_job_in_all_ways(cluster):
+        assert isinstance(result, KubeFailure)
+
+
+@pytest.mark.parametrize("response", [(403, None), (200, {"items": []})], ids=["forbidden", "without the owner label"])
+async def test_a_dependent_that_is_not_listed_is_read_by_its_name(cluster, response):
+    job = cluster.add("Job", JOB.name)
+    cluster.respond("/jobs$", *response)
+    assert await read_job_in_all_ways(cluster) == [job, job, job]
+
+
+async def test_many_objects_are_still_found_if_their_list_fails(cluster):
+    cluster.respond("/vpcs$", 503)
+    reader = CachedReader(cluster.objects)
+    for number in range(MAX_SINGLE_GETS + 2):
+        vpc = cluster.add("VPC", f"net-{number}")
+        assert await reader.get(VPC._replace(name=f"net-{number}")) == vpc

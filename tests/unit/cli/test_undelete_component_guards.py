@@ -1,0 +1,369 @@
+"""`undelete` replaces a Component only while that is safe, and reports success only if nothing is lost."""
+
+import json
+import zlib
+from base64 import b64encode
+
+import pytest
+
+from hooks.cli.undelete.component_status import status_before_deletion
+from hooks.component.controllers.stores.helm_hooks import hooks_secret_name
+from hooks.component.engine.read.component import read_component
+from hooks.component.engine.read.digest import ONCE_DIGEST
+from hooks.component.model.names import HOOK_RUN, RESULT_FINALIZER, SAP_OPERATOR_NAME, UNDELETE
+from tests.unit.cli.stored_cluster import CREATED_AT, DELETED_AT, DELETING, PVC, owned_by, record
+from tests.unit.cli.undeleting import UndeleteCluster
+
+APP = "component/app"
+FAR = "https://far.test"
+HOOKS_SECRET = hooks_secret_name("old-app")
+BEFORE_REMOVAL = "PATCH .*/secrets/history"
+"""The first write after the Component is saved, and before it is removed."""
+CREATION = "POST .*/components"
+
+
+@pytest.fixture
+def cluster(monkeypatch, tmp_path):
+    """Has the deleted Component app, which owns a Secret with a revision and a Secret with its Helm hooks."""
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    cluster = UndeleteCluster()
+    operation = {"type": "Delete", "revision": 1, "storedHooks": "digest"}
+    history = [{"revision": 1, "secret": "history"}, {"revision": 2}]
+    cluster.add_deleted("Component", "app", status={"operation": operation, "history": history})
+    for name in ("history", HOOKS_SECRET):
+        cluster.add("Secret", name, {"ownerReferences": [{"uid": "old-app"}]}, data={"content": name})
+    return cluster
+
+
+def set_status(cluster, /, **status):
+    cluster.edit("Component", "app", status=status)
+
+
+def status_of(cluster):
+    return cluster.get("Component", "app")["status"]
+
+
+def deleted_record(kind, name, **fields):
+    """Returns the record of a dependent that the deletion of the Component has reached."""
+    return record(kind, name, since=DELETED_AT, phase="Deleting", **fields)
+
+
+def add_hook(cluster, kind="Job", **run):
+    hook = {"id": "run-1", "event": "pre-delete", "operation": 1, **run}
+    set_status(cluster, inventory=[record(kind, "hook", hook=hook)])
+    metadata = {"annotations": {HOOK_RUN: "run-1"}, "finalizers": ["example.org/other", RESULT_FINALIZER]}
+    cluster.add(kind, "hook", metadata)
+
+
+def create_by_tool(cluster, metadata=None, **status):
+    cluster.add("Component", "app", metadata, spec={"sourceRef": {"blueprint": {"name": "new"}}}, status=status)
+
+
+@pytest.mark.parametrize("interrupted_at", [BEFORE_REMOVAL, CREATION, "PATCH .*/status", "POST .*/secrets", "DELETE"])
+async def test_the_status_and_the_secrets_survive_an_interruption(cluster, interrupted_at):
+    await cluster.interrupt(APP, interrupted_at)
+    assert await cluster.undelete(APP) == 0
+    metadata = cluster.metadata("Component", "app")
+    assert metadata["annotations"] == {}
+    assert status_of(cluster)["keyFingerprint"] == "original"
+    assert cluster.metadata("Secret", "history")["ownerReferences"][0]["uid"] == metadata["uid"]
+    assert cluster.get("Secret", hooks_secret_name(metadata["uid"]))["data"] == {"content": HOOKS_SECRET}
+    assert cluster.get("Secret", HOOKS_SECRET) is None
+    assert cluster.saved_names() == []
+
+
+async def test_the_secrets_lose_their_owner_before_the_component_is_removed(cluster):
+    await cluster.interrupt(APP, CREATION)
+    assert cluster.writes[-1] == "PATCH Component/app"
+    for name in ("history", HOOKS_SECRET):
+        assert "ownerReferences" not in cluster.metadata("Secret", name)
+
+
+async def test_secrets_that_are_already_gone_are_no_obstacle(cluster):
+    cluster.drop("Secret", "history")
+    cluster.drop("Secret", HOOKS_SECRET)
+    assert await cluster.undelete(APP) == 0
+
+
+async def test_an_edit_after_an_interruption_is_kept(cluster):
+    await cluster.interrupt(APP, BEFORE_REMOVAL)
+    cluster.edit("Component", "app", spec={"path": "edited"})
+    assert await cluster.undelete(APP) == 0
+    assert cluster.get("Component", "app")["spec"]["path"] == "edited"
+
+
+@pytest.mark.parametrize("words", [f"{APP} -n other", "component/other", "component/net"])
+async def test_the_journal_is_used_only_for_the_named_kind_namespace_and_name(cluster, words):
+    cluster.add_deleted("VPC", "net")
+    await cluster.interrupt("vpc/net", "POST")
+    await cluster.interrupt(APP, CREATION)
+    await cluster.assert_fails(words, "there is no Component")
+
+
+async def test_a_component_that_is_not_being_deleted_is_not_changed(cluster):
+    cluster.edit("Component", "app", metadata={"deletionTimestamp": None})
+    assert await cluster.undelete(APP) == 0
+    cluster.edit("Component", "app", metadata={"annotations": {UNDELETE: "earlier"}})
+    await cluster.assert_fails(APP, "interrupted on another machine")
+    assert cluster.writes == []
+
+
+@pytest.mark.parametrize("refused", [CREATION, "/status", "PATCH .*/secrets", "GET .*/secrets", "POST .*/secrets"])
+async def test_a_missing_permission_is_found_before_the_first_write(cluster, refused):
+    cluster.respond(refused, 403)
+    await cluster.assert_fails(APP, "injected failure")
+    assert cluster.writes == []
+
+
+async def test_a_component_is_refused_only_while_its_namespace_is_being_deleted(cluster):
+    cluster.add("Namespace", "default", DELETING)
+    await cluster.assert_fails(APP, "the Namespace of .* is being deleted")
+    assert cluster.writes == []
+    cluster.add("Namespace", "default")
+    assert await cluster.undelete(APP) == 0
+
+
+async def test_a_component_whose_parent_is_being_deleted_is_refused(cluster):
+    cluster.edit("Component", "app", metadata=owned_by("parent"))
+    cluster.add_deleted("Component", "parent", status={"inventory": [record("Component", "app")]})
+    await cluster.assert_fails(APP, "default/parent is being deleted")
+    assert cluster.writes == []
+
+
+async def test_a_component_with_an_invalid_status_is_refused(cluster):
+    set_status(cluster, inventory=[{}])
+    await cluster.assert_fails(APP, "status cannot be read")
+    assert cluster.writes == []
+
+
+async def test_the_component_is_kept_until_the_operator_confirms_the_pause(cluster):
+    cluster.reconcile = lambda obj: None
+    await cluster.assert_fails(APP, "did not confirm")
+    assert cluster.is_deleting("Component", "app")
+
+
+@pytest.mark.parametrize("change", [UndeleteCluster.add, UndeleteCluster.drop])
+async def test_nothing_is_written_if_the_component_is_replaced_or_gone_before_the_pause(cluster, change):
+    cluster.before("PATCH", lambda: change(cluster, "Component", "app"))
+    assert await cluster.undelete(APP) == 1
+    assert cluster.writes == []
+
+
+async def test_the_finalizer_is_kept_if_the_pause_has_ended(cluster):
+    cluster.before(BEFORE_REMOVAL, lambda: cluster.edit("Component", "app", metadata={"annotations": None}))
+    await cluster.assert_fails(APP, "its deletion continues")
+    assert cluster.is_deleting("Component", "app")
+
+
+async def test_an_old_component_that_remains_is_not_taken_for_the_new_one(cluster):
+    cluster.before(CREATION, lambda: cluster.add_deleted("Component", "app"))
+    await cluster.assert_fails(APP, "changed while it was being replaced")
+
+
+async def test_a_component_can_be_undeleted_twice(cluster):
+    assert await cluster.undelete(APP) == 0
+    cluster.edit("Component", "app", metadata={"deletionTimestamp": DELETED_AT})
+    assert await cluster.undelete(APP) == 0
+
+
+async def test_the_new_component_keeps_foreign_finalizers_and_only_the_owners_that_certainly_remain(cluster):
+    owners = []
+    for name, metadata in {"remains": {}, "deleted": DELETING, "replaced": {"uid": "new"}, "hidden": {}}.items():
+        cluster.add("ConfigMap", name, {"uid": name, **metadata})
+        owners.append({"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": name})
+    cluster.respond("/hidden", 403)
+    kept = [*cluster.metadata("Component", "app")["finalizers"], "example.org/other"]
+    finalizers = [*kept, "orphan", "foregroundDeletion", SAP_OPERATOR_NAME]
+    cluster.edit("Component", "app", metadata={"ownerReferences": owners, "finalizers": finalizers, **owned_by("top")})
+    assert await cluster.undelete(APP) == 0
+    expected = {"ownerReferences": owners[:1], "finalizers": kept, **owned_by("top")}
+    assert expected.items() <= cluster.metadata("Component", "app").items()
+
+
+async def test_a_component_that_was_installed_again_keeps_its_status(cluster):
+    await cluster.interrupt(APP, CREATION)
+    create_by_tool(cluster, appliedGeneration=1, keyFingerprint="new")
+    assert await cluster.undelete(APP) == 0
+    assert status_of(cluster)["keyFingerprint"] == "new"
+
+
+async def test_a_component_that_a_tool_creates_first_has_the_records_of_both(cluster):
+    set_status(cluster, inventory=[record(PVC, "old"), record(PVC, "both")])
+    hook = record("Job", "hook", hook={"operation": 1})
+    cluster.before(CREATION, lambda: create_by_tool(cluster, inventory=[record(PVC, "both"), record(PVC, "new"), hook]))
+    assert await cluster.undelete(APP) == 0
+    assert [entry["name"] for entry in status_of(cluster)["inventory"]] == ["old", "both", "new"]
+
+
+async def test_a_deleted_successor_without_the_status_is_replaced_too(cluster):
+    await cluster.interrupt(APP, CREATION)
+    create_by_tool(cluster, DELETING, appliedGeneration=1, createdAt=DELETED_AT)
+    assert await cluster.undelete(APP) == 0
+    assert status_of(cluster)["keyFingerprint"] == "original"
+
+
+async def test_the_status_is_not_written_to_a_component_that_has_replaced_the_new_one(cluster):
+    cluster.before("PATCH .*/status", lambda: create_by_tool(cluster))
+    await cluster.assert_fails(APP, "cannot write the status")
+    assert "keyFingerprint" not in status_of(cluster)
+
+
+async def test_the_component_stays_paused_and_saved_if_its_status_is_always_overwritten(cluster):
+    cluster.respond("PATCH .*/status", 200)
+    await cluster.assert_fails(APP, "cannot write the status")
+    assert UNDELETE in cluster.metadata("Component", "app")["annotations"]
+    assert cluster.saved_names() == ["app"]
+
+
+@pytest.mark.parametrize("metadata", [DELETING, DELETING | {"finalizers": []}], ids=["deleting", "gone"])
+async def test_a_component_that_is_deleted_again_is_no_success(cluster, metadata):
+    cluster.before("DELETE .*/secrets", lambda: cluster.edit("Component", "app", metadata=metadata))
+    assert await cluster.undelete(APP) == 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "metadata", "code", "text"),
+    [
+        (PVC, None, 1, "WITHOUT THEIR DATA"),
+        (PVC, DELETING, 1, "COPY THEIR DATA NOW"),
+        ("StatefulSet", DELETING, 1, "COPY THEIR DATA NOW"),
+        ("StatefulSet", None, 0, "without any data or volumes"),
+        (PVC, {}, 0, "Undeleted"),
+        ("ConfigMap", None, 0, "Deleted already, and created again:"),
+        ("ConfigMap", DELETING, 0, "created again afterwards"),
+    ],
+)
+async def test_lost_data_is_named_and_fails_the_command(cluster, capsys, kind, metadata, code, text):
+    """`metadata` is that of the dependent, or None if the dependent is gone."""
+    set_status(cluster, inventory=[deleted_record(kind, "data")])
+    if metadata is not None:
+        policy = {"persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}, "volumeClaimTemplates": [{}]}
+        cluster.add(kind, "data", metadata, spec=policy if kind == "StatefulSet" else {})
+    assert await cluster.undelete(APP) == code
+    assert text in " ".join(capsys.readouterr().out.split())
+    assert not cluster.is_deleting("Component", "app")
+
+
+async def test_a_dependent_in_another_cluster_is_not_confused_with_a_local_object(cluster, capsys):
+    waiting = record(PVC, "waiting", since=DELETED_AT, phase="ScheduledForDeletion")
+    set_status(cluster, cluster=FAR, inventory=[deleted_record("VPC", "net"), waiting])
+    cluster.add_deleted("VPC", "net")
+    await cluster.undelete(APP)
+    assert cluster.is_deleting("VPC", "net")
+    printed = capsys.readouterr().out
+    assert "Possibly deleted" in printed
+    assert "default/waiting" not in printed
+
+
+async def test_dependents_are_undeleted_unless_they_were_pruned_before(cluster):
+    dependents = [("VPC", "net"), ("Project", "shop"), ("Component", "child")]
+    inventory = [deleted_record(kind, name) for kind, name in dependents]
+    set_status(cluster, inventory=[*inventory, record("Project", "pruned", since=CREATED_AT)])
+    for kind, name in (*dependents, ("Project", "pruned")):
+        cluster.add_deleted(kind, name, owned_by("app"))
+    assert await cluster.undelete(APP) == 0
+    assert not any(cluster.is_deleting(kind, name) for kind, name in dependents)
+    assert cluster.is_deleting("Project", "pruned")
+
+
+async def test_a_lost_dependent_fails_the_command_but_the_rest_works_again(cluster):
+    set_status(cluster, inventory=[deleted_record("VPC", "lost"), deleted_record("VPC", "net")])
+    cluster.add_deleted("VPC", "lost", status={"cloudState": "Deleting"})
+    cluster.add_deleted("VPC", "net")
+    assert await cluster.undelete(APP) == 1
+    assert not cluster.is_deleting("VPC", "net")
+    assert UNDELETE not in cluster.metadata("Component", "app")["annotations"]
+
+
+async def test_the_component_stays_paused_while_only_the_journal_has_a_dependent(cluster):
+    """Otherwise the Component would create the object again, with a second cloud resource."""
+    set_status(cluster, inventory=[deleted_record("VPC", "net")])
+    cluster.add_deleted("VPC", "net")
+    cluster.before("POST .*/vpcs", lambda: cluster.respond("POST .*/vpcs", 503))
+    await cluster.assert_fails(APP, "cannot create VPC")
+    assert UNDELETE in cluster.metadata("Component", "app")["annotations"]
+    cluster.end_faults()
+    assert await cluster.undelete(APP) == 0
+    assert cluster.get("VPC", "net")
+
+
+@pytest.mark.parametrize(("kind", "result"), [("Job", None), ("Pod", None), ("Job", "Failed")])
+async def test_a_delete_hook_loses_our_finalizer_and_is_deleted_only_while_it_runs(cluster, kind, result):
+    add_hook(cluster, kind, result=result)
+    assert await cluster.undelete(APP) == 0
+    assert cluster.is_deleting(kind, "hook") == (result is None)
+    assert cluster.metadata(kind, "hook")["finalizers"] == ["example.org/other"]
+
+
+@pytest.mark.parametrize(("run", "location"), [({"id": "run-0"}, None), ({"event": "pre-upgrade"}, None), ({}, FAR)])
+async def test_a_job_of_another_run_event_or_cluster_is_not_changed(cluster, run, location):
+    add_hook(cluster, **run)
+    set_status(cluster, cluster=location)
+    assert await cluster.undelete(APP) == 0
+    assert not any("Job" in write for write in cluster.writes)
+
+
+async def test_a_pod_with_the_name_of_a_hook_of_another_kind_is_not_deleted(cluster):
+    add_hook(cluster, "Pod")
+    add_hook(cluster, "ConfigMap")
+    assert await cluster.undelete(APP) == 0
+    assert not cluster.is_deleting("Pod", "hook")
+
+
+@pytest.mark.parametrize("method", ["DELETE", "PATCH"])
+async def test_a_job_that_has_replaced_the_hook_is_not_changed(cluster, method):
+    add_hook(cluster)
+    cluster.before(f"{method} .*/jobs", lambda: cluster.add("Job", "hook", {"finalizers": ["first", "second"]}))
+    await cluster.assert_fails(APP, "cannot stop the hook")
+    assert f"{method} Job/hook" not in cluster.writes
+
+
+async def test_a_hook_that_cannot_be_read_does_not_count_as_stopped(cluster):
+    add_hook(cluster)
+    cluster.respond("/jobs", 503)
+    await cluster.assert_fails(APP, "cannot stop the hook")
+
+
+def restored_status(cluster, **status):
+    set_status(cluster, **status)
+    return status_before_deletion(read_component(cluster.get("Component", "app")))
+
+
+def test_only_the_changes_of_the_deletion_are_reversed_in_the_inventory(cluster):
+    pruned = record(PVC, "pruned", since=CREATED_AT)
+    inventory = [
+        deleted_record(PVC, "data", settled=True),
+        deleted_record("Secret", "password", reconcilePolicy="Once"),
+        pruned,
+        record("Job", "hook", hook={"event": "post-delete", "operation": 1}),
+    ]
+    assert restored_status(cluster, inventory=inventory)["inventory"] == [
+        record(PVC, "data", digest=""),
+        record("Secret", "password", reconcilePolicy="Once", digest=ONCE_DIGEST),
+        pruned,
+    ]
+
+
+def test_saved_records_are_used_once_and_the_observations_of_the_deletion_are_dropped(cluster):
+    inventory = [record("Job", "migrate", phase="Completed")]
+    packed = b64encode(zlib.compress(json.dumps({"inventory": inventory}).encode())).decode()
+    observed = {"existingObjects": {"digest": "uids", "since": CREATED_AT}, "unconfirmed": ["data"]}
+    status = restored_status(cluster, beforeDeletion=packed, **observed)
+    assert status["inventory"] == inventory
+    assert status.keys().isdisjoint({"beforeDeletion", "operation", *observed})
+
+
+@pytest.mark.parametrize(
+    ("operation", "applied", "expected"),
+    [
+        ({}, 1, ("Install", "Done")),
+        ({"revision": 2}, None, ("Install", "Objects")),
+        ({"revision": 2}, 1, ("Upgrade", "Done")),
+        ({"takeover": {"offset": 3}}, 1, ("Upgrade", "Done")),
+        ({"rollback": {"to": 1}}, 1, ("Rollback", "Done")),
+        ({"type": "Upgrade", "stage": "PostHooks"}, 1, ("Upgrade", "PostHooks")),
+    ],
+)
+def test_the_operation_continues_without_repeating_its_hooks(cluster, operation, applied, expected):
+    restored = restored_status(cluster, operation=operation, appliedGeneration=applied)["operation"]
+    assert (restored["type"], restored["stage"]) == expected

@@ -1,0 +1,144 @@
+"""`KubeClient` writes only to the version that was read, and never takes a failure for a success or for absence."""
+
+import asyncio
+
+import pytest
+from starlette.responses import JSONResponse
+
+from hooks.common.http import Response
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.kube.responses import is_not_found, is_precondition_failed, to_failure
+from tests.unit.kube.server import KubeClientHarness, never_respond, status, vpc
+
+SECRET = {"metadata": {"name": "a", "namespace": "b", "uid": "u-1", "resourceVersion": "7"}, "data": {"old": "eA=="}}
+
+
+def responding(*responses):
+    """Returns a harness with prepared responses. A number is an error, a dict is a body, and None is no response."""
+    harness = KubeClientHarness()
+    for response in responses:
+        if response is None:
+            harness.api.responses.append(never_respond)
+        elif isinstance(response, int):
+            harness.api.responses.append(status(response, "Failure", "injected failure", name="a"))
+        else:
+            harness.api.responses.append(JSONResponse(response))
+    return harness
+
+
+@pytest.mark.parametrize(
+    ("optional", "discovery", "is_empty"),
+    [
+        ("vpcs", {"resources": [{"name": "projects"}]}, True),
+        ("vpcs", {"resources": [{"name": "vpcs"}]}, False),
+        ("vpcs", 503, False),
+        ("vpcs", None, False),
+        ("others", {"resources": [{"name": "projects"}]}, False),
+    ],
+)
+async def test_a_failed_list_is_empty_only_for_an_optional_kind_that_certainly_has_no_crd(
+    optional, discovery, is_empty
+):
+    harness = responding(403, discovery)
+    harness.kube.optional_plurals = frozenset({optional})
+    listed = await harness.kube.list_objects("vpcs", "", harness.deadline())
+    assert isinstance(listed, list if is_empty else KubeFailure)
+
+
+async def test_a_failed_shared_list_fails_for_each_selector():
+    harness = responding(503)
+    calls = [harness.kube.list_objects("vpcs", selector, harness.deadline()) for selector in ("a=1", "a=2")]
+    assert [failure.code for failure in await asyncio.gather(*calls)] == [503, 503]
+
+
+async def test_every_page_of_a_list_has_the_namespace_and_the_selector():
+    harness = responding({"items": [], "metadata": {"continue": "next"}}, {"items": []})
+    await harness.kube.list_in_namespace("vpcs", "team", "a=1", harness.deadline())
+    assert [request.query.get("labelSelector") for request in harness.api.requests] == ["a=1", "a=1"]
+    assert all("/namespaces/team/" in request.path for request in harness.api.requests)
+
+
+@pytest.mark.parametrize(
+    ("response", "expected"), [({}, type(None)), (409, Stale), (403, KubeFailure), (None, KubeFailure)]
+)
+async def test_a_create_tells_a_taken_name_from_a_success_and_a_failure(response, expected):
+    harness = responding(response)
+    assert isinstance(await harness.kube.create("vpcs", vpc(), harness.deadline()), expected)
+
+
+@pytest.mark.parametrize("response", [403, 503, None])
+async def test_a_failed_request_is_neither_a_mismatch_nor_a_missing_secret(response):
+    harness = responding(response, response, response)
+    assert isinstance(await harness.kube.patch_if_equal("vpcs", vpc(), {}, harness.deadline()), KubeFailure)
+    assert isinstance(await harness.kube.secret_value("b", "a", "key", "Opaque", harness.deadline()), KubeFailure)
+    assert isinstance(await harness.kube.secrets.get("b", "a", harness.deadline()), KubeFailure)
+
+
+async def test_concurrent_reads_of_secrets_respect_the_namespace_and_the_type():
+    harness = KubeClientHarness()
+    harness.api.put("/api/v1/namespaces/b/secrets/a", SECRET | {"type": "ours"})
+    found, in_other_namespace, of_other_type = await asyncio.gather(
+        harness.kube.secret_value("b", "a", "old", "ours", harness.deadline()),
+        harness.kube.secret_value("other", "a", "old", "ours", harness.deadline()),
+        harness.kube.secret_value("b", "a", "old", "other", harness.deadline()),
+    )
+    assert (found.value, in_other_namespace, of_other_type) == (b"x", None, None)
+
+
+@pytest.mark.parametrize(("response", "cluster_id"), [({"metadata": {"uid": "here"}}, "here"), (403, "")])
+async def test_the_cluster_id_is_remembered_but_not_after_a_temporary_failure(response, cluster_id):
+    harness = responding(503, response, 503)
+    assert isinstance(await harness.kube.cluster_id(harness.deadline()), KubeFailure)
+    assert await harness.kube.cluster_id(harness.deadline()) == cluster_id
+    assert await harness.kube.cluster_id(harness.deadline()) == cluster_id
+
+
+async def test_a_namespace_that_is_gone_is_not_returned_from_the_cache():
+    harness = responding({"metadata": {"resourceVersion": "7"}})
+    assert await harness.kube.get_namespace("team", harness.deadline(), "7")
+    assert await harness.kube.get_namespace("team", harness.deadline()) is None
+    assert await harness.kube.get_namespace("team", harness.deadline(), "7") is None
+
+
+async def test_each_change_of_a_secret_names_the_version_that_was_read():
+    harness = responding({}, {}, {})
+    await harness.kube.secrets.set_data(SECRET, {"new": "eQ=="}, harness.deadline())
+    await harness.kube.secrets.set_owners(SECRET, [], harness.deadline())
+    await harness.kube.secrets.delete(SECRET, harness.deadline())
+    data, owners, deletion = (request.body for request in harness.api.requests)
+    version = {"uid": "u-1", "resourceVersion": "7"}
+    assert data == {"metadata": version, "data": {"old": None, "new": "eQ=="}}
+    assert owners == {"metadata": version | {"ownerReferences": []}}
+    assert deletion["preconditions"] == version
+
+
+@pytest.mark.parametrize(
+    ("response", "expected"), [(SECRET, dict), (404, Stale), (409, Stale), (403, KubeFailure), (None, KubeFailure)]
+)
+async def test_a_refused_write_of_a_secret_is_stale_or_a_failure(response, expected):
+    harness = responding(response)
+    assert isinstance(await harness.kube.secrets.set_data(SECRET, {}, harness.deadline()), expected)
+
+
+async def test_a_closed_client_returns_a_failure():
+    harness = KubeClientHarness()
+    await harness.client.aclose()
+    assert isinstance(await harness.kube.get_object("vpcs", "b", "a", harness.deadline()), KubeFailure)
+
+
+@pytest.mark.parametrize(("code", "kind", "name"), [(404, "Other", "a"), (404, "Status", ""), (403, "Status", "a")])
+def test_only_a_404_status_that_names_the_object_proves_its_absence(code, kind, name):
+    assert not is_not_found(Response(code, json={"kind": kind, "details": {"name": name}}))
+
+
+@pytest.mark.parametrize(
+    "body",
+    [{"message": "metadata.uid: immutable"}, {"details": {"causes": [{"field": "spec"}, {"field": "metadata.uid"}]}}],
+)
+def test_another_uid_is_recognized_in_the_message_or_in_any_cause(body):
+    assert is_precondition_failed(Response(422, json=body))
+
+
+def test_only_a_refusal_that_would_be_repeated_is_permanent():
+    codes = (302, 400, 401, 403, 404, 408, 409, 410, 422, 429, 500, 503)
+    assert [code for code in codes if to_failure(Response(code)).permanent] == [400, 403, 422]

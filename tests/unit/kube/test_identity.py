@@ -1,0 +1,197 @@
+"""With which identity the clients call the API server, and which servers and kubeconfigs they accept."""
+
+import asyncio
+import json
+import os
+import ssl
+from contextlib import asynccontextmanager, closing, suppress
+
+import pytest
+import trustme
+
+from hooks.common.clock import SystemClock
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.kube import KubeconfigError, config, connect
+from hooks.kube.dynamic import DynamicClient
+from hooks.kube.kubeconfig import Impersonation, KubeconfigTooLarge, RestConfig, parse_untrusted, read_kubeconfig
+
+
+def kubeconfig(cluster=None, user=None):
+    content = {
+        "current-context": "here",
+        "contexts": [{"name": "here", "context": {"cluster": "c", "user": "u"}}],
+        "clusters": [{"name": "c", "cluster": {"server": "https://kube.test", **(cluster or {})}}],
+        "users": [{"name": "u", "user": user or {}}],
+    }
+    return json.dumps(content)
+
+
+@asynccontextmanager
+async def echo_server(authority, name="127.0.0.1", *, needs_certificate=False):
+    """Yields the port of a local TLS server that responds with the headers of each request, as JSON."""
+
+    async def respond(reader, writer):
+        with closing(writer):
+            head = await reader.readuntil(b"\r\n\r\n")
+            pairs = (line.split(": ", 1) for line in head.decode().strip().splitlines()[1:])
+            body = json.dumps({header.lower(): value for header, value in pairs}).encode()
+            writer.write(b"HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body))
+        with suppress(OSError):
+            await writer.wait_closed()
+
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    authority.issue_cert(name).configure_cert(context)
+    if needs_certificate:
+        authority.configure_trust(context)
+        context.verify_mode = ssl.CERT_REQUIRED
+    handlers = []
+
+    def accept(reader, writer):
+        handlers.append(asyncio.create_task(respond(reader, writer)))
+
+    async with await asyncio.start_server(accept, "127.0.0.1", 0, ssl=context) as server:
+        yield server.sockets[0].getsockname()[1]
+        await asyncio.gather(*handlers)
+
+
+@pytest.fixture(scope="module")
+def authority():
+    return trustme.CA()
+
+
+def rest_config(port, authority, **fields):
+    return RestConfig(f"https://127.0.0.1:{port}", authority=authority.cert_pem.bytes().decode(), **fields)
+
+
+async def sent_headers(client, user=""):
+    """Calls the `echo_server` as an operator calls Kubernetes. Returns the headers that arrived, or the failure."""
+    clock = SystemClock()
+    kube = DynamicClient(client, clock, "test")
+    if user:
+        kube = kube.impersonating(user)
+    return await kube.version(Deadline(clock.monotonic() + 60))
+
+
+@pytest.mark.real_time
+@pytest.mark.parametrize("lean", [True, False], ids=["client of the operators", "client of the commands"])
+class TestBothClients:
+    async def test_a_rotated_service_account_token_is_sent_with_the_next_request(self, tmp_path, authority, lean):
+        def mount_token(text, modified_at):
+            """Replaces the file through a link, as the kubelet does."""
+            (tmp_path / text).write_text(text)
+            os.utime(tmp_path / text, (modified_at, modified_at))
+            (tmp_path / "next").symlink_to(text)
+            (tmp_path / "next").replace(tmp_path / "token")
+
+        authority.cert_pem.write_to_path(tmp_path / "ca.crt")
+        mount_token("first", modified_at=1)
+        async with echo_server(authority) as port:
+            environ = {"KUBERNETES_SERVICE_HOST": "127.0.0.1", "KUBERNETES_SERVICE_PORT": str(port)}
+            async with connect(None, "test", environ, tmp_path, lean=lean) as client:
+                before = await sent_headers(client)
+                mount_token("second", modified_at=2)
+                after = await sent_headers(client)
+        assert before["authorization"] == "Bearer first"
+        assert after["authorization"] == "Bearer second"
+
+    async def test_the_client_certificate_and_the_server_name_are_used(self, authority, lean):
+        issued = authority.issue_cert("user.test")
+        fields = {"certificate": issued.cert_chain_pems[0].bytes(), "key": issued.private_key_pem.bytes()}
+        async with echo_server(authority, "kube.test", needs_certificate=True) as port:
+            access = rest_config(port, authority, server_name="kube.test", **fields)
+            async with config.client_for(access, "test", lean=lean) as client:
+                headers = await sent_headers(client)
+        assert headers["user-agent"] == "test"
+        assert "authorization" not in headers
+
+    @pytest.mark.parametrize("wrong", ["authority", "name"])
+    async def test_a_server_with_a_wrong_certificate_is_refused(self, authority, lean, wrong):
+        server = echo_server(trustme.CA()) if wrong == "authority" else echo_server(authority, "other.test")
+        async with server as port, config.client_for(rest_config(port, authority), "test", lean=lean) as client:
+            failure = await sent_headers(client)
+        assert "certificate" in failure.text
+
+    async def test_the_user_of_a_request_replaces_the_impersonation_of_the_kubeconfig(self, authority, lean):
+        async with echo_server(authority) as port:
+            access = rest_config(port, authority, impersonation=Impersonation("ada", groups=("admins",)))
+            async with config.client_for(access, "test", lean=lean) as client:
+                default = await sent_headers(client)
+                replaced = await sent_headers(client, "team")
+        assert (default["impersonate-user"], default["impersonate-group"]) == ("ada", "admins")
+        assert (replaced["impersonate-user"], replaced.get("impersonate-group")) == ("team", None)
+
+    async def test_a_password_is_sent(self, authority, lean):
+        async with echo_server(authority) as port:
+            access = rest_config(port, authority, basic_auth=("a", "b"))
+            async with config.client_for(access, "test", lean=lean) as client:
+                headers = await sent_headers(client)
+        assert headers["authorization"] == "Basic YTpi"
+
+
+@pytest.mark.real_time
+async def test_responses_of_a_remote_cluster_are_uncompressed_and_limited(authority, monkeypatch):
+    async with echo_server(authority) as port:
+        async with config.untrusted_client(rest_config(port, authority), "test") as client:
+            headers = await sent_headers(client, "team")
+        assert (headers["accept-encoding"], headers["impersonate-user"]) == ("identity", "team")
+        monkeypatch.setattr(config, "MAX_REMOTE_RESPONSE", 10)
+        async with config.untrusted_client(rest_config(port, authority), "test") as client:
+            assert isinstance(await sent_headers(client), KubeFailure)
+
+
+@pytest.mark.parametrize(("value", "insecure"), [(True, True), (False, False), ("false", False), (None, False)])
+def test_only_true_turns_the_verification_of_the_server_off(value, insecure):
+    assert parse_untrusted(kubeconfig({"insecure-skip-tls-verify": value})).insecure == insecure
+
+
+@pytest.mark.parametrize("field", ["tokenFile", "client-certificate", "client-key", "certificate-authority"])
+def test_the_kubeconfig_of_a_user_cannot_name_a_file_of_the_operator(tmp_path, field):
+    file = tmp_path / "private"
+    file.write_text("made-up")
+    section = "cluster" if field == "certificate-authority" else "user"
+    with pytest.raises(KubeconfigError, match=f"'{field}' names a file"):
+        parse_untrusted(kubeconfig(**{section: {field: str(file)}}))
+
+
+@pytest.mark.parametrize("field", ["exec", "password", "as", "as-groups", "as-uid", "as-user-extra"])
+def test_a_field_that_would_change_the_identity_is_not_ignored(field):
+    with pytest.raises(KubeconfigError, match=f"'{field}' is not supported"):
+        parse_untrusted(kubeconfig(user={field: "value"}))
+
+
+@pytest.mark.parametrize(
+    "server", ["https://kube.test/a?", "https://kube.test/a#", "https://", "https://kube.test:65536"]
+)
+def test_a_server_url_to_which_no_path_can_be_appended_is_refused(server):
+    with pytest.raises(KubeconfigError, match="URL"):
+        parse_untrusted(kubeconfig({"server": server}))
+
+
+@pytest.mark.parametrize("token", ["first\r\nsecond", "a\x7fb", "caffè"])
+def test_a_token_that_a_header_cannot_carry_is_refused(token):
+    with pytest.raises(KubeconfigError, match="token is not valid"):
+        parse_untrusted(kubeconfig(user={"token": token}))
+
+
+@pytest.mark.parametrize(
+    "text", ["a: " + "x" * 2**17, f"a: {[0] * 2001}", "a: &a [1]\nb: *a"], ids=["long", "many entries", "alias"]
+)
+def test_a_kubeconfig_that_could_be_expensive_to_parse_is_refused(text):
+    with pytest.raises(KubeconfigTooLarge):
+        parse_untrusted(text)
+
+
+def test_a_token_file_takes_precedence_if_it_can_be_read(tmp_path):
+    file = tmp_path / "config"
+    file.write_text(kubeconfig(user={"token": "inline", "tokenFile": "token"}))
+    assert read_kubeconfig(file).token == "inline"
+    (tmp_path / "token").write_text("rotating")
+    assert read_kubeconfig(file).token == tmp_path / "token"
+
+
+@pytest.mark.parametrize("present", ["token", "ca.crt"])
+def test_a_service_account_needs_both_its_token_and_its_authority(tmp_path, present):
+    (tmp_path / present).touch()
+    with pytest.raises(KubeconfigError, match="no service account"):
+        config.in_cluster_config({"KUBERNETES_SERVICE_HOST": "kube.test"}, tmp_path)
