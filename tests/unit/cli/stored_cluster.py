@@ -21,6 +21,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
 from hooks.fakes.kubernetes.registry.errors import ApiError
 from hooks.fakes.kubernetes.registry.patch import json_patch, merge_patch
+from hooks.kube.transport import JSON_PATCH, MERGE_PATCH
 from tests.support.cloud_commands import entry_point
 from tests.support.time import LoopClock
 
@@ -51,6 +52,7 @@ _RESOURCES = (
     ApiResource("source.toolkit.fluxcd.io", "v1", "GitRepository", "gitrepositories", True),
     ApiResource("source.toolkit.fluxcd.io", "v1", "HelmChart", "helmcharts", True),
     ApiResource("kustomize.toolkit.fluxcd.io", "v1", "Kustomization", "kustomizations", True),
+    ApiResource("example.org", "v1", "Database", "databases", True),
     ApiResource("arubacloud.com", "v1alpha1", "Project", "projects", True),
     ApiResource("arubacloud.com", "v1alpha1", "VPC", "vpcs", True),
     ApiResource("arubacloud.com", "v1alpha1", "BlockStorage", "blockstorages", True),
@@ -100,6 +102,7 @@ class StoredCluster(AsyncBaseTransport):
     def __init__(self):
         self.writes = []
         """The requests that have changed something, such as `DELETE Component/app`."""
+        self.delete_options = []
         self.unavailable_groups = set()
         self.reconcile = lambda obj: None
         """Stands in for an operator: it may change an object in place, each time before a request reads it."""
@@ -169,6 +172,11 @@ class StoredCluster(AsyncBaseTransport):
         if method == "GET":
             return self._read(path)
         body = json.loads(await request.aread() or "{}")
+        patch_type = JSON_PATCH if isinstance(body, list) else MERGE_PATCH
+        if method == "PATCH" and request.headers["Content-Type"] != patch_type:
+            return Response(415)
+        if method == "DELETE":
+            self.delete_options.append(body)
         if method == "POST":
             return self._create(path, body, is_dry_run)
         return self._change(method, path.removesuffix("/status"), body, is_dry_run)

@@ -105,3 +105,9 @@ async def test_a_component_is_not_handed_back_if_its_status_cannot_be_written(cl
     cluster.respond("/status$", 403)
     assert "was not released" in await hand_back(cluster)
     assert cluster.writes == []
+
+
+async def test_nothing_is_released_if_one_kind_cannot_be_listed(cluster):
+    cluster.respond("/blueprints$", 503)
+    assert "Cannot list blueprints" in str(await process_finalizers(cluster.api, remove=True))
+    assert cluster.writes == []

@@ -1,5 +1,6 @@
 """What `remove` refuses to delete. No operator runs, so a Component without a finalizer is gone at once."""
 
+import json
 from types import SimpleNamespace
 
 import pytest
@@ -7,6 +8,7 @@ import pytest
 from hooks.cli import remove
 from hooks.cli.shared.deployed import MANAGED_LABEL
 from hooks.cli.shared.object_client import CommandError
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.component.model.names import DELETE_POLICY
 from hooks.component.sources.secret_files import SECRET_TYPE
 from tests.unit.cli.stored_cluster import CRD, DELETING, PVC, StoredCluster, owned_by, record
@@ -31,6 +33,10 @@ def deployed(source="Blueprint", inventory=()):
 def add_secret_files(cluster, secret_type=SECRET_TYPE, digest="digest"):
     cluster.edit("Blueprint", "app", spec={"secretFilesDigest": digest})
     cluster.add("Secret", FILES, type=secret_type)
+
+
+def describe_databases(cluster, **description):
+    cluster.add(CRD, "databases.example.org", {"annotations": {KIND_DESCRIPTION: json.dumps(description)}})
 
 
 async def assert_refused(cluster, text):
@@ -210,9 +216,9 @@ async def test_a_pvc_in_another_cluster_needs_consent_although_this_cluster_lack
 
 @pytest.mark.parametrize("can_list_pvcs", [True, False])
 async def test_an_object_that_may_own_a_pvc_needs_consent(can_list_pvcs):
-    cluster = deployed(inventory=[record("Kustomization", "db")])
-    owner = cluster.get("Kustomization", "db")
-    reference = {"apiVersion": owner["apiVersion"], "kind": "Kustomization", "name": "db"}
+    cluster = deployed(inventory=[record("Database", "db")])
+    owner = cluster.get("Database", "db")
+    reference = {"apiVersion": owner["apiVersion"], "kind": "Database", "name": "db"}
     cluster.add(PVC, "data", {"ownerReferences": [reference | {"uid": owner["metadata"]["uid"]}]})
     if not can_list_pvcs:
         cluster.respond("/persistentvolumeclaims$", 503)
@@ -299,3 +305,37 @@ async def test_the_source_is_kept_while_it_is_unknown_whether_the_component_is_g
     with pytest.raises(CommandError, match="is still being deleted"):
         await cluster.run(REMOVE)
     assert cluster.writes == ["DELETE Component/app"]
+
+
+async def test_a_kind_whose_crd_says_that_it_has_data_needs_consent():
+    cluster = deployed(inventory=[record("Database", "db")])
+    describe_databases(cluster, data=True)
+    await assert_refused(cluster, "data would be lost with Database")
+
+
+async def test_a_deletion_that_a_protected_object_would_block_is_not_started():
+    cluster = deployed(inventory=[record("Database", "db")])
+    describe_databases(cluster, protectedBy=[{"annotation": "example.org/protected"}])
+    cluster.edit("Database", "db", metadata={"annotations": {"example.org/protected": "true"}})
+    await assert_refused(cluster, "nothing was deleted, because .*protected")
+
+
+async def test_nothing_is_deleted_while_the_parts_of_an_object_are_unknown():
+    cluster = deployed(inventory=[record("Database", "db")])
+    describe_databases(cluster, partOf=[{"kind": "Database", "field": "spec.parent"}])
+    cluster.respond("/databases$", 503)
+    await assert_refused(cluster, "cannot check what depends on the objects")
+
+
+async def test_a_namespace_needs_consent_although_it_contains_a_foreign_object():
+    cluster = deployed(inventory=[record("ConfigMap", "a"), record("Namespace", "default")])
+    cluster.edit("ConfigMap", "a", metadata=owned_by("other"))
+    await assert_refused(cluster, "data would be lost with Namespace default")
+
+
+async def test_a_component_that_orphans_its_objects_needs_no_consent():
+    cluster = deployed(inventory=[record(PVC, "gone"), record(PVC, "hidden")])
+    cluster.edit("Component", "app", spec={"deletePolicy": "Orphan"})
+    cluster.drop(PVC, "gone")
+    cluster.respond("/hidden$", 403)
+    assert await cluster.run(REMOVE) == 0

@@ -344,3 +344,45 @@ async def test_the_connection_secret_is_given_up_only_for_a_missing_permission(c
     cluster.end_faults()
     cluster.respond("/secrets/", 403)
     assert await cluster.undelete("net") == 0
+
+
+async def test_a_second_run_fails_if_the_new_object_has_another_resource(cluster):
+    await cluster.interrupt("net", "POST")
+    cluster.add("VPC", "net", status={"resourceID": OTHER_ID})
+    assert await cluster.undelete("net") == 1
+
+
+async def test_an_object_that_is_gone_after_it_was_listed_is_no_success(cluster):
+    cluster.before("GET .*/vpcs/net", lambda: cluster.drop("VPC", "net"))
+    await cluster.assert_fails("net", "too late")
+
+
+async def test_the_status_is_copied_again_if_it_is_lost_when_the_suspension_ends(cluster):
+    def lose_status_once(obj):
+        if names.CREATED_ID in obj["metadata"].get("annotations", {}):
+            obj["status"] = {}
+            cluster.reconcile = confirm_requests
+        confirm_requests(obj)
+
+    cluster.reconcile = lose_status_once
+    assert await cluster.undelete("net") == 0
+    assert cluster.get("VPC", "net")["status"]["resourceID"] == RESOURCE_ID
+
+
+async def test_the_copied_status_is_no_success_until_the_operator_confirms_it(cluster):
+    def confirm_only_the_hold(obj):
+        confirm_requests(obj)
+        if obj["metadata"]["uid"] != "old-net":
+            obj["status"].pop("lastHandledReconcileAt", None)
+
+    cluster.reconcile = confirm_only_the_hold
+    await cluster.assert_fails("net", "did not confirm")
+
+
+@pytest.mark.parametrize(
+    ("code", "text", "saved"), [(503, "cannot write the status", ["net"]), (403, "did not confirm", [])]
+)
+async def test_the_status_is_left_to_the_operator_only_for_a_missing_permission(cluster, code, text, saved):
+    cluster.respond("/status", code)
+    await cluster.assert_fails("net", text)
+    assert cluster.saved_names() == saved

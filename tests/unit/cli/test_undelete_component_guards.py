@@ -1,5 +1,6 @@
 """`undelete` replaces a Component only while that is safe, and reports success only if nothing is lost."""
 
+import asyncio
 import json
 import zlib
 from base64 import b64encode
@@ -367,3 +368,56 @@ def test_saved_records_are_used_once_and_the_observations_of_the_deletion_are_dr
 def test_the_operation_continues_without_repeating_its_hooks(cluster, operation, applied, expected):
     restored = restored_status(cluster, operation=operation, appliedGeneration=applied)["operation"]
     assert (restored["type"], restored["stage"]) == expected
+
+
+async def test_a_bare_name_means_the_component_in_its_plugin(cluster):
+    cluster.add_deleted("VPC", "app")
+    assert await cluster.run("component undelete app") == 0
+    assert cluster.is_deleting("VPC", "app")
+
+
+async def test_the_pods_of_a_running_hook_are_deleted_with_its_job(cluster):
+    add_hook(cluster)
+    cluster.edit("Job", "hook", metadata={"finalizers": None})
+    assert await cluster.undelete(APP) == 0
+    assert cluster.delete_options[0]["propagationPolicy"] == "Background"
+
+
+async def test_a_second_run_fails_if_a_dependent_was_lost_in_the_meantime(cluster):
+    set_status(cluster, inventory=[deleted_record("VPC", "net")])
+    await cluster.interrupt(APP, CREATION)
+    cluster.add_deleted("VPC", "net", status={"cloudState": "Deleting"})
+    assert await cluster.undelete(APP) == 1
+
+
+async def test_a_successor_that_is_not_being_deleted_keeps_its_finalizers_and_field_managers(cluster):
+    cluster.edit("Component", "app", metadata={"managedFields": [{"manager": "old"}]})
+    await cluster.interrupt(APP, CREATION)
+    metadata = {"finalizers": ["example.org/other"], "managedFields": [{"manager": "new"}]}
+    create_by_tool(cluster, metadata)
+    assert await cluster.undelete(APP) == 0
+    assert metadata.items() <= cluster.metadata("Component", "app").items()
+
+
+async def test_an_old_journal_does_not_replace_the_newer_status_of_a_deleted_successor(cluster):
+    await cluster.interrupt(APP, "DELETE")
+    cluster.edit("Component", "app", metadata=DELETING, status={"inventory": [record(PVC, "newer")]})
+    assert await cluster.undelete(APP) == 0
+    assert status_of(cluster)["inventory"] == [record(PVC, "newer")]
+
+
+async def test_the_new_component_is_created_only_after_its_deleted_blueprint_is_gone(cluster):
+    cluster.add("Blueprint", "app", DELETING)
+    asyncio.get_running_loop().call_later(3, cluster.drop, "Blueprint", "app")
+    blueprints = []
+    cluster.before(CREATION, lambda: blueprints.append(cluster.get("Blueprint", "app")))
+    assert await cluster.undelete(APP) == 0
+    assert blueprints == [None]
+
+
+async def test_a_component_that_the_operator_does_not_resume_is_no_success(cluster):
+    def stop_operator():
+        cluster.reconcile = lambda obj: None
+
+    cluster.before("DELETE .*/secrets", stop_operator)
+    await cluster.assert_fails(APP, "did not confirm")

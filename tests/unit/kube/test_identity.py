@@ -11,6 +11,7 @@ import trustme
 
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
+from hooks.common.http.proxies import parse_proxy
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube import KubeconfigError, config, connect
 from hooks.kube.dynamic import DynamicClient
@@ -120,6 +121,15 @@ class TestBothClients:
                 replaced = await sent_headers(client, "team")
         assert (default["impersonate-user"], default["impersonate-group"]) == ("ada", "admins")
         assert (replaced["impersonate-user"], replaced.get("impersonate-group")) == ("team", None)
+
+    async def test_the_proxy_of_the_kubeconfig_is_not_bypassed(self, authority, lean):
+        async with echo_server(authority) as port:
+            # The server acts as the proxy. It would not understand a direct request, which has no TLS.
+            proxy = parse_proxy(f"https://127.0.0.1:{port}", "proxy-url")
+            access = rest_config(port, authority, proxy=proxy)._replace(server=f"http://127.0.0.1:{port}")
+            async with config.client_for(access, "test", lean=lean) as client:
+                headers = await sent_headers(client)
+        assert headers["user-agent"] == "test"
 
     async def test_a_password_is_sent(self, authority, lean):
         async with echo_server(authority) as port:
