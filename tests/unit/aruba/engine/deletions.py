@@ -214,6 +214,7 @@ class DeletionPass:
         self._observation = Observation(state, live)
         self.kube = PreparedKube(self._objects)
         self.cloud = PreparedCloud({f"{path(subject['kind'])}/{name}-id": live} | (cloud or {}))
+        self.cache = CandidateCache()
         self.ports = Ports(self.cloud, self.kube, FrozenClock())
 
     async def context(self):
@@ -226,7 +227,7 @@ class DeletionPass:
 
     async def assess(self):
         ctx = await self.context()
-        deletion = await observe_deletion(ctx, self._observation, CandidateCache(), self.ports, DEADLINE)
+        deletion = await observe_deletion(ctx, self._observation, self.cache, self.ports, DEADLINE)
         return assess(ctx, self._observation, Diff(), deletion, {})
 
     async def run(self, action):

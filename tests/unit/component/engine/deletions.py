@@ -29,7 +29,7 @@ KEEP = {DELETE_POLICY: "orphan"}
 DELETE = {DELETE_POLICY: "delete"}
 CONFIRM_PRUNING = {"argocd.argoproj.io/sync-options": "Prune=confirm"}
 SHARED_WITH_OTHER = {SHARED_WITH_PREFIX + OTHER.label: OTHER.text}
-CONTROLLED = [{"uid": "uid-of-a-controller", "controller": True}]
+CONTROLLED = [{"uid": "uid-of-an-owner"}, {"uid": "uid-of-a-controller", "controller": True}]
 DELETES_PVCS = {"volumeClaimTemplates": [{}], "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"}}
 PROTECTED = {"x.io/protected": "true"}
 
@@ -47,7 +47,7 @@ _SWITCHES = {
     "rename": {"from": "x.io/moved-from", "done": "x.io/handed-over"},
 }
 _IN_PROJECT = {"field": "spec.project", "kind": "Project"}
-_DESCRIPTIONS = {
+_RELATIONS = {
     "Project": {},
     "Network": {"partOf": [_IN_PROJECT]},
     "Server": {
@@ -58,9 +58,10 @@ _DESCRIPTIONS = {
     "Subnet": {"partOf": [{"field": "spec.network", "kind": "Network"}]},
     "Database": {"data": True, "partOf": [{"field": "spec.server", "kind": "Server", "content": True}]},
 }
-KINDS = Kinds({("x.io", kind): json.dumps(_SWITCHES | fields) for kind, fields in _DESCRIPTIONS.items()})
+DESCRIPTIONS = {kind: json.dumps(_SWITCHES | fields) for kind, fields in _RELATIONS.items()}
+KINDS = Kinds({("x.io", kind): text for kind, text in DESCRIPTIONS.items()})
 
-_API_VERSIONS = {
+API_VERSIONS = {
     **dict.fromkeys(("ConfigMap", "Secret", "Namespace", "Pod", "Event", "Endpoints", PVC), "v1"),
     **dict.fromkeys(("Deployment", "StatefulSet", "DaemonSet"), "apps/v1"),
     "Job": "batch/v1",
@@ -84,7 +85,7 @@ def live(kind, name="a", annotations=None, *, owner=OURS, deleting=False, **fiel
         meta["annotations"][OWNER_ID] = owner.text
     if deleting:
         meta["deletionTimestamp"] = format_time(NOW)
-    return {"apiVersion": _API_VERSIONS.get(kind, "x.io/v1"), "kind": kind, "metadata": meta | fields, **body}
+    return {"apiVersion": API_VERSIONS.get(kind, "x.io/v1"), "kind": kind, "metadata": meta | fields, **body}
 
 
 def record(obj, **changes):

@@ -138,3 +138,8 @@ def test_early_pruning_respects_the_delete_order():
 )
 def test_a_workload_is_kept_while_it_may_be_the_controller_of_a_dropped_object(other, pruned):
     assert pruned_early(OLD, AUTOSCALER, other) == pruned
+
+
+def test_one_custom_object_with_a_finalizer_is_enough_to_keep_a_workload():
+    finalized = [live(kind, finalizers=["x.io/cleanup"]) for kind in ("ConfigMap", "Widget")]
+    assert pruned_early(OLD, *finalized) == set()

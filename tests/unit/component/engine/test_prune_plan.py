@@ -196,6 +196,16 @@ def test_an_orphaned_resource_is_recorded_before_its_object_is_pruned():
     assert deleted_names(prune(server, deleting=True)) == ["server"]
 
 
+def test_an_object_that_another_component_has_adopted_blocks_the_deletion_of_what_it_uses():
+    assert prune(live("Network", "net"), live("Server", owner=OTHER, spec={"network": "net"})).blocked
+
+
+def test_an_awaited_user_in_another_namespace_is_not_named():
+    spec = {"network": {"name": "net", "namespace": "home"}}
+    plan = prune(live("Network", "net"), peers=[live("Server", "private", owner=OTHER, namespace="away", spec=spec)])
+    assert "private" not in str(plan.waits[0])
+
+
 # Shared CRDs
 
 

@@ -273,6 +273,10 @@ def test_an_unproven_user_in_another_namespace_is_not_named():
     assert removal.describe(Key.of(NETWORK)) == "Network home/net"
 
 
+def test_a_protected_object_is_no_obstacle_while_its_deletion_waits_for_consent():
+    assert obstacles(remove(server(PROTECTED | CONFIRM_PRUNING), SECRET)) == {}
+
+
 # What waits
 
 

@@ -206,6 +206,15 @@ async def test_a_release_removes_only_the_finalizer_of_the_go_operator():
     assert deletion.kube.writes == [("set finalizers", "vpc-uid", remaining)]
 
 
+@pytest.mark.parametrize("reading", [CLOUD_DOWN, row("vpc", {"default": False})])
+async def test_the_flag_default_is_not_written_from_an_outdated_reading(reading):
+    objects = (deleted("VPC"), deleted("Project", ago=600))
+    deletion = DeletionPass(*objects, live=row("vpc", {"default": True}), cloud={VPC_URI: reading})
+    deletion.cloud.responses = [REFUSED._replace(text="it is the default VPC")]
+    await deletion.run(delete)
+    assert deletion.cloud.requests == [f"DELETE {VPC_URI}"]
+
+
 # Replaced resources
 
 OLD_URI = f"{path('SecurityRule')}/old-id"
@@ -270,3 +279,16 @@ async def test_a_refused_delete_of_a_replaced_resource_is_not_recorded_as_sent()
     deletion.cloud.responses = [REFUSED]
     assert isinstance(await deletion.run(delete_replaced), Failure)
     assert deletion.kube.writes == []
+
+
+@pytest.mark.parametrize("state", ["Deleting", "Updating"])
+async def test_a_busy_replaced_resource_is_awaited(state):
+    deletion = replacing(row("old", state=state), proven=True)
+    assert await deletion.run(delete_replaced) == Done()
+    assert deletion.cloud.writes == []
+
+
+async def test_the_delete_of_a_replaced_resource_is_not_repeated_before_the_cloud_can_show_it():
+    deletion = DeletionPass(obj("SecurityRule", replaces=[f"{OLD_URI}@{time_ago(1)}"]), cloud={OLD_URI: TAGGED})
+    assert await deletion.run(delete_replaced) == Done()
+    assert deletion.cloud.writes == []

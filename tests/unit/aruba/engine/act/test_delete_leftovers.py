@@ -117,6 +117,17 @@ async def test_a_failed_delete_is_reported_unless_the_part_is_gone(is_default, r
     assert deletion.cloud.requests == [DELETE_PART]
 
 
+async def test_one_other_user_is_enough_to_keep_a_part():
+    links = [{"uri": f"{path('KaaS')}/{name}-id"} for name in ("kaas", "another")]
+    assert await requests_of(after_cluster({path("Subnet"): [row(tag("kaas"), {"linkedResources": links})]})) == []
+
+
+async def test_no_leftovers_are_searched_without_the_ids_of_their_collection():
+    for subject in (deleted("KaaS"), deleted("VPCPeering"), deleted("Project")):
+        deletion = DeletionPass(subject, cloud={path("Subnet"): [PART]}, state=ResourceState.GONE)
+        assert await requests_of(deletion) == []
+
+
 # Mirrors
 
 

@@ -1,12 +1,15 @@
 """What the policies of an object, of its owners and of its descendants do to its deletion."""
 
+from datetime import timedelta
+
 import pytest
 
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.claimants import MIN_OBJECTS_TO_CACHE, ClaimCandidates
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
-from tests.unit.aruba.engine.builders import time_ago
+from tests.unit.aruba.engine.builders import CATALOG, NOW, time_ago
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
     CASCADING,
@@ -142,6 +145,10 @@ async def test_a_deletion_inside_a_kept_owner_waits_for_the_rest_of_a_prune():
     assert await decision(deleted("BlockStorage", ALLOWED, ago=29), project) is Step.DELETE
 
 
+async def test_an_object_without_data_does_not_inherit_the_protection_of_a_server_that_remains():
+    assert await decision(deleted("DBaaSUser"), obj("DBaaS", PROTECTED)) is Step.DELETE
+
+
 # Other objects that ask for the resource
 
 
@@ -192,6 +199,39 @@ async def test_the_block_outlasts_the_object_that_has_asked_for_the_data():
     assert await decision(deleted("BlockStorage", conditions=claimed), obj("Project")) is BLOCK
     assert await decision(deleted("BlockStorage", ALLOWED, conditions=claimed), obj("Project")) is Step.DELETE
     assert await decision(deleted("BlockStorage", conditions=claimed), obj("Project"), state=GONE) is Step.DONE
+
+
+async def test_a_copy_is_kept_when_its_rename_is_reverted_although_the_cloud_chooses_its_name():
+    old = obj("DBaaSBackup", name="old")
+    assessment = await DeletionPass(deleted("DBaaSBackup", {"moved-from": "old"}), old).assess()
+    assert [objection.is_claim for objection in assessment.objections] == [True]
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        obj("KMS", {"moved-from": "kms"}, name="late"),
+        obj("KMS", {"handed-over": "default/kms old-uid"}, name="old", resourceID="kms-id"),
+    ],
+)
+async def test_a_late_or_unfinished_rename_blocks_only_while_the_other_object_exists(other):
+    assessment = await DeletionPass(deleted("KMS"), other).assess()
+    assert [objection.is_claim for objection in assessment.objections] == [False]
+
+
+async def test_claims_are_read_unless_a_true_owner_has_checked_them():
+    objects = (deleted("KMS"), claimant("KMS", {"resource-id": "kms-id"}))
+    assert await decision(*objects) is BLOCK
+    assert await decision(*objects, deleted("Project", conditions=CASCADING, resourceID="another-id")) is BLOCK
+    assert await decision(*objects, deleted("Project", conditions=CASCADING)) is Step.DELETE
+
+
+async def test_a_cached_list_from_before_the_end_of_the_delay_does_not_hide_a_claim():
+    deletion = DeletionPass(deleted("KMS", ago=5), claimant("KMS", {"moved-from": "kms"}))
+    names = frozenset(("default", f"kms-{number}") for number in range(MIN_OBJECTS_TO_CACHE + 1))
+    deletion.cache.put(CATALOG["KMS"], ClaimCandidates(NOW - timedelta(seconds=1), (), names))
+    assessment = await deletion.assess()
+    assert assessment.decided_step is Step.WAIT
 
 
 # Descendants
@@ -347,7 +387,7 @@ async def test_a_registry_is_deleted_if_only_unrelated_objects_are_protected():
 @pytest.mark.parametrize(
     "objects",
     [
-        (deleted("VPC"), obj("Subnet"), obj("Subnet", name="foreign", namespace="away", resourceID="")),
+        (deleted("VPC"), obj("SecurityGroup"), obj("Subnet", name="foreign", namespace="away", resourceID="")),
         (deleted("KMS"), obj("KMS", {"resource-id": "kms-id"}, name="new", namespace="away", resourceID="")),
         (registry(), obj("BlockStorage")),
         (registry(),),

@@ -10,7 +10,7 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.moves import Move
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import CreateMark
-from tests.unit.aruba.engine.deletions import OBSERVED, ORPHANED, SUSPENDED, DeletionPass, deleted, obj
+from tests.unit.aruba.engine.deletions import OBSERVED, ORPHANED, SUSPENDED, DeletionPass, decision, deleted, obj, path
 
 DELETABLE = Situation(
     goal=Goal.DELETE,
@@ -111,3 +111,13 @@ async def test_only_a_deletion_with_the_policy_orphan_overrides_suspend_and_anot
 ):
     ctx = await DeletionPass(subject, **changes).context()
     assert restrict_step(Step.DELETE_CHILDREN, ctx) is expected
+
+
+async def test_a_deletion_does_not_end_while_a_replaced_resource_remains():
+    rule = deleted("SecurityRule", replaces=[f"{path('SecurityRule')}/old-id"])
+    assert await decision(rule, state=ResourceState.GONE) is Step.DELETE_REPLACED
+
+
+async def test_an_object_that_is_not_being_deleted_has_no_deletion_facts():
+    assessment = await DeletionPass(obj("VPC")).assess()
+    assert assessment.deletion_facts is None

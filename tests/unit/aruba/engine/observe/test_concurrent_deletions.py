@@ -135,6 +135,11 @@ async def test_a_waiting_copy_needs_consent_if_the_resource_of_its_source_is_kep
     assert await decision(deleted("Backup"), *sources) is Step.DELETE
 
 
+async def test_a_copy_waits_for_a_source_that_its_terminating_namespace_has_not_deleted_yet():
+    source = obj("BlockStorage", conditions=IN_USE)
+    assert await decision(deleted("Backup"), source, namespace(deletionTimestamp=time_ago(60))) is WAITS
+
+
 # Users
 
 
@@ -189,3 +194,14 @@ async def test_a_user_of_a_descendant_blocks_unless_it_is_in_the_same_tree(shown
 
 async def test_a_deletion_waits_if_it_cannot_read_what_happens_to_its_users():
     await assert_each_read_is_needed(WEB, *RULES, WAITING_DB)
+
+
+async def test_a_cycle_of_waiting_deletions_ends_also_when_this_object_reports_its_wait():
+    web = deleted("SecurityGroup", name="web", conditions=IN_USE)
+    assert await decision(web, *RULES, WAITING_DB) is Step.DELETE_CHILDREN
+
+
+async def test_a_cascade_that_has_begun_continues_and_leaves_a_new_protection_to_the_child():
+    vpc = deleted("VPC", conditions=CASCADING)
+    assert await decision(vpc, obj("Subnet", PROTECTED)) is Step.DELETE_CHILDREN
+    assert await decision(deleted("Subnet", PROTECTED), vpc) is ObjectionEffect.BLOCK

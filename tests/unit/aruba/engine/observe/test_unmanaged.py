@@ -4,6 +4,7 @@ import pytest
 
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.observation import ResourceState
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
     CASCADING,
@@ -12,6 +13,7 @@ from tests.unit.aruba.engine.deletions import (
     INCOMPLETE,
     NOT_FOUND,
     ORPHANED,
+    PROTECTED,
     TENANT_FORBIDDEN,
     DeletionPass,
     decision,
@@ -162,6 +164,23 @@ async def test_the_cloud_is_not_read_with_a_forbidden_tenant():
         assert deletion.cloud.max_ages == {}
 
 
+async def test_a_forbidden_tenant_does_not_hide_the_children_from_a_deletion_without_a_delete():
+    for state, origin in ((ResourceState.READY, "Adopted"), (ResourceState.GONE, "Created")):
+        tree = (deleted("VPC", origin=origin), obj("Subnet", PROTECTED))
+        assert await decision(*tree, state=state, tenant_violations=TENANT_FORBIDDEN) is BLOCK
+
+
+async def test_the_contents_of_a_kept_server_do_not_block_an_adopted_project():
+    tree = (deleted("Project", origin="Adopted"), obj("VPC"), obj("DBaaS", ORPHANED))
+    assert await decision(*tree, cloud={path("DBaaSDatabase"): [row("orders")]}) is Step.DELETE_CHILDREN
+
+
+async def test_the_contents_are_listed_where_the_resource_is_even_if_the_status_names_another_project():
+    server = deleted("DBaaS", {"resource-path": f"{path('DBaaS')} dbaas-uid"})
+    server["status"]["projectID"] = "another-id"
+    assert await decision(server, obj("DBaaSUser"), cloud={path("DBaaSDatabase"): [row("orders")]}) is BLOCK
+
+
 # Copies
 
 
@@ -202,3 +221,29 @@ async def test_the_backups_of_a_server_are_found_before_its_children_are_deleted
 async def test_a_copy_with_an_object_blocks_only_if_its_resource_is_kept(annotations, expected):
     tree = (deleted("Project", origin="Adopted"), obj("BlockStorage"), obj("Backup", annotations))
     assert await decision(*tree, cloud={path("Backup"): [BACKUP]}) is expected
+
+
+async def test_the_consent_of_a_server_with_another_resource_does_not_cover_the_backups_of_a_database():
+    server = deleted("DBaaS", ALLOWED, resourceID="another-id")
+    deletion = DeletionPass(deleted("DBaaSDatabase"), server, cloud={path("DBaaSBackup"): [row("backup")]})
+    assessment = await deletion.assess()
+    assert assessment.deletion_facts.remaining_copies == 1
+
+
+async def test_allow_delete_does_not_skip_a_snapshot_for_which_the_cloud_would_refuse():
+    objects = (deleted("BlockStorage", ALLOWED), deleted("Backup"))
+    assert await decision(*objects, cloud={path("Snapshot"): [SNAPSHOT]}) is BLOCK
+
+
+async def test_the_backups_of_a_server_are_found_although_the_server_cannot_be_read():
+    cloud = {path("DBaaSBackup"): [row("backup")]}
+    assert await decision(deleted("DBaaS"), obj("DBaaSUser"), cloud=cloud, state=ResourceState.UNREACHABLE) is BLOCK
+
+
+async def test_no_failed_read_from_kubernetes_makes_a_resource_count_as_managed():
+    deletion = DeletionPass(deleted("VPC"), obj("Subnet"), cloud={path("Subnet"): [row("stray")]})
+    await deletion.assess()
+    for number in range(1, deletion.kube.reads + 1):
+        deletion.kube.failing_read = deletion.kube.reads + number
+        assessment = await deletion.assess()
+        assert assessment.decided_step is Step.WAIT

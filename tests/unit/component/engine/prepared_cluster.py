@@ -1,0 +1,98 @@
+"""A cluster with prepared objects, for tests that let single requests of a deletion fail."""
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.model.status import Key
+from tests.unit.component.engine.deletions import API_VERSIONS, DESCRIPTIONS, NOW, OURS, by_key, live
+
+DEADLINE = Deadline(60.0)
+UNAVAILABLE = KubeFailure("the API server is down", code=503)
+FORBIDDEN = KubeFailure("forbidden", permanent=True, code=403)
+
+
+def _resource(kind):
+    sample = live(kind)
+    group, _, version = sample["apiVersion"].rpartition("/")
+    is_namespaced = "namespace" in sample["metadata"]
+    return ApiResource(group, version, kind, f"{kind.lower()}s", is_namespaced, frozenset({"list", "delete"}))
+
+
+BUILT_IN = [_resource(kind) for kind in API_VERSIONS]
+SERVED = ApiResources([*BUILT_IN, *map(_resource, ("Widget", *DESCRIPTIONS))])
+
+
+class PreparedCluster:
+    """Is both the `ClusterClient` and the `OwnCluster`. Its cached discovery lacks the custom kinds.
+
+    `failures` has the failure for a request, either by its number or by a text such as "list Secret".
+    """
+
+    is_preview = False
+
+    def __init__(self, *objects, served=SERVED, failures=None):
+        self.objects = by_key(objects)
+        self.served = served
+        self.failures = dict(failures or {})
+        self.requests = []
+        self.deleted = []
+        self.patches = {}
+
+    def respond(self, request, result=None):
+        self.requests.append(request)
+        return self.failures.get(request) or self.failures.get(len(self.requests)) or result
+
+    def as_itself(self):
+        return self
+
+    def now(self):
+        return NOW
+
+    def monotonic(self):
+        return 0.0
+
+    def record_event(self, *event):
+        pass
+
+    async def cluster_id(self, deadline):
+        return self.respond("get cluster ID", OURS.cluster)
+
+    async def get_namespace(self, name, deadline):
+        return self.respond("get own Namespace", self.objects.get(Key("", "Namespace", "", name)))
+
+    async def resources(self, deadline, fresh=False):
+        return self.respond("discover", self.served if fresh else ApiResources(BUILT_IN))
+
+    async def crd_annotations(self, name, deadline, fresh):
+        return self.respond("describe", {f"{kind.lower()}s.x.io": text for kind, text in DESCRIPTIONS.items()})
+
+    async def get(self, resource, namespace, name, deadline):
+        key = Key(resource.group, resource.kind, namespace, name)
+        return self.respond(f"get {resource.kind}", self.objects.get(key))
+
+    async def list(self, resource, deadline, namespace="", selector="", **query):
+        keys = [key for key in self.objects if key.kind == resource.kind and namespace in ("", key.namespace)]
+        found = [self.objects[key] for key in keys if _is_selected(self.objects[key], selector)]
+        return self.respond(f"list {resource.kind}", found)
+
+    async def list_with_status(self, resource, deadline, selector):
+        return await self.list(resource, deadline, selector=selector)
+
+    async def patch(self, resource, obj, change, deadline):
+        self.patches[obj["metadata"]["name"]] = change
+        return self.respond(f"patch {resource.kind}", obj)
+
+    async def delete(self, resource, obj, deadline):
+        failure = self.respond(f"delete {resource.kind}")
+        if failure is None:
+            self.deleted.append(obj["metadata"]["name"])
+            del self.objects[Key.of(obj)]
+        return failure
+
+
+def _is_selected(obj, selector):
+    if not selector:
+        return True
+    label, _, value = selector.partition("=")
+    is_equal = obj["metadata"].get("labels", {}).get(label.removesuffix("!")) == value
+    return not is_equal if label.endswith("!") else is_equal

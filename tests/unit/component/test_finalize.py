@@ -1,0 +1,451 @@
+"""One pass for a deleted Component: what stops it before the first deletion, and when it releases the Component."""
+
+from contextlib import nullcontext
+from types import SimpleNamespace
+
+import pytest
+
+from hooks.common.advice import Message
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.times import format_time
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.deletion.finalize import delete_component
+from hooks.component.controllers.stores.cascade import Propagation
+from hooks.component.engine.read.confirmation import Confirmation
+from hooks.component.engine.read.location import LOCAL, ClusterLocation
+from hooks.component.engine.report.outcome import DELETED, deletion_blocked
+from hooks.component.model.faults import refused
+from hooks.component.model.names import CONFIRM, DELETE_POLICY, HOOK, HOOK_RUN, RESULT_FINALIZER
+from hooks.component.model.status import Reason
+from tests.unit.component.engine.deletions import (
+    CRD,
+    KEEP,
+    NOW,
+    OTHER,
+    OURS,
+    PROTECTED,
+    PVC,
+    component,
+    live,
+    record,
+)
+from tests.unit.component.engine.prepared_cluster import (
+    DEADLINE,
+    FORBIDDEN,
+    UNAVAILABLE,
+    PreparedCluster,
+)
+
+CONFIG = live("ConfigMap", "config")
+VOLUME = live(PVC, "volume")
+HOME = live("Namespace", "home", owner=None)
+TERMINATING_HOME = live("Namespace", "home", owner=None, deleting=True)
+HAS_DEPENDER = deletion_blocked(Message("another Component depends on it"))
+FINISHED_RUN = {"hook": {"operation": 1, "result": "Succeeded"}, "phase": "Ready", "since": None}
+
+
+def hook(event):
+    metadata = {"name": "hook", "annotations": {HOOK: event}}
+    return {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata}
+
+
+def with_hooks(**changes):
+    """Returns the status of an installed chart that has delete hooks."""
+    operation = {"type": "Install", "stage": "Done", "revision": 1, "storedHooks": "digest", "deleteHooksIn": ["home"]}
+    return {"operation": operation | changes}
+
+
+class Finalization:
+    """A deleted Component whose inventory has the `objects`. Its stores record their calls in `cluster.requests`."""
+
+    def __init__(self, *objects, others=(HOME,), records=(), failures=None, **fields):
+        self.cluster = PreparedCluster(*objects, *others, failures=failures)
+        self.component = component(*map(record, objects), *records, deletionTimestamp=format_time(NOW), **fields)
+        self.propagation = Propagation.DELETE
+        self.dependers = None
+        self.stored_hooks = [hook("pre-delete")]
+        self.target = TargetCluster(self.cluster, self.cluster, ClusterLocation(LOCAL, OURS.cluster), {})
+        self.is_cluster_gone = False
+        self.has_slot = True
+
+    def _answer(self, request, result=None):
+        async def call(*arguments):
+            return self.cluster.respond(request, result)
+
+        return call
+
+    async def run(self):
+        answer = self._answer
+        ports = SimpleNamespace(
+            client=self.cluster,
+            kube=self.cluster,
+            cascade=SimpleNamespace(
+                read_propagation=answer("read Lease", self.propagation), delete_lease=answer("delete Lease")
+            ),
+            dependencies=SimpleNamespace(check_deletion=answer("list dependers", self.dependers)),
+            steps=SimpleNamespace(resolve_cluster=answer("resolve cluster", self.target), new_listener=lambda *_: None),
+            clusters=SimpleNamespace(
+                is_gone=answer("check cluster", self.is_cluster_gone), slot=lambda *_: nullcontext(self.has_slot)
+            ),
+            hook_store=SimpleNamespace(
+                read=answer("read hooks", self.stored_hooks), set_owner=answer("own hooks"), clear=answer("clear hooks")
+            ),
+            history=SimpleNamespace(clear=answer("clear history")),
+        )
+        leases = SimpleNamespace(component=self.component, client=self.cluster, search=answer("list Leases", {}))
+        return await delete_component(self.component, ports, DEADLINE, leases)
+
+    async def run_without_loss(self):
+        """Checks that the pass deletes no object, clears no store and keeps the Component. Returns its result."""
+        result = await self.run()
+        assert result is not DELETED
+        assert [request for request in self.cluster.requests if request.startswith(("delete", "clear"))] == []
+        return result
+
+
+async def test_the_component_is_released_only_when_its_objects_are_gone():
+    deletion = Finalization(CONFIG, VOLUME)
+    assert await deletion.run() is DELETED
+    assert sorted(deletion.cluster.deleted) == ["config", "volume"]
+    waiting = await Finalization(live("ConfigMap", deleting=True)).run_without_loss()
+    assert waiting.operation.type == "Delete"
+
+
+@pytest.mark.parametrize(
+    "call", ["read Lease", "list dependers", "resolve cluster", "get cluster ID", "list ConfigMap", "list Widget"]
+)
+async def test_a_temporary_failure_stops_the_pass_even_in_a_terminating_namespace(call):
+    spec = {"additionalManagedTypes": [{"group": "x.io", "kind": "Widget"}]}
+    deletion = Finalization(CONFIG, others=[TERMINATING_HOME], spec=spec, failures={call: UNAVAILABLE})
+    assert isinstance(await deletion.run_without_loss(), KubeFailure)
+
+
+@pytest.mark.parametrize("call", ["clear hooks", "clear history", "list Leases"])
+async def test_the_cleanup_of_a_store_is_repeated_unless_it_is_forbidden(call):
+    status = with_hooks(type="Delete")
+    assert await Finalization(status=status, failures={call: UNAVAILABLE}).run() == UNAVAILABLE
+    forbidden = Finalization(status=status, failures={call: FORBIDDEN})
+    assert await forbidden.run() is DELETED
+    assert forbidden.cluster.requests[-3:] == ["clear hooks", "clear history", "list Leases"]
+
+
+# What comes before the first deletion
+
+
+@pytest.mark.parametrize(
+    ("status", "deleted"),
+    [
+        ({}, []),
+        (with_hooks(deleteHooksIn=[]), []),
+        (with_hooks(type="Delete", stage="Objects", deleteHooksIn=[]), ["config"]),
+        ({"conditions": [{"type": "Ready", "status": "False", "reason": "DeletionProcessing"}]}, ["config"]),
+    ],
+)
+async def test_a_depending_component_stops_a_deletion_that_has_not_begun(status, deleted):
+    deletion = Finalization(CONFIG, status=status)
+    deletion.dependers = HAS_DEPENDER
+    await deletion.run()
+    assert deletion.cluster.deleted == deleted
+
+
+async def test_the_finalizer_of_another_controller_comes_first():
+    await Finalization(CONFIG, finalizers=["example.com/backup"]).run_without_loss()
+
+
+async def test_a_deletion_that_is_blocked_by_a_foreign_object_has_not_begun():
+    deletion = Finalization(live(CRD), live("Widget"), others=[live("Widget", "foreign", owner=None)])
+    result = await deletion.run_without_loss()
+    assert result.reason is Reason.DELETION_BLOCKED
+    assert result.operation is None
+
+
+async def test_nothing_is_deleted_in_another_cluster_than_that_of_the_inventory():
+    await Finalization(CONFIG, status={"cluster": "https://far.test", "clusterID": "far"}).run_without_loss()
+
+
+async def test_objects_in_an_unreachable_cluster_are_given_up_only_if_the_cluster_is_gone():
+    deletion = Finalization(CONFIG)
+    deletion.has_slot = False
+    await deletion.run_without_loss()
+    deletion.target = refused("the kubeconfig is missing")
+    await deletion.run_without_loss()
+    deletion.is_cluster_gone = True
+    assert await deletion.run() is DELETED
+
+
+async def test_a_failure_of_a_remote_cluster_is_reported_and_does_not_release_the_component():
+    deletion = Finalization(CONFIG, failures={"list ConfigMap": UNAVAILABLE})
+    deletion.target = deletion.target._replace(location=ClusterLocation("https://far.test", "far"))
+    result = await deletion.run_without_loss()
+    assert "far.test" in str(result.message)
+
+
+# --cascade=orphan
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"records": [record(CONFIG, deletePolicy="OrphanOnApply"), record(VOLUME, deletePolicy="Orphan")]},
+        {"records": [record(CONFIG, **FINISHED_RUN)]},
+        {"status": with_hooks()},
+    ],
+    ids=["objects", "objects-of-hooks", "delete-hooks"],
+)
+async def test_cascade_orphan_is_stored_for_all_objects_and_cancels_the_delete_hooks(fields):
+    deletion = Finalization(others=[HOME, CONFIG], **fields)
+    deletion.propagation = Propagation.ORPHAN
+    result = await deletion.run_without_loss()
+    records = (*result.inventory, *result.hooks)
+    assert [item.deletePolicy for item in records] == ["Orphan"] * len(fields.get("records", ()))
+    assert result.operation is None or result.operation.deleteHooksIn == ()
+
+
+async def test_the_lease_is_deleted_only_after_cascade_orphan_is_stored():
+    deletion = Finalization(others=[CONFIG], records=[record(CONFIG, deletePolicy="Orphan")])
+    deletion.propagation = Propagation.ORPHAN
+    assert await deletion.run() is DELETED
+    assert deletion.cluster.deleted == []
+    assert deletion.cluster.requests[-1] == "delete Lease"
+
+
+def without_lease(*objects, **more):
+    deletion = Finalization(CONFIG, *objects, **more)
+    deletion.propagation = Propagation.UNKNOWN
+    return deletion
+
+
+def confirmation_for(uid):
+    return {CONFIRM: Confirmation("delete", uid).token}
+
+
+@pytest.mark.parametrize(
+    ("objects", "fields"),
+    [
+        ([VOLUME], {}),
+        ([VOLUME], {"annotations": confirmation_for("an-earlier-component")}),
+        ([VOLUME], {"failures": {"get own Namespace": UNAVAILABLE}}),
+        ([], {"status": with_hooks()}),
+    ],
+)
+async def test_without_its_lease_a_component_needs_consent_to_delete_data_or_to_run_hooks(objects, fields):
+    result = await without_lease(*objects, **fields).run_without_loss()
+    assert result.reason is Reason.DELETION_BLOCKED
+
+
+async def test_without_its_lease_a_component_waits_while_its_data_is_unknown():
+    deletion = without_lease(VOLUME, failures={f"list {PVC}": UNAVAILABLE})
+    assert isinstance(await deletion.run_without_loss(), KubeFailure)
+
+
+@pytest.mark.parametrize(
+    ("volume", "fields"),
+    [
+        (live(PVC, "volume", KEEP), {}),
+        (VOLUME, {"annotations": confirmation_for("uid-app")}),
+        (VOLUME, {"others": [TERMINATING_HOME]}),
+        (VOLUME, {"status": with_hooks(type="Delete", stage="Objects", deleteHooksIn=[])}),
+    ],
+)
+async def test_a_missing_lease_does_not_stop_a_deletion_that_is_harmless_confirmed_or_under_way(volume, fields):
+    assert await without_lease(volume, **fields).run() is DELETED
+
+
+# Delete hooks
+
+
+@pytest.mark.parametrize(
+    ("status", "spec", "expected"),
+    [
+        (with_hooks(), {}, True),
+        (with_hooks(), {"deletePolicy": "Orphan"}, False),
+        (with_hooks(), {"skipHooks": True}, False),
+        (with_hooks(deleteHooksIn=[]), {}, False),
+        (with_hooks(type="Delete"), {}, False),
+    ],
+)
+async def test_delete_hooks_run_once_and_only_if_the_objects_are_deleted(status, spec, expected):
+    deletion = Finalization(CONFIG, status=status, spec=spec)
+    await deletion.run()
+    assert ("read hooks" in deletion.cluster.requests) is expected
+
+
+@pytest.mark.parametrize("objects", [[CONFIG], []])
+@pytest.mark.parametrize("failures", [{}, {"get Namespace": FORBIDDEN}])
+async def test_a_pre_delete_hook_comes_before_the_objects(objects, failures):
+    result = await Finalization(*objects, status=with_hooks(), failures=failures).run_without_loss()
+    assert [item.name for item in result.hooks] == ["hook"]
+    assert result.operation.stage == "PreHooks"
+
+
+@pytest.mark.parametrize(
+    ("obj", "stage", "hooks"), [(live("ConfigMap", deleting=True), "Objects", []), (CONFIG, "PostHooks", ["hook"])]
+)
+async def test_a_post_delete_hook_comes_after_the_objects_and_before_the_release(obj, stage, hooks):
+    deletion = Finalization(obj, status=with_hooks())
+    deletion.stored_hooks = [hook("post-delete")]
+    result = await deletion.run()
+    assert result.operation.stage == stage
+    assert [item.name for item in result.hooks] == hooks
+
+
+async def test_the_end_of_the_hooks_is_stored_before_their_manifests_are_removed():
+    deletion = Finalization(status=with_hooks(type="Delete", stage="PostHooks"))
+    result = await deletion.run_without_loss()
+    assert result.operation.stage == "Done"
+
+
+@pytest.mark.parametrize("failures", [{}, {"list Database": UNAVAILABLE}])
+async def test_no_pre_delete_hook_runs_while_an_obstacle_may_stop_the_deletion(failures):
+    deletion = Finalization(CONFIG, live("Server", "a", PROTECTED), status=with_hooks(), failures=failures)
+    await deletion.run_without_loss()
+    assert "read hooks" not in deletion.cluster.requests
+
+
+async def test_the_search_for_obstacles_deletes_nothing_before_the_pre_delete_hook():
+    result = await Finalization(live("Server"), status=with_hooks()).run_without_loss()
+    assert result.hooks
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"failures": {"get Namespace": UNAVAILABLE}},
+        {"failures": {"read hooks": UNAVAILABLE}},
+        {"failures": {"read hooks": FORBIDDEN}},
+        {"failures": {"discover": UNAVAILABLE}},
+        {"spec": {"sourceRef": 1}},
+    ],
+)
+@pytest.mark.parametrize("stage", ["PreHooks", "PostHooks"])
+async def test_hooks_that_cannot_be_loaded_are_not_skipped(fields, stage):
+    result = await Finalization(status=with_hooks(type="Delete", stage=stage), **fields).run_without_loss()
+    assert result == UNAVAILABLE or result.reason is Reason.DELETION_BLOCKED
+
+
+@pytest.mark.parametrize(
+    ("others", "deleted"),
+    [
+        ([HOME, live("Namespace", "away")], []),
+        ([TERMINATING_HOME, live("Namespace", "away")], ["config"]),
+        ([HOME, live("Namespace", "away", deleting=True)], ["config"]),
+        ([HOME], ["config"]),
+    ],
+)
+async def test_missing_hooks_are_skipped_only_if_a_namespace_that_they_need_is_deleted(others, deleted):
+    deletion = Finalization(CONFIG, others=others, status=with_hooks(deleteHooksIn=["", "away"]))
+    deletion.stored_hooks = None
+    await deletion.run()
+    assert deletion.cluster.deleted == deleted
+
+
+async def test_a_stored_hook_runs_in_another_namespace_while_the_own_one_is_deleted():
+    others = [TERMINATING_HOME, live("Namespace", "away")]
+    await Finalization(CONFIG, others=others, status=with_hooks(deleteHooksIn=["away"])).run_without_loss()
+
+
+async def test_the_custom_object_of_a_hook_joins_the_inventory_so_that_it_keeps_its_crd():
+    widget = live("Widget", "widget", {HOOK_RUN: "1"})
+    deletion = Finalization(
+        live(CRD), others=[widget], records=[record(obj, **FINISHED_RUN) for obj in (widget, CONFIG)]
+    )
+    result = await deletion.run_without_loss()
+    assert [item.name for item in result.hooks] == ["config"]
+    assert "widget" in [item.name for item in result.inventory]
+
+
+async def test_the_component_waits_for_the_cleanup_of_an_unfinished_hook():
+    running = record(live("Job"), hook={"operation": 1}, phase="Creating", since=None)
+    deletion = Finalization(records=[running, record(CONFIG, **FINISHED_RUN)], failures={"list Job": UNAVAILABLE})
+    await deletion.run_without_loss()
+
+
+async def test_an_invalid_stored_hook_blocks_the_deletion():
+    deletion = Finalization(CONFIG, status=with_hooks())
+    deletion.stored_hooks[0]["metadata"]["annotations"][DELETE_POLICY] = "misspelt"
+    result = await deletion.run_without_loss()
+    assert result.reason is Reason.DELETION_BLOCKED
+
+
+async def test_a_post_delete_hook_does_not_run_in_a_later_pass_that_still_waits_for_objects():
+    deletion = Finalization(live("ConfigMap", deleting=True), status=with_hooks(type="Delete", stage="Objects"))
+    deletion.stored_hooks = [hook("post-delete")]
+    result = await deletion.run_without_loss()
+    assert result.hooks == ()
+    assert [item.status for item in result.inventory] == ["Terminating"]
+
+
+async def test_a_blocked_deletion_records_that_its_pre_delete_hooks_are_over():
+    deletion = Finalization(live(CRD), others=[HOME, live("Widget", owner=None)], status=with_hooks())
+    deletion.stored_hooks = [hook("post-delete")]
+    result = await deletion.run_without_loss()
+    assert result.operation.stage == "Objects"
+
+
+async def test_the_stored_hooks_get_their_owner_before_they_are_read():
+    deletion = Finalization(CONFIG, status=with_hooks())
+    await deletion.run()
+    requests = deletion.cluster.requests
+    assert requests.index("own hooks") < requests.index("read hooks")
+
+
+# Lost permissions
+
+NO_PERMISSION = {"list ConfigMap": FORBIDDEN, "get ConfigMap": FORBIDDEN}
+JOB = live("Job", "job", finalizers=[RESULT_FINALIZER, "example.com/audit"])
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"others": [HOME]},
+        {"records": [record(live("Secret", namespace="away"))]},
+        {"records": [record(live("Namespace"))]},
+        {"records": [record(live("Job", namespace="away"), **FINISHED_RUN)]},
+        {"spec": {"kubeConfig": {"secretRef": {"name": "far"}}}},
+    ],
+    ids=["active-namespace", "other-namespace", "cluster-scoped", "hook-elsewhere", "other-cluster"],
+)
+async def test_a_refusal_does_not_release_a_component_whose_objects_would_remain(fields):
+    arguments = {"others": [TERMINATING_HOME], "failures": NO_PERMISSION} | fields
+    await Finalization(CONFIG, **arguments).run_without_loss()
+
+
+async def test_in_its_terminating_namespace_a_component_removes_only_its_finalizer_from_its_own_jobs():
+    jobs = (JOB, live("Job", "foreign", owner=OTHER, finalizers=[RESULT_FINALIZER]), live("Job", "released"))
+    records = [record(live("Job", "gone"))]
+    deletion = Finalization(CONFIG, *jobs, records=records, others=[TERMINATING_HOME], failures=NO_PERMISSION)
+    assert await deletion.run() is DELETED
+    patch = {"metadata": {"finalizers": ["example.com/audit"], "resourceVersion": "7"}}
+    assert deletion.cluster.patches == {"job": patch}
+
+
+@pytest.mark.parametrize(
+    ("call", "failure"),
+    [
+        ("get cluster ID", UNAVAILABLE),
+        ("discover", UNAVAILABLE),
+        ("get Job", UNAVAILABLE),
+        ("patch Job", UNAVAILABLE),
+        ("patch Job", Stale("changed")),
+    ],
+)
+async def test_the_component_is_kept_while_its_finalizer_on_a_job_would_block_the_namespace(call, failure):
+    deletion = Finalization(JOB, others=[TERMINATING_HOME], failures={"read Lease": FORBIDDEN, call: failure})
+    assert isinstance(await deletion.run_without_loss(), KubeFailure)
+
+
+# Advice
+
+
+@pytest.mark.parametrize(
+    ("fields", "is_offered"),
+    [
+        ({}, True),
+        ({"status": with_hooks(type="Delete", stage="Objects")}, False),
+        ({"others": [TERMINATING_HOME]}, False),
+    ],
+)
+async def test_undelete_is_offered_only_while_the_objects_and_the_namespace_are_intact(fields, is_offered):
+    result = await Finalization(CONFIG, finalizers=["example.com/backup"], **fields).run_without_loss()
+    assert ("undelete" in str(result.message)) is is_offered
