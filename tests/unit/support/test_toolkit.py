@@ -1,12 +1,14 @@
 """The toolkit for waiting and for faults, on which the other tests rely."""
 
 import asyncio
+from types import SimpleNamespace
 
 import pytest
 from starlette.responses import PlainTextResponse
 
 from hooks.common.http import AsyncClient
 from hooks.fakes.loopback import Loopback
+from tests.support.checks import assert_no_leftovers
 from tests.support.faults import inject, matching, respond_with_status
 from tests.support.waiting import until, until_blocking
 
@@ -28,3 +30,9 @@ async def test_a_fault_applies_only_to_matching_requests_and_only_until_it_is_re
         responses.append(await client.post("/secrets"))
     assert [response.status_code for response in responses] == [403, 200, 200, 200]
     assert [request.path for request in injection.requests] == ["/secrets"]
+
+
+async def test_a_failed_assertion_in_shared_code_shows_its_values():
+    system = SimpleNamespace(resources=lambda: asyncio.sleep(0, ["a volume"]))
+    with pytest.raises(AssertionError, match=r"assert not \['a volume'\]"):
+        await assert_no_leftovers(system)
