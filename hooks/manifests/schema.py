@@ -4,6 +4,8 @@ Structural schemas have neither `null` nor `$ref`, so an optional field becomes 
 that a CRD does not support raise ValueError, because the API server would drop or reject them later.
 """
 
+import json
+from functools import cache
 from typing import Any
 
 from pydantic import BaseModel
@@ -25,8 +27,15 @@ _SUPPORTED = (
 
 def structural_schema(model: type[BaseModel]) -> Schema:
     """Returns the schema of a model. Raises ValueError with the keyword if a CRD does not support it."""
+    schema: Schema = json.loads(_structural_schema_as_json(model))
+    return schema
+
+
+@cache
+def _structural_schema_as_json(model: type[BaseModel]) -> str:
+    """Converts a model once, because pydantic is slow at it. The result is text, since callers edit their schema."""
     source = model.model_json_schema()
-    return _convert(source, source.get("$defs", {}))
+    return json.dumps(_convert(source, source.get("$defs", {})))
 
 
 def strip_keyword(schema: Schema, keyword: str) -> Schema:

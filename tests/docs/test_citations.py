@@ -38,8 +38,6 @@ PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")  # tests/promise: Aruba in Engli
 UNKNOWN_DOCUMENT = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
 """Names of documents that are not in the repository."""
 DESIGN_LINK = re.compile(r"\bdesign\.md#([\w-]+)")
-INVENTED_PROMISES = {"EN-99"}
-"""The row that the tests of the promise tables invent."""
 
 
 def tracked_files() -> list[Path]:
@@ -55,10 +53,11 @@ def headings(page: str) -> set[str]:
 
 def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
     """Yields each citation as a key of PAGES and a number. `own_word` is the key of the page that has the text."""
-    text = CITED_FILE_NAME.sub(lambda name: WORD_BY_PAGE[BACKGROUND / name[0]], text)
-    for word, first, more in SECTION.findall(text):
-        yield from ((word, number) for number in (first, *BARE_SECTION.findall(more)))
-    yield from ((own_word, number) for number in BARE_SECTION.findall(SECTION.sub("", text)))
+    if "§" in text:  # most files have none, and these patterns are slow
+        text = CITED_FILE_NAME.sub(lambda name: WORD_BY_PAGE[BACKGROUND / name[0]], text)
+        for word, first, more in SECTION.findall(text):
+            yield from ((word, number) for number in (first, *BARE_SECTION.findall(more)))
+        yield from ((own_word, number) for number in BARE_SECTION.findall(SECTION.sub("", text)))
     for word, pattern in (("cases", CASES), ("CS", SCENARIOS)):
         for in_prose, in_marker in pattern.findall(text):
             yield from ((word, str(int(number))) for number in re.findall(r"\d+", in_prose or in_marker))
@@ -69,7 +68,7 @@ def unresolved(path: Path) -> set[str]:
     text = path.read_text(errors="replace")  # some files in tests/inputs are not UTF-8
     cited = citations(text, WORD_BY_PAGE.get(path.resolve(), ""))
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
-    rows = set(PROMISE.findall(text)) - INVENTED_PROMISES - PROMISES
+    rows = set(PROMISE.findall(text)) - PROMISES
     rules = set(DESIGN_LINK.findall(text)) - DESIGN_ANCHORS
     return missing | rows | rules | set(UNKNOWN_DOCUMENT.findall(text))
 

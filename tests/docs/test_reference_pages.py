@@ -8,24 +8,28 @@ import pytest
 import yaml
 
 from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crds, generate_files, page_guidance, samples
+from hooks.aruba.manifests import crds, page_guidance, samples
 from hooks.aruba.manifests.cel_rules import Mutability
 from hooks.aruba.manifests.samples import shorten_references
-from hooks.component import manifests as component
 from hooks.component.manifests import field_links
 from hooks.component.model.spec import ComponentSpec
+from tests.support.pages import REPO_ROOT
 
 CATALOG = discover()
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds(CATALOG)}
-ARUBA_PAGES = {path: text for path, text in generate_files().items() if path.startswith("docs/reference/kinds/")}
 
-COMPONENT_PAGES = {
-    path.rpartition("/")[2]: text for path, text in component.generate_files().items() if "/kinds/" in path
-}
+
+def read_pages(folder: str) -> dict[str, str]:
+    """Returns the committed pages by their file name. `make check` fails if they are not the generated ones."""
+    return {file.name: file.read_text(encoding="utf-8") for file in (REPO_ROOT / folder).glob("*.md")}
+
+
+ARUBA_PAGES = read_pages("docs/reference/kinds")
+COMPONENT_PAGES = read_pages("docs/reference/component-operator/kinds")
 
 
 def page(kind: str) -> str:
-    return ARUBA_PAGES[f"docs/reference/kinds/{kind.lower()}.md"]
+    return ARUBA_PAGES[f"{kind.lower()}.md"]
 
 
 def rows(text: str, title: str) -> dict[str, list[str]]:
@@ -57,7 +61,7 @@ def documented_rows(kind: str, title: str) -> dict[str, list[str]]:
 
 
 def test_the_index_names_every_kind():
-    index = ARUBA_PAGES["docs/reference/kinds/README.md"]
+    index = ARUBA_PAGES["README.md"]
     assert [re.findall(r"\| \[(\w+)\]", line)[0] for line in index.splitlines() if line.startswith("| [")] == [
         str(kind) for kind in CATALOG
     ]

@@ -19,8 +19,6 @@ SKIP_REASONS = {
     "openapi": "needs Aruba's OpenAPI files: run make openapi",
     "samples": "needs ../shared/samples, a selection of the Go operator's samples with a list of their sets: "
     "no public repository has it in this form, so the maintainers run this test",
-    "promise": "needs ../shared/promise, the text of the web pages that describe Aruba's and SAP's operators: "
-    "no public repository has it in this form, so the maintainers run this test",
 }
 
 

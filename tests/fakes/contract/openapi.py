@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, partial
 from typing import Any
 
 import jsonschema_rs
@@ -46,13 +46,14 @@ class Operation:
 
     name: str
     pattern: re.Pattern[str]
-    schemas: Mapping[int, jsonschema_rs.Validator | None]
+    schemas: Mapping[int, Callable[[], jsonschema_rs.Validator | None]]
+    """Each schema is compiled at its first use, because that is slow, and tests get only a few of the responses."""
 
     def find_violations(self, status: int, body: bytes) -> Iterator[Violation]:
         if status not in self.schemas:
             yield Violation(self.name, status, "undeclared status")
             return
-        schema = self.schemas[status]
+        schema = self.schemas[status]()
         if schema is None:
             if body:
                 yield Violation(self.name, status, "undeclared body")
@@ -110,7 +111,9 @@ def _operations_in(document: dict[str, Any]) -> Iterator[Operation]:
             re.sub(r"\{\w+\}", "[^/]+", re.escape(path).replace(r"\{", "{").replace(r"\}", "}")), re.IGNORECASE
         )
         for method, call in calls.items():
-            responses = {int(code): _schema(response, components) for code, response in call["responses"].items()}
+            responses = {
+                int(code): cache(partial(_schema, response, components)) for code, response in call["responses"].items()
+            }
             yield Operation(f"{method.upper()} {path}", pattern, responses)
 
 

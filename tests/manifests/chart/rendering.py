@@ -11,6 +11,7 @@ from types import MappingProxyType
 from typing import Any
 
 import helm_python
+import pytest
 import yaml
 
 from hooks.aruba.kinds import discover
@@ -161,6 +162,11 @@ def _modes() -> dict[str, Object]:
 
 INSTALLATIONS: Mapping[str, Object] = MappingProxyType(_modes())
 """The values of the installations that the tests cover, by name."""
+QUICK_INSTALLATIONS = ("token", "options on", "approle", "go chart")
+INSTALLATION_CASES = [
+    name if name in QUICK_INSTALLATIONS else pytest.param(name, marks=pytest.mark.sweep) for name in INSTALLATIONS
+]
+"""Their names as the cases of a test. `make test` runs the quick ones, and `make sweep` the others."""
 
 
 @cache

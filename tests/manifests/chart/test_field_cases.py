@@ -12,6 +12,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.generate import find_outdated
 from hooks.manifests import WEBHOOK_TIMEOUT
 from tests.manifests.chart.rendering import (
+    INSTALLATION_CASES,
     INSTALLATIONS,  # the chart's values for each tested installation, by its name
     MINIMAL_VALUES,
     merged,
@@ -28,7 +29,7 @@ from tests.support import kinds
 from tools.charts import CHART, REPO_ROOT, load_chart
 
 
-@pytest.mark.parametrize("installation", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATION_CASES)
 @pytest.mark.field_case(61, 107)
 def test_uninstalling_runs_no_hooks(installation):
     """A Helm hook that deletes objects, or an object with a finalizer, could reach the cloud or block."""
@@ -196,7 +197,7 @@ def test_a_values_file_of_the_go_operators_chart_works():
     assert only("Secret", render(values))["stringData"] == {"client-id": "cmp-key", "client-secret": "not-a-secret"}
 
 
-@pytest.mark.parametrize("installation", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATION_CASES)
 def test_the_notes_are_complete(installation):
     text = notes(INSTALLATIONS[installation])
     assert "<no value>" not in text

@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from tests.manifests.chart.rendering import (
+    INSTALLATION_CASES,
     INSTALLATIONS,  # the chart's values for each tested installation, by name
     MINIMAL_VALUES,  # the smallest set of values that the chart accepts
     OPTIONS_OFF,  # values that disable the optional parts
@@ -26,7 +27,7 @@ from tests.support import kinds
 from tools.charts import CHART, NAMESPACE, load_chart, render_chart
 
 
-@pytest.mark.parametrize("installation", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATION_CASES)
 def test_kubernetes_accepts_every_object(installation):
     found = [
         item
@@ -52,12 +53,12 @@ def test_kubernetes_accepts_the_crds(version):
         kubernetes_validate.validate(item, version, strict=True)
 
 
-@pytest.mark.parametrize("installation", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATION_CASES)
 def test_rendering_is_reproducible(installation):
     assert render_chart(INSTALLATIONS[installation]) == render_chart(INSTALLATIONS[installation])
 
 
-@pytest.mark.parametrize("installation", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATION_CASES)
 def test_every_object_is_unique_and_in_the_right_namespace(installation):
     found = render(INSTALLATIONS[installation])
     keys = [(item["kind"], item["metadata"]["name"]) for item in found]

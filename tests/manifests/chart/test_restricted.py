@@ -5,7 +5,15 @@ from __future__ import annotations
 import pytest
 
 from hooks.server.lifecycle import SHUTDOWN_TIMEOUT
-from tests.manifests.chart.rendering import INSTALLATIONS, MINIMAL_VALUES, merged, only, pod_spec, render
+from tests.manifests.chart.rendering import (
+    INSTALLATION_CASES,
+    INSTALLATIONS,
+    MINIMAL_VALUES,
+    merged,
+    only,
+    pod_spec,
+    render,
+)
 
 VOLUMES = {"configMap", "csi", "downwardAPI", "emptyDir", "ephemeral", "persistentVolumeClaim", "projected", "secret"}
 CAPABILITIES = {"NET_BIND_SERVICE"}  # the level allows only these volume types, and only this added capability
@@ -40,12 +48,12 @@ def rendered_pod(values) -> dict:
     return pod_spec(render(values))
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)  # the chart's values for each tested installation, by name
+@pytest.mark.parametrize("mode", INSTALLATION_CASES)
 def test_the_pods_comply(mode):
     assert pod_security_violations(rendered_pod(INSTALLATIONS[mode])) == []
 
 
-@pytest.mark.parametrize("mode", INSTALLATIONS)
+@pytest.mark.parametrize("mode", INSTALLATION_CASES)
 def test_the_pods_use_the_images_user_and_a_read_only_file_system(mode):
     spec = rendered_pod(INSTALLATIONS[mode])
     assert spec["securityContext"]["runAsUser"] == 65532  # the USER of the Containerfile

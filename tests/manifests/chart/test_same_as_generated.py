@@ -14,6 +14,7 @@ from hooks.manifests.chart_templates import KEEP_ANNOTATION
 from hooks.manifests.controllers import SecretLocation, WebhookAuth
 from tests.manifests.chart.rendering import (
     HOOKS_NAME,
+    INSTALLATION_CASES,
     INSTALLATIONS,
     MINIMAL_VALUES,
     PEM,
@@ -85,7 +86,7 @@ def test_metacontroller_reads_secrets_only_if_a_composite_controller_names_a_sec
     assert "aruba-cloud-operator-metacontroller-secrets" in roles(render(INSTALLATIONS["client certificate"]))
 
 
-@pytest.mark.parametrize("installation_name", INSTALLATIONS)
+@pytest.mark.parametrize("installation_name", INSTALLATION_CASES)
 def test_no_role_has_wildcards_and_the_webhooks_cannot_read_secrets(installation_name):
     for item in of_kind("ClusterRole", render(INSTALLATIONS[installation_name])):
         words = {word for rule in item["rules"] for words in rule.values() for word in words}

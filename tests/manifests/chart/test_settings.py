@@ -17,6 +17,7 @@ from tests.manifests.chart.rendering import (
     HOOK_TOKEN,
     HOOKS_NAME,  # the name of the Deployment and of most other objects
     IMAGE,
+    INSTALLATION_CASES,
     INSTALLATIONS,  # the chart's values for each tested installation, by its name
     MINIMAL_VALUES,
     TLS,
@@ -228,7 +229,7 @@ def process_inputs(found) -> tuple[dict, dict, dict]:
 EXISTING_SECRET_DATA = dict.fromkeys(("client-id", "client-secret", "role-id", "role-secret"), "made-up")
 
 
-@pytest.mark.parametrize("installation", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATION_CASES)
 @pytest.mark.field_case(109)
 def test_the_operator_accepts_the_charts_settings(installation):
     found = render(INSTALLATIONS[installation])
@@ -238,7 +239,7 @@ def test_the_operator_accepts_the_charts_settings(installation):
     assert [warning.partition(":")[0] for warning in loaded.warnings] == (["keycloak-url"] if old_host else [])
 
 
-@pytest.mark.parametrize("installation", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATION_CASES)
 def test_the_arguments_are_valid_and_their_folders_are_mounted(installation):
     found = render(INSTALLATIONS[installation])
     command, *words = container(found)["args"]
@@ -364,7 +365,7 @@ def test_a_second_key_can_hold_both_tokens_during_a_rotation():
     assert hook["authorization"]["secretRef"]["key"] == "token"
 
 
-@pytest.mark.parametrize("installation", INSTALLATIONS)
+@pytest.mark.parametrize("installation", INSTALLATION_CASES)
 def test_secret_values_appear_only_in_the_secret(installation):
     for item in render(INSTALLATIONS[installation]):
         if item["kind"] != "Secret":

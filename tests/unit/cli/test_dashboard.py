@@ -67,7 +67,7 @@ async def test_the_board_shows_new_crds_and_objects_and_recovers_from_an_outage_
         assert "private" not in str(board.build_state())
 
         server = net.hosts.pop("k8s")
-        await asyncio.sleep(2 * WATCH_TIMEOUT)  # until the running watches have ended
+        await asyncio.sleep(WATCH_TIMEOUT + 10)  # until the running watches have ended
         await user.delete(f"{PROJECTS}/shop")
         assert board.build_state()["problems"] == ["the request to the Kubernetes API failed: nobody listens at k8s"]
         assert board.rows()
