@@ -82,9 +82,10 @@ def confine(scratch: Path, port: int) -> None:
 
 
 def _allow_path(ruleset: int, path: Path, access: int) -> None:
-    fd = os.open(path, os.O_PATH)
-    _syscall(_ADD_RULE, ruleset, _PATH_RULE, struct.pack("=Qi", access, fd), 0)
-    os.close(fd)
+    if sys.platform == "linux":  # for the type check: other systems have neither Landlock nor O_PATH
+        fd = os.open(path, os.O_PATH)
+        _syscall(_ADD_RULE, ruleset, _PATH_RULE, struct.pack("=Qi", access, fd), 0)
+        os.close(fd)
 
 
 def _syscall(*arguments: int | bytes) -> int:

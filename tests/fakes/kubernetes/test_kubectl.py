@@ -90,7 +90,7 @@ async def test_label_annotate_patch_edit_and_replace_change_an_object(tmp_path):
         await tool.ok("patch", "wd", "one", "--type", "merge", "-p", '{"spec":{"sizeGB":50}}')
         await tool.ok("patch", "wd", "one", "--type", "json", "-p", '[{"op":"add","path":"/spec/code","value":"ab"}]')
         editor = tmp_path / "editor"
-        editor.write_text('#!/bin/sh\nsed -i "s/sizeGB: 50/sizeGB: 77/" "$1"\n')
+        editor.write_text('#!/bin/sh\nsed -i.bak "s/sizeGB: 50/sizeGB: 77/" "$1"\n')
         editor.chmod(0o755)
         await tool.ok("edit", "wd", "one", KUBE_EDITOR=str(editor))
         found = await tool.json("get", "wd", "one")

@@ -26,6 +26,7 @@ from hooks.kube.config import untrusted_client
 from hooks.kube.kubeconfig import parse_untrusted
 from tests.process.connections.certificates import CA, CLIENT_CA, HOSTS, issue
 from tests.process.connections.workstation import V1, Workstation, kubeconfig, plugin, plugin_script, workstation
+from tests.support.skips import needs_linux
 
 pytestmark = pytest.mark.real_time
 
@@ -141,6 +142,7 @@ async def test_a_broken_kubeconfig_has_no_fallback_to_another_login(files, liste
         assert message in await station.call()  # `call` sends one request and returns its error
 
 
+@needs_linux("macOS does not answer on a port that is bound but not listening")
 async def test_the_error_for_a_closed_port_says_that_the_connection_was_refused(tmp_path) -> None:
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))

@@ -38,7 +38,7 @@ def follow_guide(reader: GuideReader) -> None:
     # A kept Pooler keeps the Cluster that it uses, and so its Database. A ScheduledBackup is not the Cluster's data.
     reader.follow(Step(section="", text=DEPENDENTS, file="postgres/users.yaml"))
     # A Component named `again`, without the guide's orphan policy.
-    reader.run("sed -i /orphan/d postgres/shop.yaml; kubectl component deploy again postgres")
+    reader.run("sed -i.bak /orphan/d postgres/shop.yaml; kubectl component deploy again postgres")
     reader.run("kubectl component remove again")
     remaining = reader.run(f"kubectl get {PLURALS} -o name").split()
     assert {name.partition(".")[0] for name in remaining} == {"cluster", "database", "pooler"}

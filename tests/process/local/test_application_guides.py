@@ -20,7 +20,7 @@ LIST_ALL_OBJECTS = (
 )
 FAKE_CHART_DOWNLOAD = """
 cp -r myapp podinfo
-sed -i s/Values.replicas/Values.replicaCount/ podinfo/templates/web.yaml
+perl -pi -e s/Values.replicas/Values.replicaCount/ podinfo/templates/web.yaml
 tar czf podinfo-6.9.2.tgz podinfo
 """
 """Replaces the download of a published chart."""

@@ -10,6 +10,7 @@ import pytest
 
 from tests.bench.process import children
 from tests.process.local.process import LocalModeProcess
+from tests.support.skips import needs_linux
 from tests.support.waiting import until_blocking
 
 pytestmark = pytest.mark.real_time
@@ -20,6 +21,7 @@ def _is_running(pid: int) -> bool:
     return stat.exists() and stat.read_text().rpartition(")")[2].split()[0] != "Z"  # Z is a zombie process
 
 
+@needs_linux("it reads /proc")
 def test_the_printed_commands_work_and_no_render_worker_survives_a_kill_of_local_mode(tmp_path: Path) -> None:
     local = LocalModeProcess(tmp_path, "--operator", "component")
     assert "operator is up" in local.welcome  # the first line of output

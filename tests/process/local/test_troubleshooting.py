@@ -63,7 +63,9 @@ def test_the_troubleshooting_sections_about_components_work_as_printed(reader: G
     reader.run(f"! {DEPLOY}\nrm myapp/templates/typo.yaml")
     reader.follow_page(PAGE, "A Component is not Ready")
 
-    reader.run("sed -i '/^metadata:/a\\  annotations: {simulated/ready-after: never}' myapp/templates/web.yaml")
+    reader.run(
+        "perl -pi -e 's|^metadata:|$&\\n  annotations: {simulated/ready-after: never}|' myapp/templates/web.yaml"
+    )
     reader.run(f"{DEPLOY} --set image=nginx:typo --timeout 0s")
     until_kubectl_shows(reader, "component/myapp", "Deployment default/myapp is not ready")
     reader.follow_page(PAGE, "A rollout is stuck")

@@ -6,7 +6,6 @@ import asyncio
 import marshal
 import os
 import signal
-import sys
 from contextlib import aclosing
 from pathlib import Path
 
@@ -17,6 +16,7 @@ from hooks.component.render import process as render_process
 from hooks.component.render.pool import WorkerPool, _describe_stop
 from hooks.component.render.process import TOO_SLOW, WorkerProcess, WorkerStopped
 from tests.support.rendering import build_render_job
+from tests.support.skips import needs_linux
 
 pytestmark = pytest.mark.real_time
 
@@ -41,7 +41,7 @@ async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
         os.kill(first, 0)
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because it reads /proc")
+@needs_linux("it reads /proc")
 async def test_the_process_has_limits_and_inherits_no_secret_variable_or_open_file(monkeypatch):
     monkeypatch.setenv("SECRET", "s")
     inherited = os.open(__file__, os.O_RDONLY)
@@ -145,7 +145,7 @@ async def test_a_job_that_is_cancelled_while_the_worker_starts_leaves_the_worker
         assert worker._process.pid == pid
 
 
-@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because it reads /proc")
+@needs_linux("it reads /proc")
 async def test_a_timeout_message_tells_a_lack_of_cpu_from_slow_templates():
     async with aclosing(WorkerProcess()) as worker:
         await send_job(worker)

@@ -6,7 +6,6 @@ import gzip
 import json
 import socket
 import subprocess
-import sys
 from contextlib import aclosing
 from math import inf
 
@@ -22,6 +21,7 @@ from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import COMMAND, WorkerProcess
 from hooks.component.render.sandbox import LANDLOCK_WITH_PORTS, landlock_version
 from tests.support.rendering import build_render_job, chart, config_map_template, engine, render_error, render_objects
+from tests.support.skips import needs_linux
 from tests.support.sops import age_key, encrypted, pgp_key
 
 TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount/token"
@@ -115,7 +115,7 @@ def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
 
 @pytest.mark.sweep
 @pytest.mark.real_time
-@pytest.mark.skipif(sys.platform != "linux", reason="needs Linux, because no other system limits the memory")
+@needs_linux("no other system limits the memory")
 async def test_hostile_input_changes_neither_later_results_nor_the_memory_of_the_workers():
     workers = [WorkerProcess(), WorkerProcess()]
     normal = build_render_job(chart(a=config_map_template("bitwiseOr 1 2")))
