@@ -1,32 +1,39 @@
-# Needs python3 (3.11 or newer) with pip and venv, and make. Each target makes its own virtual environment on first use.
+# Needs python3 (3.11 to 3.14) with pip and venv, and make. Each target makes its own virtual environment on first use.
 PYTHON ?= python3
 VENV ?= .venv
 SEEDS ?= 20
 FIRST ?= 1
 OPERATOR ?= aruba
 TENANTS ?=
+TURN ?=
 TIMINGS ?= fast
 IMAGE ?= $(if $(filter component,$(OPERATOR)),component-operator,aruba-cloud-operator)
+CORES = $(shell getconf _NPROCESSORS_ONLN)
 # Twice as many as cores: tests that start processes wait most of the time.
-WORKERS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
+WORKERS ?= $(shell echo $$((2 * $(CORES))))
+# The quick tests hardly wait, and each further worker would import and collect all tests again.
+QUICK_WORKERS = $(if $(filter file,$(origin WORKERS)),$(CORES),$(WORKERS))
 
 # Without cached byte code, each of the many processes in the tests would compile all modules again.
 unexport PYTHONDONTWRITEBYTECODE
 
 RUN := $(VENV)/bin/python
 BIN := $(VENV)/bin
-PYTEST = $(RUN) -m pytest -n $(WORKERS) --dist worksteal
+PYTEST = $(RUN) -m pytest -n $(WORKERS) --dist worksteal --durations=10
+QUICK_TESTS = -m pytest -n $(QUICK_WORKERS) --dist worksteal -m "not sweep"
+IN_TURN = $(if $(TURN),--turn=$(TURN))
 # Each worker takes one test at a time, in the order of tests/e2e/conftest.py.
 # The test of the release takes three minutes alone, and about nine beside the others.
-E2E = $(RUN) -m pytest tests/e2e -n $(WORKERS) --dist load --maxschedchunk 1 -o faulthandler_timeout=1500
+E2E = $(RUN) -m pytest tests/e2e -n $(WORKERS) --dist load --maxschedchunk 1 -o faulthandler_timeout=1500 --durations=10
 COMMANDS := $(addprefix $(BIN)/,aruba-hooks kubectl-aruba kubectl_complete-aruba kubectl-component kubectl_complete-component)
-INSTALL := $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes
+INSTALL = $(RUN) -m pip install --quiet --disable-pip-version-check --require-hashes -r $< || \
+	$(RUN) tools/python_support.py --installation-failed
 
 .DEFAULT_GOAL := help
 .PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e e2e-node compare-charts compare-imports compare-histories compare-takeovers install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## list the targets
-	@sed -n 's/^\([a-z0-9-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 19
+	@awk -F ':.*## ' '/^[a-z0-9-]*:.*## / { printf "%-19s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: $(VENV)/$(if $(filter vault,$(TENANTS)),.vault,.local) ## create and delete a full stack in a simulated cloud on this machine
 	@$(RUN) -m hooks demo --timings "$(TIMINGS)" $(if $(TENANTS),--tenants $(TENANTS))
@@ -50,10 +57,18 @@ install: $(VENV)/.test ## create the virtual environment with everything that th
 ONE_OPERATOR = $(if $(filter file,$(origin OPERATOR)),,--operator=$(OPERATOR))
 
 test: check ## run the checks and the quick tests: single modules, main paths and guards against data loss: [OPERATOR=aruba|component]
-	$(PYTEST) -m "not sweep" $(ONE_OPERATOR)
+	$(RUN) $(QUICK_TESTS) $(ONE_OPERATOR)
 
-sweep: $(VENV)/.test ## run the remaining CI tests: the whole system, searches and fuzzing: [OPERATOR=aruba|component]
-	$(PYTEST) -m sweep $(ONE_OPERATOR)
+sweep: $(VENV)/.test ## run the slow tests: the whole system, searches and fuzzing: [OPERATOR=aruba|component] [TURN=NUMBER|all]
+	$(PYTEST) -m sweep $(ONE_OPERATOR) $(IN_TURN)
+
+.PHONY: coverage
+coverage: $(VENV)/.test ## show which lines and branches the quick tests miss, in dist/coverage: [TESTS=PATHS runs these tests instead]
+	@rm -rf dist/coverage
+	$(BIN)/coverage run $(if $(TESTS),-m pytest -n $(QUICK_WORKERS) --dist worksteal $(TESTS),$(QUICK_TESTS))
+	@$(BIN)/coverage combine --quiet
+	@$(BIN)/coverage html
+	@echo "$$($(BIN)/coverage report --format=total)% of the lines and branches of hooks ran"
 
 # The Python of the images. Its environment has the pins of the tests, without the largest tools.
 IMAGE_PYTHON_VERSION = $(shell sed -n 's/^ARG BASE=.*python:\([0-9.]*\).*/\1/p' Containerfile)
@@ -119,8 +134,8 @@ e2e-setup: $(VENV)/.test ## download and build what e2e needs (needs micromamba 
 	@.ci/packages
 	@$(RUN) -m tests.e2e.debian
 
-e2e: e2e-setup ## run the scenarios against a real control plane and a real Helm
-	$(E2E)
+e2e: e2e-setup ## run the scenarios against a real control plane and a real Helm: [TURN=NUMBER|all]
+	$(E2E) $(IN_TURN)
 
 e2e-node: $(VENV)/.test ## run both operators in real Pods, on an emulated node: make e2e-node METACONTROLLER=PROGRAM
 	@$(RUN) -m tests.e2e.node
@@ -154,7 +169,7 @@ bench: $(VENV)/.test ## run the benchmarks and print NAME VALUE UNIT lines: make
 	@$(RUN) -m tests.bench --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
 
 campaign: $(VENV)/.test ## run fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|groups|data|copies|together|schedules|component]
-	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS) --first $(FIRST)
+	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS) --first $(FIRST) $(IN_TURN)
 
 .PHONY: docs
 docs: $(VENV)/.docs ## build the documentation site in dist/site; SERVE=1 serves it on loopback
@@ -228,8 +243,9 @@ clean: ## remove the output of the other targets, except the virtual environment
 	find . -path ./$(VENV) -prune -o -type d -name __pycache__ -exec rm -rf {} +
 
 $(RUN):
-	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || \
-		{ echo "Python 3.11 or newer is needed, as $(PYTHON) (or: make PYTHON=/path/to/python3.11 ...)" >&2; exit 1; }
+	@command -v $(firstword $(PYTHON)) >/dev/null || \
+		{ echo "$(PYTHON) was not found: install Python, or name it with make PYTHON=/path/to/python3 ..." >&2; exit 1; }
+	@$(PYTHON) tools/python_support.py
 	@echo "Making the virtual environment $(VENV) (first use only)"
 	@$(PYTHON) -m venv $(VENV) || \
 		{ rm -rf $(VENV); echo "$(PYTHON) cannot make virtual environments: install its venv package" >&2; exit 1; }
@@ -240,30 +256,30 @@ $(COMMANDS): .ci/launcher | $(RUN)
 
 $(VENV)/.local: requirements/local.txt | $(RUN) $(COMMANDS)
 	@echo "Installing what runs and tries the operator (once, until the pinned list changes)"
-	@$(INSTALL) -r $<
+	@$(INSTALL)
 	@touch $@
 
 $(VENV)/.test: requirements/test.txt | $(RUN) $(COMMANDS)
 	@echo "Installing what tests the operator (once, until the pinned list changes)"
-	@$(INSTALL) -r $<
+	@$(INSTALL)
 	@touch $@ $(VENV)/.local $(VENV)/.vault $(VENV)/.component
 
 $(VENV)/.vault: requirements/vault.txt | $(RUN) $(COMMANDS)
 	@echo "Installing what runs and tries the operator, and a Vault (once, until the pinned list changes)"
-	@$(INSTALL) -r $<
+	@$(INSTALL)
 	@touch $@ $(VENV)/.local
 
 $(VENV)/.component: requirements/component.txt | $(RUN) $(COMMANDS)
 	@echo "Installing what runs and tries the Component operator (once, until the pinned list changes)"
-	@$(INSTALL) -r $<
+	@$(INSTALL)
 	@touch $@ $(VENV)/.local
 
 $(VENV)/.audit: requirements/audit.txt | $(RUN)
 	@echo "Installing what audits the operator (once, until the pinned list changes)"
-	@$(INSTALL) -r $<
+	@$(INSTALL)
 	@touch $@
 
 $(VENV)/.docs: requirements/docs.txt | $(RUN)
 	@echo "Installing what builds the documentation (once, until the pinned list changes)"
-	@$(INSTALL) -r $<
+	@$(INSTALL)
 	@touch $@

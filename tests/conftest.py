@@ -13,7 +13,8 @@ from typing import Any
 import pytest
 from hypothesis import settings
 
-from tests.selection import OPERATOR_TESTS, SLOWEST_FILE, SWEEP_FOLDERS, choose_kinds, concerns_other_operator, sample
+from tests import rotation
+from tests.selection import OPERATOR_TESTS, SLOWEST_FILE, SWEEP_FOLDERS, choose_kinds, concerns_other_operator
 from tests.support import skips
 from tests.support.system import DEFAULT_KINDS, KEEPS_TAGS, PLURALS, SERVER_KINDS, System
 from tests.support.time import virtual_loop
@@ -24,6 +25,8 @@ settings.load_profile("system")
 # The simulated system creates many objects with a short life; the default of 700 starts a collection with each request.
 gc.set_threshold(50_000)
 
+_IS_CORE = pytest.StashKey[bool]()
+
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
@@ -31,22 +34,28 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     )
     parser.addoption("--operator", choices=OPERATOR_TESTS, help="leave out the tests of only the other operator")
     parser.addoption("--exhaustive", action="store_true", help="run all cases of the tests with the marker `sample`")
+    parser.addoption(
+        "--turn",
+        type=rotation.parse_turn,
+        help="run what the CI runs in the turn with this number, or with `all`, every case for every kind",
+    )
 
 
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(skips)
     for line in (
         "real_time: needs real sockets or processes, so it does not run in virtual time",
-        "every_kind(*preferred): applies to every kind; three kinds stand for all, except in `make all-kinds`",
+        "every_kind(*preferred): applies to every kind; three kinds stand for all, except with --kind or --turn=all",
         "kinds(*names): the kinds that its systems start, besides its parameter `kind`",
         "not_for_privileged_kinds: adopts or refers across Namespaces without the grant that such kinds need",
         "not_for_restore_kinds: creates twice or under another name, which a restore does only with a new consent",
         "needs_tags_or_region: is left out for kinds whose API has no tags, region or reason of failure",
         "cloud_keeps_tags: reads tags from the cloud, so the simulator keeps those of a SecurityRule too",
         "not_for_kinds_named_by_cloud: finds a resource by the name of its object",
-        "sample(count): is slow, so the CI runs only this number of its cases, and `make exhaustive` runs all",
+        "sample(count): is slow, so only this number of its cases run, other ones in each cycle of the CI",
         "quick: runs in `make test` although it starts the whole system; only for one kind if it takes several",
         "sweep: runs in `make sweep`, not in `make test`",
+        "core: runs in every turn of the CI; only for one kind if it takes several",
         "component_scenario(*numbers): shows these scenarios of tests/component/scenarios.md",
         "field_case(*numbers): guards against these failures of similar operators, in tests/behaviour/field-cases.md",
         "go_scenario(*numbers): shows these scenarios of tests/behaviour/go_operator/scenarios.md",
@@ -88,32 +97,53 @@ def pytest_pycollect_makeitem(collector: pytest.Collector) -> Generator[None, An
     made = [item for item in made if not _is_marked_as_unfit(item)]
     if asked := collector.config.getoption("kind"):
         return [item for item in made if _kind(item) and asked in ("all", _kind(item))]
-    cases = list(_assign_to_stages(made))
-    return cases if collector.config.getoption("exhaustive") else _keep_samples(cases)
+    turn = collector.config.getoption("turn")
+    cases = list(_assign_to_stages(made, all_kinds=turn == rotation.ALL))
+    if turn == rotation.ALL or collector.config.getoption("exhaustive"):
+        return cases
+    parts = rotation.E2E_PARTS if _is_e2e(collector) else rotation.SWEEP_PARTS
+    if turn is None:
+        return _keep_sample(cases, cycle=0)
+    cases = _keep_sample(cases, cycle=turn // parts)
+    return [item for item in cases if not _takes_turns(item) or rotation.is_due(item.nodeid, turn, parts)]
 
 
-def _assign_to_stages(cases: list[pytest.Function]) -> Iterator[pytest.Function]:
+def _assign_to_stages(cases: list[pytest.Function], all_kinds: bool) -> Iterator[pytest.Function]:
     """Keeps only a few kinds of a test with the marker `every_kind`, and marks the cases of `make sweep`."""
     offered = {kind for item in cases if (kind := _kind(item))}
     for item in cases:
         kind, every_kind = _kind(item), item.get_closest_marker("every_kind")
         chosen = choose_kinds(item.originalname, offered, every_kind.args if every_kind else ())
         if kind and every_kind and kind not in chosen:
-            continue
-        quick = item.get_closest_marker("quick") and (kind is None or kind == chosen[0])
+            if not all_kinds:
+                continue
+            item.add_marker(pytest.mark.sweep)
+        is_main_kind = kind is None or kind == chosen[0]
+        item.stash[_IS_CORE] = is_main_kind and item.get_closest_marker("core") is not None
+        quick = is_main_kind and item.get_closest_marker("quick")
         if item.nodeid.startswith(SWEEP_FOLDERS) and not quick:
             item.add_marker(pytest.mark.sweep)
         yield item
 
 
-def _keep_samples(cases: list[pytest.Function]) -> list[pytest.Function]:
-    """Keeps the cases of `make test`, and as many of the others as the marker `sample` says, if they have it."""
-    marked = [item for item in cases if item.get_closest_marker("sample")]
+def _keep_sample(cases: list[pytest.Function], cycle: int) -> list[pytest.Function]:
+    """Keeps the cases that always run, and as many of the others as the marker `sample` says, if they have it."""
+    marked = [item for item in cases if item.get_closest_marker("sample") and _takes_turns(item)]
     if not marked:
         return cases
-    slow = [item.name for item in marked if item.get_closest_marker("sweep") or item.nodeid.startswith("tests/e2e/")]
-    dropped = set(slow) - sample(slow, *marked[0].get_closest_marker("sample").args)
+    (count,) = marked[0].get_closest_marker("sample").args
+    names = {item.name for item in marked}
+    dropped = names - rotation.choose_sample(names, count, cycle)
     return [item for item in cases if item.name not in dropped]
+
+
+def _takes_turns(item: pytest.Function) -> bool:
+    is_slow = _is_e2e(item) or item.get_closest_marker("sweep") is not None
+    return is_slow and not item.stash[_IS_CORE]
+
+
+def _is_e2e(node: pytest.Item | pytest.Collector) -> bool:
+    return node.nodeid.startswith("tests/e2e/")
 
 
 @pytest.fixture(autouse=True)

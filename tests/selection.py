@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from hashlib import sha256
 from pathlib import Path
 from zlib import crc32
 
@@ -41,8 +40,3 @@ def choose_kinds(test: str, offered: Collection[str], preferred: Sequence[str] =
 def concerns_other_operator(path: Path, operator: str) -> bool:
     others = (paths for name, paths in OPERATOR_TESTS.items() if name != operator)
     return any(path.is_relative_to(Path(__file__).parent / other) for paths in others for other in paths)
-
-
-def sample(cases: Collection[str], count: int) -> set[str]:
-    """Returns some of the cases. The choice depends only on their names, so that every run has the same."""
-    return set(sorted(cases, key=lambda name: sha256(name.encode()).digest())[:count])

@@ -5,6 +5,10 @@ on:
   push:
     branches: [main]
   workflow_call:
+    inputs:
+      turn:
+        description: The turn of .ci/run, a number or "all". By default, the commit decides.
+        type: string
 
 permissions: {}
 
@@ -31,7 +35,7 @@ jobs:
       matrix:
         group: ${{ fromJSON(needs.groups.outputs.groups) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.turn == 'all' && 360 || 60 }}
     permissions:
       contents: read
     # The end-to-end tests install Debian packages as root, and buildah needs to mount file systems.
@@ -41,10 +45,10 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # the upgrade tests install earlier commits
+          fetch-depth: 0 # the upgrade tests install earlier commits, and the turn is the number of commits
           persist-credentials: false
       # The environment links to a Python in the other folder, so both are in one cache. Each group installs other things.
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: |
             .venv
@@ -57,3 +61,22 @@ jobs:
       - run: .ci/run "$GROUP"
         env:
           GROUP: ${{ matrix.group }}
+          REQUIRE_HISTORY: "1" # a missing release fails its tests, instead of skipping them
+          TURN: ${{ inputs.turn }}
+
+  # The two commands of the README, with the newest supported Python. The other jobs use the oldest.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.14"
+      - run: make demo
+      - run: make test

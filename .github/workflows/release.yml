@@ -32,6 +32,8 @@ jobs:
     permissions:
       contents: read
     uses: ./.github/workflows/ci.yml
+    with:
+      turn: all
 
   images:
     needs: test
@@ -80,7 +82,7 @@ jobs:
         if: ${{ !github.event.repository.private }}
         with:
           subject-checksums: dist/publish/SHA256SUMS
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: publish
           path: dist/publish
@@ -97,7 +99,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v7
         with:
           name: publish
           path: dist/publish

@@ -9,6 +9,8 @@ import yaml
 from tests.e2e.programs import binary
 from tests.support.pages import REPO_ROOT
 
+pytestmark = pytest.mark.core
+
 WORKFLOWS = sorted(REPO_ROOT.glob(".github/workflows/*.yml"))
 SHOP_WORKFLOW = REPO_ROOT / "examples/shop/.github/workflows/check.yaml"
 
@@ -34,3 +36,9 @@ def test_jobs_name_their_permissions_and_run_only_make_targets_and_first_party_a
                 )
             else:
                 assert re.fullmatch(r"actions/[-a-z]+@v\d+", step["uses"])
+
+
+@pytest.mark.parametrize("name", ["weekly.yml", "release.yml"])
+def test_the_weekly_run_and_a_release_run_all_tests(name):
+    jobs = yaml.safe_load((REPO_ROOT / ".github/workflows" / name).read_text())["jobs"].values()
+    assert [job["with"] for job in jobs if job.get("uses") == "./.github/workflows/ci.yml"] == [{"turn": "all"}]

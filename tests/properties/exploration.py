@@ -13,7 +13,7 @@ from hooks.aruba.model.wire import ProjectVisibility
 
 
 def only_exhaustive(*values: Any) -> Any:
-    """Returns a test case that `make exhaustive` runs, but not the CI."""
+    """Returns a test case that is too slow for any turn of the CI. `.ci/run --all` and `make exhaustive` run it."""
     return pytest.param(*values, marks=pytest.mark.sample(0))
 
 

@@ -55,6 +55,7 @@ def first_data_seed(episode, stack):
     return next(seed for seed, plan in plans if (plan.objects, plan.extras) == (stack, (episode,)))
 
 
+@pytest.mark.core
 @pytest.mark.parametrize(("variant", "name"), PLANTED)
 def test_a_seed_notices_a_planted_fault(variant, name):
     fault = PLANTED[variant, name]
@@ -145,9 +146,8 @@ def test_the_command_runs_seeds_in_worker_processes():
 @pytest.mark.quick
 def test_the_seeds_of_the_ci_contain_every_fault_and_all_frequent_stacks_and_episodes():
     in_ci = {name: variant.seeds_in_ci for name, variant in VARIANTS.items() if variant.seeds_in_ci}
-    for name, seeds in in_ci.items():
-        line = f"make campaign OPERATOR={name} SEEDS={len(seeds)}\n".replace("OPERATOR=aruba ", "")
-        assert line in (ROOT / ".ci/run").read_text()
+    for name in in_ci:
+        assert f"make campaign OPERATOR={name} " in (ROOT / ".ci/run").read_text()
     drawn = {name for plan in map(draw_plan, in_ci["aruba"]) for name in (plan.objects, *plan.faults, *plan.extras)}
     # The shares are per 1,000 seeds, so these stacks are expected at least once.
     assert drawn >= {*(name for name, share in STACKS.items() if share * len(in_ci["aruba"]) >= 1000), *FAULTS, *EXTRAS}

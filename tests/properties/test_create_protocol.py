@@ -97,6 +97,7 @@ def test_the_engine_never_duplicates_loses_or_takes_a_resource(start: str) -> No
     assert states > {"new": 100_000, "copied in the console": 400}.get(start, 1000)  # the search did not end early
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("rule", Rules._fields)  # each field turns one safeguard of the model on or off
 def test_the_search_finds_a_violation_if_a_safeguard_outside_of_decide_is_disabled(rule: str) -> None:
     _, violation = search("new", decide_by_engine, Rules(**{rule: False}))
@@ -104,6 +105,7 @@ def test_the_search_finds_a_violation_if_a_safeguard_outside_of_decide_is_disabl
 
 
 @pytest.mark.usefixtures("_uncached_decisions")
+@pytest.mark.core
 @pytest.mark.parametrize(("start", "target", "replace"), FAULTS.values(), ids=FAULTS)
 def test_with_a_fault_in_the_engine_the_search_finds_a_violation(start: str, target: str, replace: Replace) -> None:
     with plant(target, replace):  # replaces the engine's function within this block

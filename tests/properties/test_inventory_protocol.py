@@ -44,6 +44,7 @@ def test_the_full_search_finds_no_violation_and_every_state_can_settle(others_ch
     assert (unsettled := found.find_unsettled()) is None, format_path(found.earlier, unsettled)
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("rule", Rules._fields)
 def test_the_search_finds_a_violation_if_a_safeguard_outside_of_plan_waves_is_disabled(rule: str) -> None:
     violation = search(Rules()._replace(**{rule: False})).violation
@@ -76,7 +77,9 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize("name", [only_exhaustive(name) if "UID" in name else name for name in FAULTS])
+@pytest.mark.parametrize(
+    "name", [only_exhaustive(name) if "UID" in name else pytest.param(name, marks=pytest.mark.core) for name in FAULTS]
+)
 def test_with_a_fault_in_the_engine_the_search_finds_a_violation(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     assert timedelta(seconds=MAX_WRITE_DELAY + 1) == pruning.SETTLE_TIME  # so the faults shorten it by one second
     monkeypatch.setattr(*FAULTS[name])

@@ -55,6 +55,7 @@ RULES = {
 """For each rule: a scenario that needs it, and the arguments of `monkeypatch.setattr` that remove it."""
 
 
+@pytest.mark.core
 @pytest.mark.parametrize("rule", RULES)
 async def test_without_a_rule_the_search_finds_a_violation(rule: str, monkeypatch: pytest.MonkeyPatch) -> None:
     scenario, *patch = RULES[rule]

@@ -17,6 +17,7 @@ from hashlib import sha256
 from multiprocessing import get_context
 
 from tests.properties.driver.run import VARIANTS, command_line, run_from_flags
+from tests.rotation import choose_seeds, parse_turn
 
 
 def run_many(args: argparse.Namespace) -> int:
@@ -47,6 +48,7 @@ def main() -> int:
     parser.add_argument("--operator", choices=VARIANTS, default="aruba", help="the variant of the campaign")
     parser.add_argument("--seeds", type=int, default=20, help="how many seeds to run")
     parser.add_argument("--first", type=int, default=1, help="the first seed")
+    parser.add_argument("--turn", type=parse_turn, help="run the seeds of this turn of the CI instead, or of `all`")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many seeds to run in parallel")
     parser.add_argument("--seed", type=int, help="run only this seed, and print its timeline")
     parser.add_argument("--nonsense", action="store_true", help="compare with a run without real stored messages")
@@ -54,6 +56,12 @@ def main() -> int:
     args = parser.parse_args()
     if args.plant and args.plant not in VARIANTS[args.operator].planted_faults():
         parser.error(f"{args.operator} has these planted faults: {list(VARIANTS[args.operator].planted_faults())}")
+    if args.turn is not None:
+        seeds = choose_seeds(VARIANTS[args.operator].seeds_in_ci, args.turn)
+        if not seeds:
+            parser.error(f"the CI runs no campaign of {args.operator}: give a number of seeds instead of a turn")
+        args.first = seeds.start
+        args.seeds = len(seeds)
     if args.seed is None:
         return int(bool(run_many(args)))
     result = run_from_flags(args, args.seed)

@@ -28,7 +28,7 @@ class Variant(NamedTuple):
     faults: str = ""
     """The dict of its planted faults, as `module:name`."""
     seeds_in_ci: range = range(0)
-    """The seeds that `.ci/run` runs with `make campaign`."""
+    """The seeds that `.ci/run --all` runs. Each turn runs a part of them, so no commit meets an untried seed."""
 
     def planted_faults(self) -> dict[str, PlantedFault]:
         return resolve_name(f"tests.properties.{self.faults}") if self.faults else {}

@@ -120,6 +120,31 @@ def test_the_ci_stops_at_a_failed_stage_and_refuses_an_unknown_group(ci_run):
 
 
 def test_the_ci_requires_the_shared_files_only_if_their_folder_exists(ci_run, tmp_path):
-    assert make_calls(ci_run("sweep"))[-1] == "make sweep required=0"
+    assert make_calls(ci_run("sweep"))[-1] == "make sweep TURN=0 required=0"
     (tmp_path / "shared").mkdir()
-    assert make_calls(ci_run("sweep"))[-1] == "make sweep required=1"
+    assert make_calls(ci_run("sweep"))[-1] == "make sweep TURN=0 required=1"
+
+
+def test_the_turn_follows_the_commit_and_the_printed_command_repeats_it(ci_run, tmp_path):
+    commit = "git -c user.name=test -c user.email=test@example.com commit --allow-empty -m change"
+    run("sh", "-c", f"git init && {commit} && {commit}", cwd=tmp_path / "clone").check_returncode()
+    failed = ci_run("sweep", FAILING="sweep")
+    assert make_calls(failed)[-1] == "make sweep TURN=2 required=0"
+
+    run("sh", "-c", commit, cwd=tmp_path / "clone").check_returncode()
+    assert make_calls(ci_run("sweep"))[-1] == "make sweep TURN=3 required=0"
+    printed_arguments = failed.stdout.splitlines()[-1].partition(".ci/run ")[2].split()
+    assert make_calls(ci_run(*printed_arguments)) == make_calls(failed)
+
+
+def test_the_flag_and_the_variable_of_the_workflows_both_run_everything(ci_run):
+    calls = make_calls(ci_run("--all"))
+    assert calls == make_calls(ci_run(TURN="all"))
+    assert {call.split()[1] for call in calls if "TURN=all" in call} == {"sweep", "campaign", "e2e"}
+
+
+@pytest.mark.parametrize("arguments", [["--turn"], ["--turn", "sweep"], ["--turn=-1"], ["--turn="]])
+def test_the_ci_refuses_a_wrong_turn_before_its_first_stage(ci_run, arguments):
+    done = ci_run(*arguments)
+    assert (done.returncode, make_calls(done)) == (2, [])
+    assert "the number that the CI has printed" in done.stderr
