@@ -48,7 +48,7 @@ class Kept(NamedTuple):
 async def check_namespace(
     namespace: Raw, owner: OwnerId, kinds: Kinds, advisor: Advisor, client: ClusterClient, deadline: Deadline
 ) -> Kept | Blocked | KubeFailure | None:
-    """Reads the metadata of all objects in the Namespace. Returns None if the Namespace may be deleted."""
+    """Reads all objects in the Namespace. Returns None if the Namespace may be deleted."""
     key = Key.of(namespace)
 
     def cannot_check(reason: str) -> Blocked:
@@ -65,7 +65,9 @@ async def check_namespace(
         return cannot_check(f"API discovery is currently unavailable for {min(resources.unavailable)}")
 
     async def list_kind(resource: ApiResource) -> list[Raw] | KubeFailure:
-        return await client.list(resource, deadline, namespace=key.name, metadata_only=True)
+        protections = kinds[resource.group, resource.kind].protectedBy
+        needs_fields = any(switch.field for switch in protections)
+        return await client.list(resource, deadline, namespace=key.name, metadata_only=not needs_fields)
 
     # A kind that cannot be deleted is only a view of something else, such as metrics.
     served = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)

@@ -70,9 +70,11 @@ class PreparedCluster:
         key = Key(resource.group, resource.kind, namespace, name)
         return self.respond(f"get {resource.kind}", self.objects.get(key))
 
-    async def list(self, resource, deadline, namespace="", selector="", **query):
+    async def list(self, resource, deadline, namespace="", selector="", metadata_only=False, **query):
         keys = [key for key in self.objects if key.kind == resource.kind and namespace in ("", key.namespace)]
         found = [self.objects[key] for key in keys if _is_selected(self.objects[key], selector)]
+        if metadata_only:
+            found = [{name: obj[name] for name in ("apiVersion", "kind", "metadata")} for obj in found]
         return self.respond(f"list {resource.kind}", found)
 
     async def list_with_status(self, resource, deadline, selector):

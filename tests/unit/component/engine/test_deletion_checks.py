@@ -8,6 +8,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.deletion_checks import find_data, find_foreign_instance
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
 from hooks.component.model.advisor import Advisor
+from hooks.component.model.descriptions import Kinds
 from hooks.component.model.flux import FluxObject
 from hooks.component.model.names import DELETE_POLICY, HOOK_RUN, OWNER_ID
 from tests.unit.component.engine.deletions import (
@@ -71,6 +72,14 @@ async def test_a_namespace_is_kept_with_an_object_that_is_kept_protected_or_fore
 async def test_the_protection_on_a_namespace_keeps_it_while_it_protects_an_object():
     protected = live("Namespace", "home", PROTECTED)
     assert isinstance(await check_home(live("Server", owner=None), namespace=protected), Kept)
+
+
+@pytest.mark.parametrize("is_protected", [True, False])
+async def test_a_protection_in_a_field_of_an_object_keeps_its_namespace(is_protected):
+    kinds = Kinds({("x.io", "Widget"): '{"data": true, "protectedBy": [{"field": "spec.protected"}]}'})
+    widget = live("Widget", owner=None) | {"spec": {"protected": is_protected}}
+    result = await check_namespace(NAMESPACE, OURS, kinds, Advisor(), PreparedCluster(widget), DEADLINE)
+    assert isinstance(result, Kept) == is_protected
 
 
 async def test_a_namespace_is_deleted_with_objects_that_nobody_wants_to_keep():
