@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import require
+from hooks.cli.shared.object_client import CommandError, require
 from hooks.common.advice import Advice, Message, Subject
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
@@ -65,11 +65,13 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
     client.is_preview = True
     deadline, inventory = Deadline(cluster.clock.monotonic() + READ_TIMEOUT), component.status.inventory
     resources = None if dig(component.raw, "spec", "kubeConfig") else await client.resources(deadline)
+    if isinstance(resources, KubeFailure) and not resources.permanent:
+        raise CommandError(f"cannot read the kinds of the cluster, so nothing was deleted: {resources.text}")
     if not isinstance(resources, ApiResources):
         cause = resources.text if resources else "it is in another cluster"
         return Deletion([_forecast_record(item, delete_policies(component), cause) for item in inventory])
-    kinds = await read_kinds(resources, client, deadline)
-    policies = delete_policies(component, None if isinstance(kinds, KubeFailure) else kinds)
+    kinds = require(await read_kinds(resources, client, deadline), "cannot read the CRDs, so nothing was deleted")
+    policies = delete_policies(component, kinds)
 
     async def read(item: Item) -> Raw | KubeFailure | None:
         resource = resources.find(item.group, item.kind)

@@ -73,7 +73,8 @@ async def find_sources(cluster: ApiClient, namespace: str, name: str, in_use: Ap
     for resource, _ in SOURCE_FIELDS:
         found = await cluster.get(resource_path(resource, namespace, name))
         # Without Flux, its kinds are forbidden for a user with a Role.
-        if isinstance(found, KubeFailure) and not (found.permanent and in_use != resource == GIT_REPOSITORY):
+        is_unused_flux_kind = resource == GIT_REPOSITORY and resource != in_use
+        if isinstance(found, KubeFailure) and not (found.permanent and is_unused_flux_kind):
             raise CommandError(f"cannot read {resource.kind} {namespace}/{name}, so nothing was deleted: {found.text}")
         if isinstance(found, dict) and is_deployed(found):
             sources.append(LiveObject(resource, found))

@@ -97,6 +97,8 @@ class ApiClient:
             if response.status_code != 200:
                 return None if response.status_code == 404 else to_failure(response)
             page = json_body(response)
+            if not page:
+                return KubeFailure("the Kubernetes API answered 200 without a list")
             items = [item for item in page.get("items") or () if isinstance(item, dict)]
             found += map(_strip_managed_fields, items) if slim else items
             self.progress.count(PROGRESS_LABEL, len(items))

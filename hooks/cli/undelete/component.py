@@ -26,6 +26,7 @@ from hooks.cli.undelete.delete_hooks import stop_delete_hooks
 from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.cli.undelete.pause_deletion import check_not_deleted_again
 from hooks.cli.undelete.replace_component import check_replaceable, pause, replace_component, resume
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
 from hooks.component.model.names import UNDELETE
 from hooks.component.model.status import Reason
@@ -94,8 +95,8 @@ async def _undelete_dependents(objects: ObjectClient, journal: UndeleteJournal, 
     reader, results = CachedReader(objects), []
     unfinished = {obj.key for saved in journal.load_unfinished(objects.catalog).values() for obj in saved}
     keys = {entry.key for entry in inventory_of(component) if can_undelete(objects, entry.key)} - {component.key}
-    found = {key: obj for key in sorted(keys) if isinstance(obj := await reader.get_view(key), ObjectView)}
-    deleting = sort_owners_first(obj for obj in found.values() if obj.deleting)
+    found = [await _read_dependent(reader, key) for key in sorted(keys)]
+    deleting = sort_owners_first(obj for obj in found if obj and obj.deleting)
     for key in dict.fromkeys((*sorted(keys & unfinished), *(obj.key for obj in deleting))):
         live = await objects.get(key)
         if not (journal.find(objects.catalog, key) or (live and live.deleting)):  # it has come back with its owner
@@ -110,6 +111,14 @@ async def _undelete_dependents(objects: ObjectClient, journal: UndeleteJournal, 
             print_message(error.message.with_cause(capitalize(error.message.cause)))
             results.append(False)
     return all(results)
+
+
+async def _read_dependent(reader: CachedReader, key: ObjectKey) -> ObjectView | None:
+    """Returns None if the dependent is gone, or if the user may not read it. `report_deletion` has named both."""
+    found = await reader.get_view(key)
+    if isinstance(found, KubeFailure) and not found.permanent:
+        raise CommandError(f"cannot read {key}, whose deletion may continue: {found.text}")
+    return found if isinstance(found, ObjectView) else None
 
 
 def _too_late_message(key: ObjectKey) -> str:

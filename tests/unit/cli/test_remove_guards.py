@@ -194,7 +194,7 @@ async def test_data_is_deleted_only_with_consent():
 
 
 @pytest.mark.parametrize("kind", [PVC, "StatefulSet", "BlockStorage"])
-@pytest.mark.parametrize(("path", "code"), [("/data$", 403), ("/data$", 503), ("/apis$", 503)])
+@pytest.mark.parametrize(("path", "code"), [("/data$", 403), ("/data$", 503), ("/apis$", 403)])
 async def test_an_object_that_cannot_be_read_may_have_data(kind, path, code):
     cluster = deployed(inventory=[record(kind, "data")])
     cluster.respond(path, code)
@@ -339,3 +339,11 @@ async def test_a_component_that_orphans_its_objects_needs_no_consent():
     cluster.drop(PVC, "gone")
     cluster.respond("/hidden$", 403)
     assert await cluster.run(REMOVE) == 0
+
+
+@pytest.mark.parametrize("path", ["/customresourcedefinitions$", "/apis$"])
+async def test_nothing_is_deleted_while_it_is_unknown_which_kinds_have_data(path):
+    cluster = deployed(inventory=[record("Database", "db")])
+    describe_databases(cluster, data=True)
+    cluster.respond(path, 503)
+    await assert_refused(cluster, "nothing was deleted")

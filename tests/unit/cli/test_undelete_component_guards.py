@@ -421,3 +421,13 @@ async def test_a_component_that_the_operator_does_not_resume_is_no_success(clust
 
     cluster.before("DELETE .*/secrets", stop_operator)
     await cluster.assert_fails(APP, "did not confirm")
+
+
+async def test_a_dependent_that_cannot_be_read_for_a_moment_is_not_skipped(cluster):
+    set_status(cluster, inventory=[deleted_record("BlockStorage", "disk")])
+    cluster.add_deleted("BlockStorage", "disk")
+    cluster.respond("/blockstorages/disk", 503)
+    await cluster.assert_fails(APP, "cannot read BlockStorage")
+    cluster.end_faults()
+    assert await cluster.undelete(APP) == 0
+    assert not cluster.is_deleting("BlockStorage", "disk")
