@@ -11,8 +11,15 @@ from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
 from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page, skip_command
+from tests.e2e.released_code import (
+    count_passes,
+    prepare_released_code,
+    running_versions,
+    until_only_checkout_runs,
+    upgrade_cases,
+)
 from tests.support.pages import REPO_ROOT
-from tests.support.releases import RELEASES, extract_release  # RELEASES has the commits of our releases
+from tests.support.releases import RELEASES_WITH_COMPONENTS, extract_release
 
 pytestmark = pytest.mark.real_time
 
@@ -138,16 +145,16 @@ spec: {sourceRef: {blueprint: {name: chart}}}
 """
 
 
-async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None:
-    """The last release installs two Components. The current code continues both, and writes to no dependent."""
-    old = extract_release(RELEASES[-1], tmp_path / "old", "helm", "hooks")
-    use_old_code = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
+@pytest.mark.parametrize("commit", upgrade_cases(RELEASES_WITH_COMPONENTS))
+async def test_the_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
+    """A release installs two Components. The current code continues both, and writes to no dependent."""
+    old = extract_release(commit, tmp_path / "old", "helm", "hooks")
     versions = "kubectl -n shop get secrets,configmaps -o jsonpath='{..metadata.resourceVersion}'"
     operations = "kubectl -n shop get components -o jsonpath='{..status.operation.stage}'"
     async with install_environment(tmp_path) as env:
         await install_metacontroller(env)
         await prepare_installation(env)
-        env.write("old.yaml", {"controller": {"extraEnv": use_old_code}})
+        env.write("old.yaml", prepare_released_code(old))
         await env.sh(
             f"helm install {RELEASE} {old}/helm/component-operator -f component-values.yaml -f old.yaml --wait"
         )
@@ -156,14 +163,20 @@ async def test_the_released_version_is_upgraded_in_place(tmp_path: Path) -> None
         await env.sh("kubectl apply -f chart.yaml")
         await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
         before = await env.sh(versions)
-        assert await env.sh(operations) == "", "only the new webhooks write status.operation"
+        assert await running_versions(env, NAMESPACE) == {"release"}
 
         without_old_code = "--set-json 'controller.extraEnv=[]'"
         await env.sh(f"helm upgrade {RELEASE} ./helm/component-operator --reuse-values {without_old_code} --wait")
-        wake_and_read = (
-            f"kubectl -n shop label components --all --overwrite wake=$RANDOM > /dev/null; sleep 1; {operations}"
-        )
-        await env.until_prints(wake_and_read, "Done Done")  # one for each Component
+        await until_only_checkout_runs(env, NAMESPACE)
+
+        async def wake_and_check_passes() -> bool:
+            """Asks for two passes of each Component, because the result of the first is then stored."""
+            await env.sh("kubectl -n shop label components --all --overwrite wake=$RANDOM")
+            passes = await count_passes(env, NAMESPACE)
+            return passes["Component", "shop"] >= 2 and passes["Component", "chart"] >= 2
+
+        await env.until(wake_and_check_passes, every=1)
+        await env.until_prints(operations, "Done Done")  # one for each Component
         await env.sh("kubectl -n shop wait --for=condition=Ready components --all --timeout=120s")
         assert await env.sh(versions) == before
         await env.sh("kubectl delete -f chart.yaml -f shop.yaml --timeout=90s")

@@ -19,7 +19,7 @@ from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.install_environment import AdminShell
 from tests.e2e.metacontroller import COLLECTION_PATHS, until_found
 from tests.support.pages import REPO_ROOT
-from tests.support.releases import RELEASES, extract_release
+from tests.support.releases import BEFORE_ATOMIC_STATUS, extract_release
 from tests.support.types import Object
 from tests.support.waiting import until
 
@@ -79,7 +79,8 @@ async def test_an_object_of_an_earlier_release_keeps_its_status(
 ) -> None:
     first, second = ({"observedGeneration": 1, field: value} for value in ("first", "second"))
     async with cluster.client() as kube:
-        definition = await install_crd_copy(kube, (extract_release(RELEASES[-1], tmp_path, file) / file).read_text())
+        released = extract_release(BEFORE_ATOMIC_STATUS, tmp_path, file) / file
+        definition = await install_crd_copy(kube, released.read_text())
         stored = StoredObject(kube, definition, spec)
 
         async def is_upgraded() -> bool:

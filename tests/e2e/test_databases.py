@@ -12,7 +12,7 @@ from tests.e2e.install_environment import InstallEnvironment, install_environmen
 from tests.e2e.pages import follow_page
 from tests.manifests.chart.rendering import MINIMAL_VALUES
 from tests.support.pages import steps
-from tests.support.releases import extract_release
+from tests.support.releases import BEFORE_GROUP_SWITCHES, extract_release
 
 pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
 
@@ -43,7 +43,7 @@ async def test_single_groups_are_enabled_on_a_release_that_was_installed_with_ki
     async with install_environment(tmp_path) as env:
         values = tmp_path / "base.json"
         values.write_text(json.dumps(MINIMAL_VALUES | {"compositeControllers": {"enabled": False}}))
-        chart = extract_release("dc96a66", tmp_path / "released", folder) / folder  # the commit of the old chart
+        chart = extract_release(BEFORE_GROUP_SWITCHES, tmp_path / "released", folder) / folder
         await env.sh(
             f"helm install aruba {chart} -n aruba-system --create-namespace -f {values} --set 'kindGroups={{keys}}'"
         )

@@ -22,7 +22,7 @@ from tests.supply.wheel import build_wheel, install
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import check_output, steps
-from tests.support.releases import extract_release
+from tests.support.releases import BEFORE_INSTALL_COMMAND, extract_release
 
 pytestmark = pytest.mark.real_time
 
@@ -161,7 +161,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
 @pytest.mark.sample(0)
 async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
     """The Helm releases and the Secret of the API key have custom names. Metacontroller is installed separately."""
-    old = extract_release("dc96a66", tmp_path / "old", "helm") / "helm"  # a commit from before the command `install`
+    old = extract_release(BEFORE_INSTALL_COMMAND, tmp_path / "old", "helm") / "helm"
     async with packaged_environment(tmp_path) as env:
         env.write("cloud.yaml", env.with_simulator_url("{config: {existingSecret: key}, settings: {rate-limit: 7}}"))
         await install_metacontroller(env)

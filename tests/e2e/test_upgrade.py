@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.aruba.model.annotations import REQUESTED
 from tests.e2e.helm_installation import (
     INSTALL_REFERENCE,
     INSTALLING_COMMANDS,
@@ -24,6 +23,13 @@ from tests.e2e.helm_installation import (
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.loose_schemas import remove_checks
 from tests.e2e.pages import follow_page  # runs the commands in the given sections of a page of the manual
+from tests.e2e.released_code import (
+    count_passes,
+    prepare_released_code,
+    running_versions,
+    until_only_checkout_runs,
+    upgrade_cases,
+)
 from tests.support.releases import RELEASES, extract_release
 from tests.support.stacks import stack_of
 from tools.charts import CHART
@@ -87,26 +93,26 @@ async def test_an_upgrade_keeps_the_stored_objects(tmp_path: Path) -> None:
         assert await env.cloud_resources() == []
 
 
-@pytest.mark.parametrize("commit", RELEASES)  # the Git commits of the earlier releases
-@pytest.mark.sample(1)
+@pytest.mark.parametrize("commit", upgrade_cases(RELEASES))
 async def test_a_released_version_is_upgraded_in_place(tmp_path: Path, commit: str) -> None:
     """The old release creates a set of objects. The upgrade writes nothing to the cloud; one command deletes them."""
     old = extract_release(commit, tmp_path / "old", "helm", "hooks", "crds")
-    use_old_code = [{"name": "PYTHONSAFEPATH", "value": "1"}, {"name": "PYTHONPATH", "value": str(old)}]
     async with install_environment(tmp_path) as env:
         await install_with_helm(env, skip=INSTALLING_COMMANDS)  # only prepares Metacontroller, Secrets and values
-        env.write("old.yaml", {"controller": {"extraEnv": use_old_code}})
+        env.write("old.yaml", prepare_released_code(old))
         await env.sh(f"helm install aruba {old}/helm/{CHART.name} -n aruba-system -f aruba-values.yaml -f old.yaml")
         env.write("stack.yaml", yaml.safe_dump_all(stack_of("full")))
         await env.sh("kubectl wait --for=condition=Established crd --all && kubectl apply -f stack.yaml")
         await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
-        # The annotation REQUESTED is a digest of the values that were sent to the cloud for a SecurityRule.
-        assert REQUESTED not in await env.sh("kubectl get securityrules -o yaml"), "only the new webhooks write it"
+        assert await running_versions(env, "aruba-system") == {"release"}
         calls = await env.cloud_writes()
 
         await env.sh(f"helm upgrade aruba {CHART} -n aruba-system --reuse-values --set-json 'controller.extraEnv=[]'")
         await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
+        await until_only_checkout_runs(env, "aruba-system")
         await env.sh("aruba-hooks reconcile --all --timeout 5m")
+        passes = await count_passes(env, "aruba-system")
+        assert set(passes) == {(item["kind"], item["metadata"]["name"]) for item in stack_of("full")}
         await env.sh("kubectl wait --for=condition=Ready -f stack.yaml --timeout=90s")
         assert await env.cloud_writes() == calls
         assert "dbaas" not in await env.sh("kubectl get crd,compositecontrollers -o name"), "optional groups stay off"

@@ -1,8 +1,9 @@
-"""The files of released versions, from the history of the repository."""
+"""The list of releases, and their files from the history of the repository."""
 
 from __future__ import annotations
 
 import io
+import os
 import subprocess
 import tarfile
 from pathlib import Path
@@ -11,14 +12,45 @@ import pytest
 
 from tests.support.pages import REPO_ROOT
 
-RELEASES = ("d35a473", "166ccbf")  # the commits of the releases
+RELEASES = (
+    "d35a473",
+    "166ccbf",
+    "dc96a66",
+    "1a334da",
+    "caff5dd",
+)
+"""The commits of all releases, oldest first. After a release, append its commit. No test needs another change."""
+LATEST_RELEASE = RELEASES[-1]
+RELEASES_WITH_COMPONENTS = RELEASES[1:]
+
+# For tests that need one specific release. `BEFORE_` names a release without a feature.
+BEFORE_BACKUPS = RELEASES[0]
+BEFORE_COMPONENTS = RELEASES[0]
+BEFORE_ATOMIC_STATUS = RELEASES[1]
+BEFORE_HTTP_SOURCES_OPTION = RELEASES[1]
+BEFORE_KIND_GROUPS = RELEASES[1]
+WITH_HELM_HOOKS_AS_WAVES = RELEASES[1]
+BEFORE_GROUP_SWITCHES = RELEASES[2]
+BEFORE_INSTALL_COMMAND = RELEASES[2]
+WITH_PROMISED_IMPORT_PATHS = RELEASES[2]
 
 
 def extract_release(commit: str, folder: Path, *paths: str) -> Path:
-    """Writes these paths as they were released. Skips the test in a copy without that history."""
-    done = subprocess.run(["git", "archive", commit, *paths], cwd=REPO_ROOT, capture_output=True, check=False)
-    if done.returncode:
-        pytest.skip(f"needs the commit {commit}: use a clone with the whole history, or run git fetch --unshallow")
-    with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:
+    """Writes these paths as they were released, or all files if there are no paths.
+
+    In a clone without the commit, the test is skipped. It fails instead if the variable REQUIRE_HISTORY is set.
+    """
+    if _git("cat-file", "-e", f"{commit}^{{commit}}").returncode:
+        reason = f"needs the commit {commit}: use a clone with the whole history, or run git fetch --unshallow"
+        if os.environ.get("REQUIRE_HISTORY"):
+            pytest.fail(reason)
+        pytest.skip(reason)
+    result = _git("archive", commit, *paths)
+    assert result.returncode == 0, result.stderr.decode()
+    with tarfile.open(fileobj=io.BytesIO(result.stdout)) as archive:
         archive.extractall(folder, filter="data")
     return folder
+
+
+def _git(*arguments: str) -> subprocess.CompletedProcess[bytes]:
+    return subprocess.run(["git", *arguments], cwd=REPO_ROOT, capture_output=True, check=False)

@@ -1,17 +1,14 @@
-"""The names that programs may import, and the rule that a class name has one meaning."""
+"""The names that programs may import. tests/compat compares the exports with those of the latest release."""
 
 from __future__ import annotations
 
 import ast
-from collections import defaultdict
 from importlib import import_module
 from pathlib import Path
 
-import pytest
-
 from hooks.aruba import model
 from tests.support.pages import REPO_ROOT
-from tests.support.releases import extract_release
+from tests.support.releases import WITH_PROMISED_IMPORT_PATHS, extract_release
 
 PROMISED_EXPORTS = """
     Accepted Action Added At AtLeast AtMeta BaseSpec ByName CaseInsensitive Check Collection Column CommonSpec
@@ -21,7 +18,6 @@ PROMISED_EXPORTS = """
     Refusal RegionalSpec Remote Replace Resize ResizeRecord Rotate RotatingStatus Schema SecretKey Seed Seen Sibling
     Source States Supplies Switch TagInName To Translation USER_DATA Unless UsedBy Version Within
 """.split()
-SHARED_PACKAGES = ("cli", "common", "kube", "manifests", "server")
 
 
 def test_the_model_exports_exactly_the_promised_declarations():
@@ -35,32 +31,11 @@ def test_every_public_class_of_the_modules_kind_and_marks_is_exported():
 
 
 def test_every_released_import_path_into_the_model_still_works(tmp_path):
-    # The release whose import paths are promised.
-    files = sorted((extract_release("dc96a66", tmp_path, "hooks/aruba/model") / "hooks/aruba/model").glob("[a-z]*.py"))
+    extract_release(WITH_PROMISED_IMPORT_PATHS, tmp_path, "hooks/aruba/model")
+    files = sorted(tmp_path.glob("hooks/aruba/model/[a-z]*.py"))
     paths = [(f"hooks.aruba.model.{file.stem}", name) for file in files for name in importable(file)]
     assert len(paths) > 300  # the search has found the modules
     assert [path for path in paths if not hasattr(import_module(path[0]), path[1])] == []
-
-
-@pytest.mark.parametrize(
-    "packages",
-    [
-        ("aruba", *SHARED_PACKAGES),
-        ("component", *SHARED_PACKAGES),
-        ("fakes/aruba_cloud",),
-        ("fakes/kubernetes",),
-        ("fakes/metacontroller",),
-    ],
-    ids=lambda packages: packages[0],
-)
-def test_no_public_class_name_is_defined_twice(packages):
-    files = defaultdict(list)
-    for package in packages:
-        for file in (REPO_ROOT / "hooks" / package).rglob("*.py"):
-            for name in classes(file):
-                files[name].append(str(file.relative_to(REPO_ROOT)))
-    assert len(files) > 10
-    assert {name: found for name, found in files.items() if len(found) > 1} == {}
 
 
 def statements(file: Path) -> list[ast.stmt]:

@@ -36,7 +36,7 @@ from tests.advice.sources import ManifestSource, apply_as_tool
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder
 from tests.support.component.user import config_map
 from tests.support.probing import ProbedCloud
-from tests.support.releases import extract_release
+from tests.support.releases import WITH_HELM_HOOKS_AS_WAVES, extract_release
 from tests.unit.cli.test_release import system_without_operator, vpc_with_operator_metadata
 
 CHART = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
@@ -97,7 +97,8 @@ async def unfinished_probe(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
 async def upgraded_chart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as folder:
         # The CRDs of an earlier version of the operator, which would run the Helm hook again after a downgrade.
-        older = _read_older_crds(str(extract_release("166ccbf", Path(folder), "component-operator/crds")))
+        extract_release(WITH_HELM_HOOKS_AS_WAVES, Path(folder), "component-operator/crds")
+        older = _read_older_crds(folder)
     async with running_operator_and_job_recorder() as (user, _):
         await user.install_files(CHART | {"templates/migrate.yaml": hook_job("migrate", "pre-upgrade")})
         await user.patch("Component", "app", {"spec": {"values": {"tag": "2"}}})

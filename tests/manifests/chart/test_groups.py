@@ -17,7 +17,7 @@ from hooks.cli.doctor.permissions import permissions_in
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 from tests.manifests.chart.rendering import HOOKS_NAME, MINIMAL_VALUES, of_kind, only, pod_spec, render, render_error
 from tests.manifests.commands import kustomize, run
-from tests.support.releases import extract_release
+from tests.support.releases import BEFORE_KIND_GROUPS, extract_release
 from tools.charts import CHART, REPO_ROOT
 from tools.overlays import OVERLAYS
 
@@ -45,9 +45,9 @@ def kind_groups_setting(found):
 
 @pytest.mark.sweep
 def test_without_groups_the_chart_has_the_objects_and_permissions_of_the_release_before_groups(tmp_path):
-    folder = f"helm/{CHART.name}"  # the commit below is a release that had no groups
+    folder = f"helm/{CHART.name}"
     before, now = (
-        render(MINIMAL_VALUES, chart=extract_release("166ccbf", tmp_path, folder) / folder),
+        render(MINIMAL_VALUES, chart=extract_release(BEFORE_KIND_GROUPS, tmp_path, folder) / folder),
         render(MINIMAL_VALUES),
     )
     for kind in ("CustomResourceDefinition", "CompositeController", "ClusterRole", "ClusterRoleBinding"):

@@ -17,7 +17,7 @@ from tests.manifests.chart.rendering import (
     only,
     render,
 )
-from tests.support.releases import extract_release
+from tests.support.releases import BEFORE_COMPONENTS, BEFORE_HTTP_SOURCES_OPTION, BEFORE_KIND_GROUPS, extract_release
 from tools.charts import CHART, COMPONENT_RELEASE  # CHART is the folder of the Aruba operator's chart
 
 _, _, COMPONENT_CHART = COMPONENT_RELEASE  # Namespace, release name, chart folder
@@ -28,11 +28,11 @@ CURRENT_LOGIN_URL = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 
 
 @pytest.mark.parametrize(
-    ("commit", "chart", "values"),  # the commits are older releases
+    ("commit", "chart", "values"),  # tests/compat has the latest release
     [
-        ("d35a473", CHART, MINIMAL_VALUES),
-        ("166ccbf", CHART, MINIMAL_VALUES),
-        ("166ccbf", COMPONENT_CHART, IMAGE | HOOK_TOKEN),  # values for the image and the webhooks' token
+        (BEFORE_COMPONENTS, CHART, MINIMAL_VALUES),
+        (BEFORE_KIND_GROUPS, CHART, MINIMAL_VALUES),
+        (BEFORE_HTTP_SOURCES_OPTION, COMPONENT_CHART, IMAGE | HOOK_TOKEN),
     ],
 )
 def test_the_values_file_of_an_older_release_renders_the_same_objects(tmp_path, commit, chart, values):

@@ -18,7 +18,7 @@ from tests.component.test_hooks_of_older_release import recorded_objects, restor
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder, start_new_revision
 from tests.support.component.user import config_map
 from tests.support.pages import REPO_ROOT
-from tests.support.releases import extract_release
+from tests.support.releases import BEFORE_BACKUPS, WITH_HELM_HOOKS_AS_WAVES, extract_release
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error, only_problem
 
@@ -42,7 +42,7 @@ async def downgrade_findings(installation: InstalledCluster, older) -> list[str]
 
 
 async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) -> None:
-    folder = extract_release("d35a473", tmp_path, "crds") / "crds"  # a release without the kind Backup
+    folder = extract_release(BEFORE_BACKUPS, tmp_path, "crds") / "crds"
     older = _read_older_crds(str(folder))
     installation = InstalledCluster()
     assert await downgrade_findings(installation, older) == ["ok    the older version can read all objects"]
@@ -65,7 +65,8 @@ async def test_objects_that_the_older_version_cannot_read_are_named(tmp_path) ->
 @pytest.fixture(scope="module")
 def older_release(tmp_path_factory):
     """The files of an older release, which applied Helm hooks in waves, like ordinary objects."""
-    return extract_release("166ccbf", tmp_path_factory.mktemp("older"), "crds", "component-operator/crds", "helm")
+    folder = tmp_path_factory.mktemp("older")
+    return extract_release(WITH_HELM_HOOKS_AS_WAVES, folder, "crds", "component-operator/crds", "helm")
 
 
 @pytest.mark.parametrize(
