@@ -179,3 +179,7 @@ def test_a_restored_copy_that_had_outlived_the_retention_is_found(old, newest, h
 def test_a_copy_without_an_object_comes_under_the_retention_only_in_a_restore(policies, source, count):
     found = facts(source=source, policies=policies, cloud=CloudCopies(missing=(cloud_copy(3),)))
     assert len(list(recovered_objects(SCHEDULE, found))) == count
+
+
+def test_nothing_is_deleted_if_all_copies_are_dated_in_the_future():
+    assert surplus_ages(copy(-4), copy(-3), copy(-2), copy(-1, state=CopyState.FAILED)) == []

@@ -21,7 +21,7 @@ from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import OWNER_ID
 from hooks.fakes.kubernetes.registry.errors import ApiError
 from hooks.fakes.kubernetes.registry.patch import json_patch, merge_patch
-from hooks.kube.transport import JSON_PATCH, MERGE_PATCH
+from hooks.kube.transport import JSON, JSON_PATCH, MERGE_PATCH
 from tests.support.cloud_commands import entry_point
 from tests.support.time import LoopClock
 
@@ -173,7 +173,8 @@ class StoredCluster(AsyncBaseTransport):
             return self._read(path)
         body = json.loads(await request.aread() or "{}")
         patch_type = JSON_PATCH if isinstance(body, list) else MERGE_PATCH
-        if method == "PATCH" and request.headers["Content-Type"] != patch_type:
+        media = patch_type if method == "PATCH" else JSON
+        if request.headers.get("Content-Type", JSON) != media:
             return Response(415)
         if method == "DELETE":
             self.delete_options.append(body)

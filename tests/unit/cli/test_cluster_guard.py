@@ -69,3 +69,20 @@ async def test_the_webhooks_refuse_every_call_after_somebody_has_replaced_a_crd(
     await asyncio.sleep(CHECK_TTL + 1)
     assert await call_webhook(guard) == 429
     assert await call_webhook(guard) == 429
+
+
+async def test_health_checks_are_answered_in_a_foreign_cluster(cluster):
+    app = guard_for(cluster, "other/state").wrap(Response())
+    async with AsyncClient(transport=Loopback({"hooks.test": app})) as client:
+        response = await client.get("http://hooks.test/healthz")
+    assert response.status_code == 200
+
+
+async def test_the_server_can_start_in_a_foreign_cluster(cluster):
+    scopes = []
+
+    async def app(scope, _receive, _send):
+        scopes.append(scope)
+
+    await guard_for(cluster, "other/state").wrap(app)({"type": "lifespan"}, None, None)
+    assert scopes == [{"type": "lifespan"}]

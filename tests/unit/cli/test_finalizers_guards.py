@@ -111,3 +111,29 @@ async def test_nothing_is_released_if_one_kind_cannot_be_listed(cluster):
     cluster.respond("/blueprints$", 503)
     assert "Cannot list blueprints" in str(await process_finalizers(cluster.api, remove=True))
     assert cluster.writes == []
+
+
+@pytest.mark.parametrize(("options", "code"), [([], 0), (["--remove"], 1), (["--hand-back"], 1)])
+def test_an_installed_operator_fails_a_release_even_if_no_object_has_its_finalizer(cluster, options, code):
+    cluster.drop("Component", "app")
+    cluster.add("CompositeController", f"components.{GROUP}")
+    assert main(["finalizers", *options]) == code
+
+
+async def test_nothing_is_handed_back_while_it_is_unknown_whether_the_operator_is_installed(cluster):
+    cluster.respond("/compositecontrollers/", 503)
+    assert "Cannot read the CompositeController" in await hand_back(cluster)
+    assert cluster.writes == []
+
+
+async def test_a_blueprint_is_handed_back_without_a_write_to_its_status(cluster):
+    cluster.add("Blueprint", "app", {"finalizers": [finalizer_name("blueprints", GROUP)]})
+    assert await hand_back(cluster) == ""
+    assert "status" not in cluster.get("Blueprint", "app")
+
+
+async def test_a_component_keeps_its_finalizer_until_its_dependents_are_released(cluster):
+    cluster.add(CRD, "app", {"finalizers": [SAP_OPERATOR_NAME], **owned_by("app")})
+    cluster.respond("PATCH .*/customresourcedefinitions/", 503)
+    assert await process_finalizers(cluster.api, remove=True)
+    assert cluster.writes == []

@@ -1,5 +1,6 @@
 """What `remove` refuses to delete. No operator runs, so a Component without a finalizer is gone at once."""
 
+import asyncio
 import json
 from types import SimpleNamespace
 
@@ -256,6 +257,7 @@ async def test_a_foreign_or_protected_pvc_is_listed_as_kept(metadata, capsys):
     deleted, kept = capsys.readouterr().out.split("Will be kept")
     assert "default/settings" in deleted
     assert "default/data" in kept
+    assert "default/settings" not in kept
 
 
 async def test_only_the_namespace_of_a_protected_object_needs_no_consent():
@@ -347,3 +349,109 @@ async def test_nothing_is_deleted_while_it_is_unknown_which_kinds_have_data(path
     describe_databases(cluster, data=True)
     cluster.respond(path, 503)
     await assert_refused(cluster, "nothing was deleted")
+
+
+async def test_removing_a_missing_component_needs_no_list_of_the_others():
+    cluster = StoredCluster()
+    cluster.respond("/components$", 403)
+    assert await cluster.run(REMOVE) == 0
+
+
+async def test_a_second_run_deletes_a_blueprint_whose_secret_is_gone():
+    cluster = deployed()
+    add_secret_files(cluster)
+    cluster.drop("Secret", FILES)
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.get("Blueprint", "app") is None
+
+
+async def test_nothing_is_deleted_if_the_secret_files_cannot_be_read():
+    cluster = deployed()
+    add_secret_files(cluster)
+    cluster.respond("/secrets/", 503)
+    await assert_refused(cluster, "cannot read Secret")
+
+
+def finish_deletion_after(cluster, seconds, reason="DeletionProcessing"):
+    status = {"conditions": [{"type": "Ready", "status": "False", "reason": reason}]}
+    cluster.edit("Component", "app", metadata=DELETING, status=status)
+    asyncio.get_running_loop().call_later(seconds, cluster.drop, "Component", "app")
+
+
+async def test_a_slow_deletion_is_awaited_for_longer_than_a_blocked_one(monkeypatch):
+    monkeypatch.setattr(remove, "BLOCKED_LIMIT", 1)
+    slow = deployed()
+    finish_deletion_after(slow, 3)
+    assert await slow.run("component remove app") == 0
+    blocked = deployed()
+    finish_deletion_after(blocked, 3, "DeletionBlocked")
+    with pytest.raises(CommandError, match="is still being deleted"):
+        await blocked.run("component remove app")
+
+
+async def test_a_running_deletion_is_awaited_despite_an_obstacle():
+    cluster = deployed(inventory=[record("Database", "db")])
+    describe_databases(cluster, protectedBy=[{"field": "spec.protected"}])
+    cluster.edit("Database", "db", spec={"protected": True})
+    finish_deletion_after(cluster, 0.7)
+    assert await cluster.run(REMOVE) == 0
+
+
+@pytest.mark.parametrize(("succeeds", "is_running"), [(True, False), (False, True)])
+async def test_the_plan_for_the_cloud_stops_neither_a_possible_nor_a_running_deletion(
+    monkeypatch, succeeds, is_running
+):
+    async def plan(*_arguments):
+        return SimpleNamespace(succeeds=succeeds)
+
+    monkeypatch.setattr(remove, "plan_writes", plan)
+    monkeypatch.setattr(remove, "print_cloud_plan", lambda *_arguments: None)
+    cluster = deployed()
+    if is_running:
+        finish_deletion_after(cluster, 0.7)
+    assert await cluster.run(REMOVE) == 0
+
+
+async def test_a_kind_that_is_no_longer_served_needs_no_consent():
+    snapshot = record(PVC, "data") | {"group": "snapshot.storage.k8s.io", "kind": "VolumeSnapshot"}
+    cluster = deployed()
+    cluster.edit("Component", "app", status={"inventory": [snapshot]})
+    assert await cluster.run(REMOVE) == 0
+
+
+@pytest.mark.parametrize("kind", ["ConfigMap", CRD])
+async def test_an_object_without_data_needs_no_consent_even_if_pvcs_cannot_be_listed(kind):
+    cluster = deployed(inventory=[record(kind, "a")])
+    cluster.respond("/persistentvolumeclaims$", 503)
+    assert await cluster.run(REMOVE) == 0
+
+
+async def test_one_of_several_protected_objects_is_enough_to_keep_a_namespace():
+    protected = [record(PVC, "data", deletePolicy="Orphan"), record("Namespace", "b", deletePolicy="Orphan")]
+    assert await deployed(inventory=[*protected, record("Namespace", "default")]).run(REMOVE) == 0
+
+
+def with_replica(*inventory):
+    """Returns a cluster in which the Database replica is a part of the Component's Database db."""
+    cluster = deployed(inventory=[record("Database", "db"), *inventory])
+    parent = {"kind": "Database", "field": "spec.parent"}
+    describe_databases(cluster, data=True, external=True, partOf=[parent], orphanedBy=[{"field": "spec.orphan"}])
+    cluster.add("Database", "replica", spec={"parent": "db"})
+    return cluster
+
+
+async def test_the_data_of_a_part_outside_the_inventory_needs_consent():
+    cluster = with_replica(record("ConfigMap", "kept", deletePolicy="Orphan"))
+    await assert_refused(cluster, "data would be lost with .*default/replica")
+
+
+async def test_data_that_is_kept_for_a_protected_part_needs_no_consent():
+    cluster = with_replica()
+    cluster.edit("Database", "replica", metadata={"annotations": {DELETE_POLICY: "orphan"}})
+    assert await cluster.run(REMOVE) == 0
+
+
+async def test_data_that_outlives_its_object_needs_no_consent():
+    cluster = with_replica()
+    cluster.edit("Database", "db", spec={"orphan": True})
+    assert await cluster.run(REMOVE) == 0

@@ -1,11 +1,14 @@
 """The commands change only the objects that were named, and never take a failed read for a missing object."""
 
+import asyncio
+
 import pytest
 
+from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import RECONCILE_AT, SUSPEND
 from hooks.cli.shared.cached_reader import MAX_SINGLE_GETS, CachedReader
 from hooks.cli.shared.components import annotate_component, find_component
-from hooks.cli.shared.object_client import CommandError, is_reconciled
+from hooks.cli.shared.object_client import ACCESS_FAILURE_GRACE, CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.cli.shared.views import ObjectKey, parse_component
 from hooks.common.kube_types.objects import dig
@@ -228,3 +231,78 @@ async def test_many_objects_are_still_found_if_their_list_fails(cluster):
     for number in range(MAX_SINGLE_GETS + 2):
         vpc = cluster.add("VPC", f"net-{number}")
         assert await reader.get(VPC._replace(name=f"net-{number}")) == vpc
+
+
+async def test_reconcile_does_not_resume_a_component_that_was_suspended_after_it_was_read(cluster):
+    cluster.before("PATCH", lambda: cluster.edit("Component", "app", spec={"suspend": True}))
+    await cluster.run("component reconcile app --no-wait")
+    assert cluster.get("Component", "app")["spec"]["suspend"]
+
+
+async def test_an_object_that_is_deleted_during_the_wait_does_not_fail_the_command(cluster):
+    asyncio.get_running_loop().call_later(0.1, cluster.drop, "VPC", "net")
+    assert await cluster.run("aruba suspend vpc/net") == 0
+
+
+async def test_an_empty_change_is_not_sent(cluster):
+    await cluster.objects.patch_metadata(await cluster.objects.get(VPC), lambda _live: {})
+    assert cluster.writes == []
+
+
+@pytest.mark.parametrize(
+    ("reason", "change", "text"),
+    [
+        ("CredentialsUnavailable", {}, "cannot read"),
+        ("Forbidden", {}, "cannot read"),
+        ("TenantUnreadable", {}, "cannot read"),
+        ("AccountOrBilling", {}, "cannot read"),
+        ("Throttled", {}, "did not confirm"),
+        ("Forbidden", {"readFailure": None}, "did not confirm"),
+        ("Forbidden", {"observedGeneration": 1}, "did not confirm"),
+        ("Forbidden", {"lastHandledReconcileAt": "now"}, "did not confirm"),
+    ],
+)
+async def test_a_wait_ends_early_only_if_the_operator_keeps_lacking_access(cluster, reason, change, text):
+    metadata = {"generation": 2, "annotations": {RECONCILE_AT: "now"}}
+    status = {"observedGeneration": 2, "readFailure": reason, "conditions": [{"type": "Ready", "reason": reason}]}
+    cluster.edit("VPC", "net", metadata=metadata, status=status | change)
+    cluster.objects.timeout = ACCESS_FAILURE_GRACE + 1
+    started = cluster.api.clock.monotonic()
+    with pytest.raises(CommandError, match=text):
+        await cluster.objects.wait_until(VPC, lambda _live: False)
+    assert cluster.api.clock.monotonic() - started >= ACCESS_FAILURE_GRACE
+
+
+async def test_a_cloud_object_confirms_a_request_whatever_its_observed_generation(cluster):
+    metadata = {"generation": 2, "annotations": {RECONCILE_AT: "now"}}
+    cluster.edit("VPC", "net", metadata=metadata, status={"observedGeneration": 1, "lastHandledReconcileAt": "now"})
+    assert is_reconciled(await cluster.objects.get(VPC))
+
+
+async def test_schedules_are_supported_where_they_are_served(cluster):
+    schedule = ObjectKey("BackupSchedule", "default", "nightly")
+    objects = ObjectClient(cluster.api, discover(), timeout=2)
+    assert not await cluster.api.serves_schedules()
+    cluster.end_faults()
+    cluster.respond("/v1alpha1$", 200, {"resources": [{"kind": "BackupSchedule"}]})
+    assert await cluster.api.serves_schedules()
+    assert objects.supports(schedule)
+    assert objects.path(schedule).endswith("/namespaces/default/backupschedules/nightly")
+
+
+async def test_a_dependent_whose_kind_is_not_served_is_missing(cluster):
+    reader = OwnedObjectReader(cluster.api)
+    assert await reader.read_metadata(Key("example.org", "Widget", "default", "a"), "v1") is None
+
+
+async def test_the_objects_of_a_kind_are_listed_in_one_namespace(cluster):
+    job = cluster.add("Job", JOB.name)
+    cluster.add("Job", JOB.name, {"namespace": "other"})
+    assert await OwnedObjectReader(cluster.api).list_kind(JOB[:2], "default") == [job]
+
+
+async def test_groups_and_reviews_that_are_not_served_are_no_failure(cluster):
+    served = await cluster.api.served_kinds(discover())
+    assert served.get("DBaaS") is None
+    cluster.respond("POST", 404)
+    assert await cluster.api.post("/apis/reviews", {}) is None

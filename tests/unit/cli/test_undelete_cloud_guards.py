@@ -1,11 +1,16 @@
 """`undelete` replaces a cloud object only while that is safe, and reports success only if the resource is back."""
 
+import asyncio
+import os
+
 import pytest
 
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.phases import Reason
-from tests.unit.cli.stored_cluster import DELETED_AT, DELETING, owned_by, record
+from hooks.cli.shared.views import ObjectKey
+from hooks.cli.undelete.journal import UndeleteJournal
+from tests.unit.cli.stored_cluster import DELETED_AT, DELETING, NO_RESPONSE, SERVER, owned_by, record
 from tests.unit.cli.undeleting import RESOURCE_ID, UndeleteCluster, confirm_requests
 
 OTHER_ID = "b" * 24
@@ -386,3 +391,92 @@ async def test_the_status_is_left_to_the_operator_only_for_a_missing_permission(
     cluster.respond("/status", code)
     await cluster.assert_fails("net", text)
     assert cluster.saved_names() == saved
+
+
+async def test_a_lost_connection_ends_the_command_before_the_hold(cluster):
+    cluster.respond("v1alpha1/projects", NO_RESPONSE)
+    await cluster.assert_fails("net", "cannot list the kind Project")
+    assert cluster.writes == []
+
+
+async def test_one_of_several_interrupted_runs_is_enough_to_fail_the_command(cluster):
+    cluster.add_deleted("VPC", "lost", status=DELETE_WAS_SENT)
+    await cluster.interrupt("net", BEFORE_REMOVAL)
+    saved = [await cluster.objects.get(ObjectKey("VPC", "default", name)) for name in ("net", "lost")]
+    UndeleteJournal(SERVER, os.environ).save(saved)
+    assert await cluster.undelete("net") == 1
+    assert not cluster.is_deleting("VPC", "net")
+
+
+async def test_the_next_run_finishes_the_objects_whose_hold_has_lasted(cluster, capsys):
+    await cluster.interrupt("net", BEFORE_REMOVAL)
+    assert await cluster.undelete("net") == 0
+    assert "Too late" not in capsys.readouterr().out
+
+
+async def test_the_object_stays_saved_if_its_name_is_taken_only_for_a_moment(cluster):
+    cluster.respond("POST", 409)
+    await cluster.assert_fails("net", "changed while it was being replaced")
+    assert cluster.saved_names() == ["net"]
+
+
+async def test_a_status_that_is_copied_after_the_suspension_must_outlast_a_new_pass(cluster):
+    def lose_status_until_a_new_request(obj):
+        annotations = obj["metadata"].get("annotations", {})
+        if names.CREATED_ID in annotations and annotations[names.RECONCILE_AT] == request_of_hold:
+            obj["status"] = {}
+        confirm_requests(obj)
+
+    await cluster.interrupt("net", "POST")
+    [[old]] = UndeleteJournal(SERVER, os.environ).load_unfinished(cluster.objects.catalog).values()
+    request_of_hold = old.annotations[names.RECONCILE_AT]
+    cluster.reconcile = lose_status_until_a_new_request
+    assert await cluster.undelete("net") == 0
+    assert cluster.get("VPC", "net")["status"]["resourceID"] == RESOURCE_ID
+
+
+async def test_the_new_object_gets_the_field_managers_except_those_of_the_status(cluster):
+    managers = [{"manager": "flux"}, {"manager": "operator", "subresource": "status"}]
+    cluster.edit("VPC", "net", metadata={"managedFields": managers})
+    assert await cluster.undelete("net") == 0
+    assert cluster.metadata("VPC", "net")["managedFields"] == managers[:1]
+
+
+async def test_an_active_user_is_left_to_the_operator(cluster):
+    labels = {names.user_label("old-net"): "true"}
+    cluster.add("CloudServer", "web", {"labels": labels}, spec={"vpcReference": {"name": "net"}})
+    assert await cluster.undelete("net") == 0
+    assert "PATCH CloudServer/web" not in cluster.writes
+
+
+async def test_a_deleted_user_is_not_relabelled_if_the_new_object_is_gone_again(cluster):
+    cluster.add_deleted("CloudServer", "web", spec={"vpcReference": {"name": "net"}})
+    cluster.before("PATCH .*/status", lambda: cluster.drop("VPC", "net"))
+    assert await cluster.undelete("net") == 1
+    assert "PATCH CloudServer/web" not in cluster.writes
+
+
+async def test_the_journal_is_in_the_home_folder_by_default(cluster, monkeypatch, tmp_path):
+    monkeypatch.delenv("XDG_STATE_HOME")
+    monkeypatch.setenv("HOME", str(tmp_path))
+    await cluster.interrupt("net", "POST")
+    assert list(tmp_path.glob(".local/state/aruba-hooks/undelete/*/*.json"))
+
+
+async def test_a_suspended_object_gets_no_request_for_a_pass(cluster):
+    cluster.before("POST", lambda: cluster.add("VPC", "net", {"annotations": {names.SUSPEND: "true"}}))
+    annotate(cluster, {names.SUSPEND: "true"})
+    assert await cluster.undelete("net") == 0
+    assert names.RECONCILE_AT not in annotations_of(cluster)
+
+
+async def test_the_end_of_the_suspension_is_awaited_before_a_success_is_reported(cluster):
+    metadata = {"annotations": {names.SUSPEND: "true"}}
+    cluster.before("POST", lambda: cluster.add("VPC", "net", metadata))
+
+    def resume_and_fail():
+        annotate(cluster, {names.SUSPEND: None})
+        cluster.edit("VPC", "net", status={"phase": "Failed"})
+
+    asyncio.get_running_loop().call_later(2, resume_and_fail)
+    assert await cluster.undelete("net") == 1

@@ -2,17 +2,22 @@
 
 import asyncio
 import json
+import os
 import zlib
 from base64 import b64encode
 
 import pytest
 
+from hooks.aruba.kinds import discover
+from hooks.cli.shared.views import ObjectKey
+from hooks.cli.undelete.component_report import can_undelete
 from hooks.cli.undelete.component_status import status_before_deletion
+from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.component.controllers.stores.helm_hooks import hooks_secret_name
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.digest import ONCE_DIGEST
-from hooks.component.model.names import HOOK_RUN, RESULT_FINALIZER, SAP_OPERATOR_NAME, UNDELETE
-from tests.unit.cli.stored_cluster import CREATED_AT, DELETED_AT, DELETING, PVC, owned_by, record
+from hooks.component.model.names import HOOK_RUN, RECONCILE_AT, RESULT_FINALIZER, SAP_OPERATOR_NAME, UNDELETE
+from tests.unit.cli.stored_cluster import CREATED_AT, DELETED_AT, DELETING, PVC, SERVER, owned_by, record
 from tests.unit.cli.undeleting import UndeleteCluster
 
 APP = "component/app"
@@ -431,3 +436,128 @@ async def test_a_dependent_that_cannot_be_read_for_a_moment_is_not_skipped(clust
     cluster.end_faults()
     assert await cluster.undelete(APP) == 0
     assert not cluster.is_deleting("BlockStorage", "disk")
+
+
+async def test_a_component_is_undeleted_without_a_permission_for_cloud_objects(cluster):
+    set_status(cluster, inventory=[deleted_record("VPC", "net")])
+    cluster.respond("arubacloud", 403)
+    await cluster.undelete(APP)
+    assert UNDELETE not in cluster.metadata("Component", "app")["annotations"]
+
+
+async def test_a_component_without_stored_revisions_or_hooks_needs_no_permission_for_secrets(cluster):
+    set_status(cluster, operation={"storedHooks": None}, history=[{"revision": 1}])
+    cluster.respond("/secrets", 403)
+    assert await cluster.undelete(APP) == 0
+
+
+@pytest.mark.parametrize(
+    ("fields", "code"),
+    [
+        ({"since": CREATED_AT}, 0),
+        ({"phase": "Completed"}, 0),
+        ({"phase": "ScheduledForApplication"}, 0),
+        ({"phase": "ScheduledForApplication", "lastAppliedAt": CREATED_AT}, 1),
+    ],
+    ids=["pruned", "purged", "never-created", "waiting-for-an-update"],
+)
+async def test_a_missing_pvc_is_a_loss_only_if_it_existed_and_was_needed(cluster, fields, code):
+    records = json.dumps({"inventory": [record(PVC, "data", **fields)]})
+    set_status(cluster, beforeDeletion=b64encode(zlib.compress(records.encode())).decode())
+    assert await cluster.undelete(APP) == code
+
+
+async def test_a_resumed_component_is_no_success_before_its_requested_pass(cluster):
+    cluster.edit("Component", "app", metadata={"annotations": {RECONCILE_AT: "not handled"}})
+    await cluster.assert_fails(APP, "did not confirm")
+
+
+async def test_a_component_that_is_gone_after_it_was_found_is_no_success(cluster):
+    def drop_before_next_read(_obj):
+        cluster.before("GET", lambda: cluster.drop("Component", "app"))
+
+    cluster.reconcile = drop_before_next_read
+    await cluster.assert_fails(APP, "too late")
+
+
+async def test_the_new_component_has_the_age_and_the_field_managers_of_the_old_one(cluster):
+    managers = [{"manager": "flux"}, {"manager": "operator", "subresource": "status"}]
+    cluster.edit("Component", "app", metadata={"managedFields": managers})
+    assert await cluster.undelete(APP) == 0
+    assert status_of(cluster)["createdAt"] == CREATED_AT
+    assert cluster.metadata("Component", "app")["managedFields"] == managers[:1]
+
+
+async def test_a_second_run_does_not_pause_a_component_that_works_again(cluster):
+    await cluster.interrupt(APP, "DELETE")
+    cluster.edit("Component", "app", metadata={"annotations": None})
+    cluster.writes.clear()
+    assert await cluster.undelete(APP) == 0
+    assert "PATCH Component/app" not in cluster.writes
+
+
+@pytest.mark.parametrize("applied", [None, 1])
+async def test_a_second_run_writes_the_status_again_if_a_late_pass_replaces_it(cluster, applied):
+    set_status(cluster, appliedGeneration=applied)
+    await cluster.interrupt(APP, "DELETE")
+    cluster.before("PATCH .*/components/app$", lambda: cluster.edit("Component", "app", status=None))
+    assert await cluster.undelete(APP) == 0
+    assert status_of(cluster)["keyFingerprint"] == "original"
+
+
+async def test_a_pause_that_has_ended_after_the_component_was_saved_is_not_renewed(cluster):
+    """The saved status may no longer say what the deletion has done."""
+    add_hook(cluster)
+    cluster.before("DELETE .*/jobs", lambda: cluster.edit("Component", "app", metadata={"annotations": None}))
+    await cluster.assert_fails(APP, "its deletion continues")
+
+
+async def test_the_component_stays_saved_if_its_name_is_taken_only_for_a_moment(cluster):
+    cluster.respond(CREATION, 409)
+    await cluster.assert_fails(APP, "changed while it was being replaced")
+    assert cluster.saved_names() == ["app"]
+
+
+async def test_the_component_stays_saved_if_the_new_one_is_gone_before_it_has_the_status(cluster):
+    cluster.before("PATCH .*/status", lambda: cluster.drop("Component", "app"))
+    await cluster.assert_fails(APP, "cannot write the status")
+    assert cluster.saved_names() == ["app"]
+
+
+async def test_a_component_without_a_source_object_is_undeleted(cluster):
+    source = {"blueprint": None, "httpRepository": {"url": "https://files.test/app.tgz"}}
+    cluster.edit("Component", "app", spec={"sourceRef": source})
+    assert await cluster.undelete(APP) == 0
+
+
+async def test_a_saved_component_does_not_make_the_name_of_a_cloud_object_ambiguous(cluster):
+    await cluster.interrupt(APP, CREATION)
+    cluster.add_deleted("VPC", "app")
+    assert await cluster.undelete("app") == 0
+    assert cluster.get("Component", "app") is None
+
+
+def test_a_schedule_is_left_to_its_component_to_create_again(cluster):
+    cluster.objects.catalog = discover()
+    assert not can_undelete(cluster.objects, ObjectKey("BackupSchedule", "default", "nightly"))
+
+
+async def test_one_of_several_interrupted_runs_is_enough_to_fail_the_command(cluster):
+    set_status(cluster, inventory=[deleted_record("VPC", "net")])
+    await cluster.interrupt(APP, CREATION)
+    journal = UndeleteJournal(SERVER, os.environ)
+    [saved] = journal.load_unfinished(cluster.objects.catalog).values()
+    journal.save(saved)
+    cluster.add_deleted("VPC", "net")
+    cluster.before("PATCH .*/vpcs", lambda: cluster.drop("VPC", "net"))
+    assert await cluster.undelete(APP) == 1
+    assert cluster.saved_names() == []
+
+
+async def test_a_dependent_that_disappears_during_the_run_is_left_to_the_component(cluster):
+    set_status(cluster, inventory=[deleted_record("VPC", "first"), deleted_record("VPC", "second")])
+    cluster.add_deleted("VPC", "first")
+    cluster.add_deleted("VPC", "second")
+    cluster.before("POST .*/vpcs", lambda: cluster.drop("VPC", "second"))
+    await cluster.undelete(APP)
+    assert UNDELETE not in cluster.metadata("Component", "app")["annotations"]

@@ -157,3 +157,48 @@ def test_any_answer_but_yes_cancels(cluster, assert_refused, monkeypatch, answer
     for stream in (sys.stdin, sys.stderr):
         monkeypatch.setattr(stream, "isatty", lambda: True)
     assert_refused("nothing was uninstalled", yes=False)
+
+
+def answer_with(monkeypatch, answer, *, input_is_terminal=True, output_is_terminal=True):
+    monkeypatch.setattr(sys, "stdin", io.StringIO(answer))
+    monkeypatch.setattr(sys.stdin, "isatty", lambda: input_is_terminal)
+    monkeypatch.setattr(sys.stderr, "isatty", lambda: output_is_terminal)
+
+
+@pytest.mark.parametrize(("answer", "code"), [("y\n", 0), ("YES\n", 0), ("\n", 1), ("", 1)])
+def test_the_default_answer_is_no(cluster, monkeypatch, answer, code):
+    cluster.add_release(ARUBA)
+    answer_with(monkeypatch, answer)
+    assert cluster.run_uninstall(yes=False) == code
+    assert bool(cluster.releases) == bool(code)
+
+
+@pytest.mark.parametrize("streams", [{"input_is_terminal": False}, {"output_is_terminal": False}])
+def test_a_script_is_not_asked(cluster, monkeypatch, streams):
+    cluster.add_release(ARUBA)
+    answer_with(monkeypatch, "", **streams)
+    assert cluster.run_uninstall(yes=False) == 0
+    assert cluster.releases == {}
+
+
+def test_a_closed_standard_input_is_no_obstacle(cluster, monkeypatch):
+    monkeypatch.setattr(sys, "stdin", None)
+    assert cluster.run_uninstall(yes=False) == 0
+
+
+def test_nobody_is_asked_if_nothing_is_installed(cluster, monkeypatch):
+    answer_with(monkeypatch, "n\n")
+    assert cluster.run_uninstall(yes=False) == 0
+
+
+def test_only_the_controllers_are_deleted_before_helm_runs(cluster):
+    cluster.add_release(ARUBA, new_object("ConfigMap", "settings"))
+    assert cluster.run_uninstall() == 0
+    assert len(cluster.delete_options) == 1
+
+
+def test_a_release_of_flux_in_another_namespace_does_not_contradict_the_given_namespace(cluster):
+    cluster.add_release(ARUBA)
+    cluster.add_release(COMPONENT)
+    cluster.edit("CompositeController", ARUBA.main_kind, metadata={"labels": {FLUX_RELEASE[1]: "aruba"}})
+    assert cluster.run_uninstall(namespace=COMPONENT.namespace) == 0

@@ -180,6 +180,20 @@ async def test_a_failure_of_a_remote_cluster_is_reported_and_does_not_release_th
     assert "far.test" in str(result.message)
 
 
+async def test_one_condition_among_several_shows_that_the_deletion_has_begun():
+    conditions = [
+        {"type": "Ready", "status": "False", "reason": "DeletionProcessing"},
+        {"type": "Drifted", "status": "False", "reason": "InSync"},
+    ]
+    deletion = Finalization(CONFIG, status={"conditions": conditions})
+    deletion.dependers = HAS_DEPENDER
+    assert await deletion.run() is DELETED
+
+
+async def test_a_component_without_objects_is_released_although_its_cluster_is_unreachable():
+    assert await Finalization(failures={"resolve cluster": UNAVAILABLE}).run() is DELETED
+
+
 # --cascade=orphan
 
 
@@ -249,6 +263,15 @@ async def test_without_its_lease_a_component_waits_while_its_data_is_unknown():
 )
 async def test_a_missing_lease_does_not_stop_a_deletion_that_is_harmless_confirmed_or_under_way(volume, fields):
     assert await without_lease(volume, **fields).run() is DELETED
+
+
+async def test_cascade_orphan_finishes_in_the_pass_after_it_has_cancelled_the_delete_hooks():
+    first = Finalization(status=with_hooks())
+    first.propagation = Propagation.ORPHAN
+    result = await first.run()
+    second = Finalization(status={"operation": result.operation.model_dump(mode="json")})
+    second.propagation = Propagation.ORPHAN
+    assert await second.run() is DELETED
 
 
 # Delete hooks
@@ -389,6 +412,50 @@ async def test_the_stored_hooks_get_their_owner_before_they_are_read():
     assert requests.index("own hooks") < requests.index("read hooks")
 
 
+async def test_a_new_obstacle_does_not_interrupt_the_pre_delete_hooks():
+    deletion = Finalization(live("Server", "a", PROTECTED), status=with_hooks(type="Delete", stage="PreHooks"))
+    result = await deletion.run_without_loss()
+    assert [item.name for item in result.hooks] == ["hook"]
+
+
+async def test_a_new_foreign_object_does_not_block_after_the_objects_are_deleted():
+    spec = {"additionalManagedTypes": [{"group": "x.io", "kind": "Widget"}]}
+    status = with_hooks(type="Delete", stage="PostHooks")
+    result = await Finalization(others=[HOME, live("Widget", owner=None)], spec=spec, status=status).run()
+    assert result.operation.stage == "Done"
+
+
+async def test_the_records_of_deleted_objects_are_dropped_while_a_post_delete_hook_runs():
+    deletion = Finalization(CONFIG, status=with_hooks())
+    deletion.stored_hooks = [hook("post-delete")]
+    result = await deletion.run()
+    assert result.inventory == ()
+
+
+@pytest.mark.parametrize("calls", [["read hooks"], ["list ConfigMap", "get ConfigMap"]])
+async def test_only_a_lasting_failure_of_a_hook_leads_to_the_advice_to_skip_it(calls):
+    temporary = Finalization(status=with_hooks(), failures=dict.fromkeys(calls, UNAVAILABLE))
+    assert isinstance(await temporary.run_without_loss(), KubeFailure)
+    result = await Finalization(status=with_hooks(), failures=dict.fromkeys(calls, FORBIDDEN)).run_without_loss()
+    assert "skipHooks" in str(result.message)
+
+
+async def test_an_invalid_default_for_the_hooks_blocks_the_deletion():
+    result = await Finalization(CONFIG, status=with_hooks(), spec={"reapplyInterval": "soon"}).run_without_loss()
+    assert "reapplyInterval" in str(result.message)
+
+
+async def test_an_object_that_is_both_a_hook_and_a_dependent_gets_no_second_record():
+    widget = live("Widget", "widget")
+    foreign = live("Widget", "foreign", owner=None)
+    deletion = Finalization(
+        live(CRD), widget, others=[HOME, foreign], records=[record(widget, **FINISHED_RUN)], status=with_hooks()
+    )
+    deletion.stored_hooks = [hook("post-delete")]
+    result = await deletion.run_without_loss()
+    assert [item.kind for item in result.inventory] == [CRD, "Widget"]
+
+
 # Lost permissions
 
 NO_PERMISSION = {"list ConfigMap": FORBIDDEN, "get ConfigMap": FORBIDDEN}
@@ -435,6 +502,22 @@ async def test_the_component_is_kept_while_its_finalizer_on_a_job_would_block_th
     assert isinstance(await deletion.run_without_loss(), KubeFailure)
 
 
+async def test_a_job_that_may_not_be_patched_does_not_keep_the_component_in_its_terminating_namespace():
+    failures = {"read Lease": FORBIDDEN, "patch Job": FORBIDDEN}
+    assert await Finalization(JOB, others=[TERMINATING_HOME], failures=failures).run() is DELETED
+
+
+@pytest.mark.parametrize("kind", ["Job", "Pod"])
+async def test_an_unfinished_hook_is_released_in_a_terminating_namespace_without_permissions(kind):
+    run = live(kind, "run", finalizers=[RESULT_FINALIZER])
+    records = [record(run, hook={"operation": 1}, phase="Creating", since=None)]
+    deletion = Finalization(records=records, others=[TERMINATING_HOME, run])
+    own_client = PreparedCluster(failures={f"list {kind}": FORBIDDEN, f"get {kind}": FORBIDDEN})
+    deletion.target = deletion.target._replace(client=own_client)
+    assert await deletion.run() is DELETED
+    assert deletion.cluster.patches["run"]["metadata"]["finalizers"] == []
+
+
 # Advice
 
 
@@ -449,3 +532,12 @@ async def test_the_component_is_kept_while_its_finalizer_on_a_job_would_block_th
 async def test_undelete_is_offered_only_while_the_objects_and_the_namespace_are_intact(fields, is_offered):
     result = await Finalization(CONFIG, finalizers=["example.com/backup"], **fields).run_without_loss()
     assert ("undelete" in str(result.message)) is is_offered
+
+
+async def test_undelete_is_offered_after_the_hooks_while_an_object_is_untouched():
+    status = with_hooks(type="Delete", stage="Objects")
+    deletion = Finalization(
+        CONFIG, records=[record(VOLUME, since=None)], finalizers=["example.com/backup"], status=status
+    )
+    result = await deletion.run_without_loss()
+    assert "undelete" in str(result.message)

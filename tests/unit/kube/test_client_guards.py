@@ -142,3 +142,15 @@ def test_another_uid_is_recognized_in_the_message_or_in_any_cause(body):
 def test_only_a_refusal_that_would_be_repeated_is_permanent():
     codes = (302, 400, 401, 403, 404, 408, 409, 410, 422, 429, 500, 503)
     assert [code for code in codes if to_failure(Response(code)).permanent] == [400, 403, 422]
+
+
+@pytest.mark.parametrize("code", [403, 503])
+async def test_an_error_with_items_is_not_an_empty_list(code):
+    harness = KubeClientHarness()
+    harness.api.responses.append(JSONResponse({"items": []}, code))
+    assert isinstance(await harness.kube.list_objects("vpcs", "", harness.deadline()), KubeFailure)
+
+
+def test_a_terminating_namespace_among_several_causes_makes_a_refusal_temporary():
+    causes = ["odd", {"reason": "Other"}, {"reason": "NamespaceTerminating"}]
+    assert not to_failure(Response(403, json={"details": {"causes": causes}})).permanent

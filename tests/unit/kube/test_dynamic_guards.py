@@ -7,6 +7,7 @@ import pytest
 
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Response
+from hooks.common.http.pool import MemoryAllowance
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube.discovery import CACHE_TTL
@@ -177,3 +178,14 @@ async def test_one_stale_version_makes_its_group_unavailable():
     versions = [{"version": "v1", "freshness": "Current"}, {"version": "v2", "freshness": "Stale"}]
     server = ScriptedServer(page(), page({"metadata": {"name": "example.org"}, "versions": versions}))
     assert (await server.kube.resources(NO_DEADLINE)).unavailable == {"example.org"}
+
+
+async def test_the_memory_allowance_reaches_the_transport_of_the_http_library():
+    server = ScriptedServer({})
+    allowance = MemoryAllowance(100)
+    await server.kube.transport.with_allowance(allowance).request("GET", "/version", NO_DEADLINE, resource="")
+    assert server.requests[0].extensions["allowance"] is allowance
+
+
+async def test_a_failed_discovery_is_not_an_empty_list_of_kinds():
+    assert isinstance(await ScriptedServer(503, 503).kube.resources(NO_DEADLINE), KubeFailure)

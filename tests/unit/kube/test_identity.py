@@ -11,11 +11,14 @@ import trustme
 
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
+from hooks.common.http.pool import MemoryAllowance
 from hooks.common.http.proxies import parse_proxy
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube import KubeconfigError, config, connect
+from hooks.kube.connection import tls_context
 from hooks.kube.dynamic import DynamicClient
 from hooks.kube.kubeconfig import Impersonation, KubeconfigTooLarge, RestConfig, parse_untrusted, read_kubeconfig
+from hooks.kube.transport import KubeTransport
 
 
 def kubeconfig(cluster=None, user=None):
@@ -205,3 +208,34 @@ def test_a_service_account_needs_both_its_token_and_its_authority(tmp_path, pres
     (tmp_path / present).touch()
     with pytest.raises(KubeconfigError, match="no service account"):
         config.in_cluster_config({"KUBERNETES_SERVICE_HOST": "kube.test"}, tmp_path)
+
+
+@pytest.mark.real_time
+async def test_a_response_beyond_the_memory_allowance_is_a_failure(authority):
+    clock = SystemClock()
+    async with echo_server(authority) as port, config.untrusted_client(rest_config(port, authority), "test") as client:
+        transport = KubeTransport(client, clock, None, MemoryAllowance(10))
+        failure = await transport.request("GET", "/version", Deadline(clock.monotonic() + 60), resource="")
+    assert "too large for one pass" in failure.text
+
+
+@pytest.mark.parametrize(("insecure", "mode"), [(False, ssl.CERT_REQUIRED), (True, ssl.CERT_NONE)])
+def test_a_server_without_an_authority_is_verified_unless_the_kubeconfig_turns_that_off(insecure, mode):
+    assert tls_context(RestConfig("https://kube.test", insecure=insecure)).verify_mode == mode
+
+
+@pytest.mark.parametrize(
+    "change",
+    [{"clusters": None}, {"clusters": ["c"]}, {"clusters": [{"name": "c"}]}],
+    ids=["no list", "no mapping", "no server"],
+)
+def test_a_kubeconfig_file_with_a_malformed_cluster_is_refused(tmp_path, change):
+    file = tmp_path / "config"
+    file.write_text(json.dumps(json.loads(kubeconfig()) | change))
+    with pytest.raises(KubeconfigError):
+        read_kubeconfig(file)
+
+
+def test_a_service_account_is_not_used_without_the_address_of_its_cluster(tmp_path):
+    with pytest.raises(KubeconfigError, match="not inside a cluster"):
+        config.in_cluster_config({}, tmp_path)

@@ -285,3 +285,18 @@ def test_the_policies_follow_the_stored_operation(operation, labels, flags):
     status = {"operation": {"type": "Upgrade", "revision": 2, "stage": "PostHooks", **operation}}
     found = delete_policies(component(status=status, labels=labels), KINDS)
     assert found == policies(**dict.fromkeys(flags, True))
+
+
+@pytest.mark.parametrize(
+    "obj",
+    [
+        live("Namespace"),
+        live("Component"),
+        live(CRD),
+        live("PersistentVolume") | {"apiVersion": "v1"},
+        live("VolumeSnapshot") | {"apiVersion": "snapshot.storage.k8s.io/v1"},
+    ],
+    ids=lambda obj: obj["kind"],
+)
+def test_confirm_data_asks_for_each_well_known_kind_with_data(obj):
+    assert reasons_with(Verdict.AFTER_CONSENT, obj, confirms_pruning=True) == {PRUNE, RECREATE}

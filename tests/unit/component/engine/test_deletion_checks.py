@@ -3,7 +3,7 @@
 import pytest
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.deletion_checks import find_data, find_foreign_instance
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
@@ -107,6 +107,18 @@ async def test_a_namespace_is_not_deleted_while_an_api_group_is_unavailable():
     assert isinstance(await check_home(served=GROUP_UNAVAILABLE), Blocked)
 
 
+async def test_a_protection_in_a_field_counts_if_the_kind_also_has_one_in_an_annotation():
+    kinds = Kinds({("x.io", "Widget"): '{"protectedBy": [{"annotation": "x.io/lock"}, {"field": "spec.protected"}]}'})
+    cluster = PreparedCluster(live("Widget", owner=None, spec={"protected": True}))
+    assert isinstance(await check_namespace(NAMESPACE, OURS, kinds, Advisor(), cluster, DEADLINE), Kept)
+
+
+@pytest.mark.parametrize(("namespaced", "verbs"), [(False, {"list", "delete"}), (True, {"list"}), (True, {"delete"})])
+async def test_a_kind_that_is_not_deleted_with_a_namespace_need_not_be_readable(namespaced, verbs):
+    served = ApiResources([ApiResource("x.io", "v1", "View", "views", namespaced, frozenset(verbs))])
+    assert await check_home(served=served, failures={"list View": FORBIDDEN}) is None
+
+
 # CRDs
 
 
@@ -146,6 +158,12 @@ async def test_a_kustomization_is_kept_while_flux_may_delete_the_objects_of_a_co
     assert await check_kustomization(suspend=True) is None
     assert await check_kustomization(prune=False) is None
     assert await check_kustomization("home_b__ConfigMap") is None
+
+
+async def test_a_kustomization_is_deleted_in_a_cluster_that_does_not_serve_components():
+    flux = FluxObject(live("Kustomization", spec={"prune": True}) | {"apiVersion": "kustomize.toolkit.fluxcd.io/v1"})
+    cluster = PreparedCluster(failures={"list Component": FORBIDDEN})
+    assert await check_flux_object(flux, ApiResources([]), Advisor(), cluster, DEADLINE) is None
 
 
 # Components
@@ -207,3 +225,18 @@ async def test_no_failed_read_counts_as_an_empty_result(check):
     for number, request in enumerate(complete.requests, start=1):
         failing = PreparedCluster(*objects, failures={number: UNAVAILABLE})
         assert isinstance(await run_check(check, failing, *objects), KubeFailure), request
+
+
+async def test_a_crd_that_another_component_has_adopted_is_not_the_data_of_this_one():
+    adopted = live(CRD, owner=OTHER)
+    assert await run_check(find_data, PreparedCluster(adopted), adopted) == []
+
+
+async def test_the_advice_for_a_foreign_object_is_to_keep_its_own_crd():
+    unrelated = live(CRD, "servers")
+    types = [{"group": "x.io", "version": "*", "kind": "Server"}]
+    owner = component(record(DEFINITION), record(unrelated, managedTypes=types))
+    cluster = PreparedCluster(DEFINITION, unrelated, FOREIGN_WIDGET)
+    message = str(await find_foreign_instance(owner, cluster, cluster, DEADLINE))
+    assert "widgets" in message
+    assert "servers" not in message

@@ -1,5 +1,6 @@
 """A dropped workload is deleted before its successor is ready only if it may be in the way, and nothing is lost."""
 
+import json
 from datetime import timedelta
 
 import pytest
@@ -8,6 +9,7 @@ from hooks.common.times import format_time
 from hooks.component.engine.decide.early_pruning import with_early_pruning
 from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
+from hooks.component.model.descriptions import Kinds
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
@@ -143,3 +145,64 @@ def test_a_workload_is_kept_while_it_may_be_the_controller_of_a_dropped_object(o
 def test_one_custom_object_with_a_finalizer_is_enough_to_keep_a_workload():
     finalized = [live(kind, finalizers=["x.io/cleanup"]) for kind in ("ConfigMap", "Widget")]
     assert pruned_early(OLD, *finalized) == set()
+
+
+def plan_while_unready(old, *new, readiness="InProgress"):
+    items = inventory([old], changed=[record(obj, since=None, status=readiness) for obj in new])
+    plan = Plan(tuple(items.values()), waits=("not ready",))
+    return with_early_pruning(plan, snapshot([old], new, policies=policies(current_rules=True)))
+
+
+def test_one_blocked_successor_among_several_is_enough():
+    assert deleted_names(plan_while_unready(OLD, successor(), BLOCKED)) == ["old"]
+
+
+def test_one_host_port_among_several_ports_is_enough():
+    new = successor_with_pod(containers=[{"ports": [{"hostPort": 0}, {"hostPort": 80}]}])
+    assert pruned_early(OLD, new=new) == {"old"}
+
+
+def test_a_dropped_workload_in_another_namespace_does_not_hide_the_successor():
+    assert "old" in pruned_early(OLD, live("Deployment", "unrelated", namespace="away"))
+
+
+def test_missing_workloads_are_neither_pruned_nor_successors():
+    gone = record(live("Deployment", "gone"))
+    not_created = record(live("Deployment", "pending"), since=None, status="InProgress")
+    assert pruned_early(OLD, records=[gone, not_created]) == {"old"}
+
+
+def test_a_mutating_webhook_is_pruned_with_its_server():
+    assert pruned_early(OLD, WEBHOOK | {"kind": "MutatingWebhookConfiguration"}) == {"old", "webhook"}
+
+
+def test_a_plan_keeps_waiting_if_nothing_is_pruned_early():
+    assert plan_while_unready(OLD, successor()).waits
+
+
+@pytest.mark.parametrize(
+    ("old_kind", "new_kind", "readiness", "is_advised"),
+    [
+        ("Network", "Network", "Failed", True),
+        ("Network", "Network", "InProgress", False),
+        ("Network", "Subnet", "Failed", False),
+        ("Server", "Server", "Failed", False),
+    ],
+)
+def test_deleting_a_predecessor_is_advised_only_after_a_failure_and_never_for_data(
+    old_kind, new_kind, readiness, is_advised
+):
+    plan = plan_while_unready(live(old_kind, "old"), successor(new_kind), readiness=readiness)
+    assert ("delete" in str(plan.held_back)) is is_advised
+
+
+def test_deleting_a_predecessor_with_data_is_not_advised_although_it_uses_the_same_volume():
+    description = {"data": True, "external": True, "uses": [{"field": "spec.volume", "kind": PVC, "group": ""}]}
+    kinds = Kinds({("x.io", "Widget"): json.dumps(description)})
+    old = live("Widget", "old", spec={"volume": "a"})
+    new = live("Widget", "new", spec={"volume": "a"})
+    plan = Plan((record(old), record(new, since=None, status="Failed")))
+    state = snapshot([old], [new], policies=policies()._replace(kinds=kinds))
+    message = str(with_early_pruning(plan, state).held_back)
+    assert f"uses {PVC}" in message
+    assert "delete" not in message

@@ -263,3 +263,42 @@ def test_an_update_keeps_the_users_and_the_former_owner_of_a_shared_crd(is_chart
 )
 def test_only_the_same_namespace_and_name_identify_the_component_in_another_cluster(owner, expected):
     assert is_of_other_cluster(live("ConfigMap", owner=owner_id(*owner.split("/"))), OURS) is expected
+
+
+# Deletions that must finish
+
+
+def test_an_object_with_the_name_of_its_namespace_does_not_wait_for_itself():
+    assert deleted_names(prune(live("ConfigMap", "home"))) == ["home"]
+
+
+def test_an_object_that_has_lost_its_owner_label_neither_keeps_nor_delays_its_namespace():
+    unowned = live("ConfigMap", owner=None)
+    assert deleted_names(prune(NAMESPACE, unowned, records=[record(unowned, since=NOW)])) == ["home"]
+
+
+def test_a_namespace_does_not_wait_for_an_object_that_is_gone():
+    assert deleted_names(prune(NAMESPACE, records=[record(CONFIG, since=NOW)])) == ["home"]
+
+
+def test_a_kept_object_does_not_change_the_policy_of_a_namespace_that_is_still_needed():
+    plan = prune(live("ConfigMap", "a", KEEP), needed=[NAMESPACE])
+    assert [item.deletePolicy for item in plan.inventory] == ["Delete"]
+
+
+def test_no_consent_is_requested_for_an_object_that_is_already_terminating():
+    assert not prune(live(PVC, "a", CONFIRM_PRUNING, deleting=True)).unconfirmed
+
+
+@pytest.mark.parametrize("kind", ["Namespace", CRD, "Network"])
+def test_a_request_for_consent_repeats_the_token_of_an_object_that_still_waits(kind):
+    confirmed = live(kind, "net", CONFIRM_PRUNING)
+    token = consent_token(confirmed)
+    server = live("Server", "server", CONFIRM_PRUNING, spec={"network": "net"})
+    plan = prune(confirmed, server, policies=policies(tokens=frozenset({token})))
+    assert token in str(plan.consent)
+
+
+def test_a_dropped_namespace_does_not_wait_for_the_deletion_of_a_needed_object():
+    """The check of its contents, just before the write, keeps the Namespace."""
+    assert not prune(NAMESPACE, needed=[CONFIG]).waits

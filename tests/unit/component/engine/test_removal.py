@@ -168,6 +168,34 @@ def test_a_part_is_kept_if_it_would_be_deleted_before_its_orphaned_parent():
     assert "database" in names(removal.kept)
 
 
+def test_objects_that_own_each_other_are_kept_together():
+    first = live("Network", "first", KEEP, ownerReferences=[{"uid": "uid-second"}])
+    second = live("Network", "second", ownerReferences=[{"uid": "uid-first"}])
+    assert names(remove(first, second).kept) == {"second"}
+
+
+def test_a_consent_does_not_release_a_part_outside_the_inventory():
+    part = server(owner=None)
+    removal = remove(live("Project", "project", KEEP), SECRET, outside=[part], policies=confirming(consent_token(part)))
+    assert names(removal.kept) == {"password"}
+
+
+def test_a_recorded_part_is_orphaned_through_a_parent_outside_the_inventory():
+    removal = remove(live("Project", "project", ORPHANED), database(), outside=[server(owner=None)])
+    assert names(removal.orphaned) == {"project", "server", "database"}
+
+
+def test_an_orphaned_resource_does_not_keep_an_owner_that_has_handed_over():
+    part = database(ORPHANED, ownerReferences=[{"uid": "uid-server"}])
+    new = live("Server", "new", {"x.io/moved-from": "server"})
+    assert not remove(part, server({"x.io/handed-over": "true"}), needed=[new]).kept
+
+
+def test_a_moving_parent_that_is_gone_does_not_stop_the_deletion():
+    removal = remove(SECRET, database(KEEP), records=[record(server())], unmanaged={Key.of(server())})
+    assert removal == Removal()
+
+
 # Obstacles
 
 
@@ -277,6 +305,12 @@ def test_a_protected_object_is_no_obstacle_while_its_deletion_waits_for_consent(
     assert obstacles(remove(server(PROTECTED | CONFIRM_PRUNING), SECRET)) == {}
 
 
+@pytest.mark.parametrize("outside", [[], [server(PROTECTED, owner=OTHER, deleting=True)]], ids=["gone", "terminating"])
+def test_an_object_of_a_child_component_is_no_obstacle_once_it_is_deleted(outside):
+    members = {Key.of(server()): Key.of(CHILD)}
+    assert remove(CHILD, outside=outside, relatives={"members": members}) == Removal()
+
+
 # What waits
 
 
@@ -302,3 +336,12 @@ def test_an_orphaned_parent_does_not_wait_until_its_contents_are_deleted():
     removal = remove(server(ORPHANED), outside=[database(owner=OTHER)], relatives=relatives)
     assert not removal.obstacles
     assert "server" not in names(removal.awaited)
+
+
+def test_a_kept_parent_does_not_hold_its_other_contents_for_a_consent():
+    assert not remove(server(CONFIRM_PRUNING), database(KEEP), database(name="sibling")).held
+
+
+def test_a_secret_does_not_wait_for_the_deletion_of_another_component():
+    relatives = {"peers": frozenset({Key.of(server())})}
+    assert remove(SECRET, outside=[server(owner=OTHER)], relatives=relatives) == Removal()

@@ -13,9 +13,10 @@ from hooks.aruba.engine.act.delete import (
 )
 from hooks.aruba.engine.act.delete_replaced import delete_replaced
 from hooks.aruba.engine.act.outcome import Done
-from hooks.aruba.model.annotations import DELETE_POLICY, REPLACED, CreateMark, go_finalizer
+from hooks.aruba.model.annotations import DELETE_POLICY, RECONCILE_AT, REPLACED, CreateMark, go_finalizer
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import ProjectVisibility
+from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Stale
 from tests.unit.aruba.engine.builders import time_ago
 from tests.unit.aruba.engine.deletions import (
@@ -91,6 +92,26 @@ async def test_an_inherited_policy_orphan_counts_only_once_it_is_on_the_object()
     assert deletion.kube.writes == [("annotate", "subnet-uid", {DELETE_POLICY: "orphan"})]
     deletion.kube.write_failure = KUBE_DOWN
     assert await deletion.run(set_orphan_policy) == KUBE_DOWN
+
+
+async def test_a_pass_that_is_short_of_time_deletes_one_batch_of_the_children_that_have_their_policy():
+    children = [obj("Subnet", ORPHANED, name=f"s{number:02}") for number in range(BATCH_SIZE + 1)]
+    deletion = DeletionPass(deleted("VPC", ORPHANED), *children)
+    deadline = Deadline(deletion.ports.clock.monotonic() + 1)
+    await delete_children(await deletion.assess(), deletion.ports, deadline)
+    assert [verb for verb, *_ in deletion.kube.writes] == ["delete"] * BATCH_SIZE
+
+
+async def test_a_child_that_was_replaced_does_not_fail_the_pass():
+    deletion = DeletionPass(deleted("VPC"), obj("Subnet"))
+    deletion.kube.write_failure = Stale("another UID")
+    assert await deletion.run(delete_children) == Done()
+
+
+async def test_a_child_that_waits_for_its_owner_is_woken():
+    deletion = DeletionPass(deleted("VPC"), deleted("Subnet", conditions={"Ready": "WaitingForOwner"}))
+    await deletion.run(delete_children)
+    assert [(uid, list(change)) for _, uid, change in deletion.kube.writes] == [("subnet-uid", [RECONCILE_AT])]
 
 
 # The resource
@@ -215,6 +236,63 @@ async def test_the_flag_default_is_not_written_from_an_outdated_reading(reading)
     assert deletion.cloud.requests == [f"DELETE {VPC_URI}"]
 
 
+@pytest.mark.parametrize("cause", [Cause.NOT_READY, Cause.SEMANTIC, Cause.CONFLICT])
+async def test_any_refusal_to_delete_a_deleted_resource_is_a_success(cause):
+    deletion = DeletionPass(deleted("VPC"), cloud={VPC_URI: row("vpc", state="Deleted")})
+    deletion.cloud.responses = [REFUSED._replace(cause=cause)]
+    assert await deletion.run(delete) == Done()
+
+
+async def test_a_delete_of_a_new_resource_may_have_arrived_despite_a_failure():
+    deletion = DeletionPass(deleted("VPC"), create_mark=CreateMark.RECENT)
+    deletion.cloud.responses = [CLOUD_DOWN]
+    assert await deletion.run(delete) == CLOUD_DOWN
+
+
+async def test_a_failed_listing_of_databases_is_retried_as_a_failure_of_the_cloud():
+    outcome = await DeletionPass(deleted("DBaaS"), cloud={path("DBaaSDatabase"): CLOUD_DOWN}).run(delete)
+    assert outcome.cause is Cause.TECHNICAL
+    assert not outcome.sent
+
+
+@pytest.mark.parametrize(("put_response", "cause"), [(row("vpc"), Cause.NOT_READY), (REFUSED, Cause.SEMANTIC)])
+async def test_a_delete_is_repeated_soon_only_if_the_flag_default_was_removed(put_response, cause):
+    deletion = DeletionPass(deleted("VPC"), deleted("Project", ago=600), live=row("vpc", {"default": True}))
+    deletion.cloud.responses = [REFUSED._replace(text="it is the default VPC"), put_response]
+    outcome = await deletion.run(delete)
+    assert outcome.cause is cause
+
+
+async def test_a_kind_without_the_flag_default_is_not_changed_after_a_refusal():
+    deletion = DeletionPass(deleted("ElasticIP"), deleted("Project", ago=600))
+    deletion.cloud.responses = [REFUSED._replace(text="a default route uses it")]
+    await deletion.run(delete)
+    assert [call.method for call in deletion.cloud.writes] == ["DELETE"]
+
+
+@pytest.mark.parametrize(
+    ("subnets", "cause"),
+    [
+        ([row("stray")], Cause.SEMANTIC),
+        ([row("stray", state="Deleting")], Cause.NOT_READY),
+        ([row("preset", private={"unremovable": True})], Cause.NOT_READY),
+        (CLOUD_DOWN, Cause.NOT_READY),
+    ],
+)
+async def test_a_refusal_is_left_to_a_person_only_if_a_resource_remains_inside(subnets, cause):
+    deletion = DeletionPass(deleted("VPC"), cloud={path("Subnet"): subnets})
+    deletion.cloud.responses = [REFUSED._replace(cause=Cause.NOT_READY)]
+    outcome = await deletion.run(delete)
+    assert outcome.cause is cause
+
+
+async def test_a_cluster_is_deleted_without_a_listing_of_other_clusters_inside_it():
+    deletion = DeletionPass(deleted("KaaS"))
+    await deletion.run(delete)
+    assert deletion.cloud.requests == [f"DELETE {path('KaaS')}/kaas-id"]
+    assert deletion.cloud.max_ages == {}
+
+
 # Replaced resources
 
 OLD_URI = f"{path('SecurityRule')}/old-id"
@@ -292,3 +370,22 @@ async def test_the_delete_of_a_replaced_resource_is_not_repeated_before_the_clou
     deletion = DeletionPass(obj("SecurityRule", replaces=[f"{OLD_URI}@{time_ago(1)}"]), cloud={OLD_URI: TAGGED})
     assert await deletion.run(delete_replaced) == Done()
     assert deletion.cloud.writes == []
+
+
+async def test_a_replaced_resource_is_recognized_by_its_temporary_name():
+    deletion = replacing(row("securityrule-old-id", id="old-id"))
+    await deletion.run(delete_replaced)
+    assert deletion.cloud.requests == [f"DELETE {OLD_URI}"]
+
+
+async def test_a_visible_replaced_resource_is_deleted_although_its_project_cannot_be_read():
+    deletion = replacing(TAGGED)
+    deletion.cloud.visibility = CLOUD_DOWN
+    await deletion.run(delete_replaced)
+    assert deletion.cloud.requests == [f"DELETE {OLD_URI}"]
+
+
+async def test_a_404_for_a_replaced_resource_needs_no_proof_after_its_delete():
+    deletion = DeletionPass(obj("SecurityRule", replaces=[f"{OLD_URI}@{time_ago(1)}"]))
+    deletion.cloud.visibility = ProjectVisibility.NOTHING_VISIBLE
+    assert await deletion.run(delete_replaced) == Done(gone=True)

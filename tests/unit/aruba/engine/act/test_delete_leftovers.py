@@ -154,6 +154,20 @@ async def test_the_mirror_of_a_route_is_deleted_only_in_the_mirror_of_its_peerin
     assert len(await requests_of(deletion)) == count
 
 
+async def test_a_mirror_is_searched_in_the_own_project_if_the_remote_vpc_has_no_object():
+    peering = refer(deleted("VPCPeering"), "remoteVpcReference", "remote")
+    mirrors = path("VPCPeering", vpc="remote-id")
+    deletion = DeletionPass(peering, cloud={mirrors: [mirror_of("vpcpeering")]}, state=ResourceState.GONE)
+    assert await requests_of(deletion) == [f"DELETE {mirrors}/mirror-of-vpcpeering-id"]
+
+
+async def test_the_deletion_of_a_kind_without_parts_or_mirrors_ends_without_another_listing():
+    deletion = DeletionPass(deleted("Subnet"), state=ResourceState.GONE)
+    assessment = await deletion.assess()
+    assert assessment.decided_step is Step.DONE
+    assert deletion.cloud.max_ages == {}
+
+
 # Presets
 
 CREATED = time_ago(1000)
@@ -212,3 +226,38 @@ async def test_a_vpc_that_somebody_may_have_made_changed_or_used_is_no_preset(co
 async def test_the_presets_of_an_adopted_project_or_of_one_of_unknown_age_are_kept(case):
     cloud = await refuse_project({}, **case)
     assert cloud.requests == [DELETE_PROJECT]
+
+
+async def test_a_busy_preset_is_not_deleted_yet():
+    cloud = await refuse_project({path("VPC"): [preset(state="Updating")]})
+    assert cloud.requests == [DELETE_PROJECT]
+
+
+async def test_a_conflict_removes_the_flag_default_too_and_the_delete_is_repeated_soon():
+    deletion = DeletionPass(deleted("Project"), live=PROJECT, cloud={path("VPC"): [preset()]})
+    deletion.cloud.responses = [REFUSED, Failure(Cause.CONFLICT, "refused", 409)]
+    outcome = await deletion.run(delete)
+    assert [call.method for call in deletion.cloud.writes] == ["DELETE", "DELETE", "PUT"]
+    assert outcome.cause is Cause.NOT_READY
+
+
+async def test_a_preset_does_not_block_the_deletion_of_children_even_if_another_listing_fails():
+    cloud = {"/projects/project-id/resources": NOT_FOUND, path("VPC"): [preset()], path("ElasticIP"): CLOUD_DOWN}
+    assessment = await DeletionPass(deleted("Project"), obj("KeyPair"), live=PROJECT, cloud=cloud).assess()
+    assert assessment.decided_step is Step.DELETE_CHILDREN
+
+
+# Responses that cannot be used
+
+
+async def test_an_invalid_id_in_a_listing_does_not_become_part_of_a_request():
+    deletion = after_cluster({path("KaaS"): [row("odd", id="../odd")]})
+    await deletion.assess()
+    assert [uri for uri in deletion.cloud.max_ages if "odd" in uri] == []
+
+
+@pytest.mark.parametrize("listing", [[row("stray")], CLOUD_DOWN])
+async def test_what_a_cluster_has_only_possibly_left_is_neither_deleted_nor_awaited(listing):
+    cloud = {path("Subnet"): [], path("ElasticIP"): listing, path("BlockStorage"): listing}
+    assessment = await after_cluster(cloud).assess()
+    assert assessment.decided_step is Step.DONE

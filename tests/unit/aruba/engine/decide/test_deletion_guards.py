@@ -100,6 +100,23 @@ async def test_a_user_stops_a_deletion_but_not_the_policy_orphan():
     assert await decision(deleted("VPC", ORPHANED), obj("Subnet"), server) is Step.DELETE_CHILDREN
 
 
+async def test_an_accepted_delete_ends_without_the_delay_and_without_the_policies():
+    vpc = deleted("VPC", ago=0, conditions=DELETE_ACCEPTED)
+    assert await decision(vpc, state=ResourceState.DELETING) is Step.WAIT
+    assert await decision(vpc, state=GONE, policy_failure=KUBE_DOWN) is Step.DONE
+
+
+async def test_a_finished_deletion_is_released_despite_a_protection():
+    assert await decision(deleted("VPC", PROTECTED, phase="Deleted"), state=GONE) is Step.RELEASE
+
+
+async def test_an_object_that_never_had_a_resource_is_not_delayed():
+    unreachable = deleted("VPC", ORPHANED, ago=0, resourceID="")
+    assert await decision(unreachable, state=ResourceState.UNREACHABLE) is Step.RELEASE
+    restore = deleted("DBaaSRestore", {"create-pending": f"{time_ago(600)} dbaasrestore-uid"}, ago=0, resourceID="")
+    assert await decision(restore, state=GONE) is Step.DONE
+
+
 # Owners
 
 
@@ -234,6 +251,32 @@ async def test_a_cached_list_from_before_the_end_of_the_delay_does_not_hide_a_cl
     assert assessment.decided_step is Step.WAIT
 
 
+async def test_a_pending_rename_of_data_does_not_also_ask_for_consent():
+    assessment = await DeletionPass(deleted("KMS"), claimant("KMS", {"moved-from": "kms"})).assess()
+    [objection] = assessment.objections
+    assert "is taking over" in objection.text
+
+
+async def test_a_claim_to_an_owner_blocks_its_child_only_while_it_lasts():
+    objects = (deleted("DBaaSUser"), deleted("DBaaS", ago=600), claimant("DBaaS", {"resource-id": "dbaas-id"}))
+    assessment = await DeletionPass(*objects).assess()
+    assert [objection.is_claim for objection in assessment.objections] == [False]
+
+
+async def test_a_claim_to_a_resource_that_is_gone_does_not_block():
+    assert await decision(deleted("KMS"), claimant("KMS", {"resource-id": "kms-id"}), state=GONE) is Step.DONE
+
+
+async def test_a_late_claim_does_not_stop_a_cascade_at_an_inner_owner():
+    owners = (deleted("Project", conditions=CASCADING), deleted("KMS"))
+    assert await decision(deleted("KMSKey"), *owners, claimant("KMS", {"resource-id": "kms-id"})) is Step.DELETE
+
+
+async def test_the_rename_of_a_descendant_without_data_does_not_block_its_owner():
+    new = claimant("Subnet", {"moved-from": "subnet"})
+    assert await decision(deleted("VPC"), obj("Subnet"), new) is Step.DELETE_CHILDREN
+
+
 # Descendants
 
 
@@ -352,6 +395,13 @@ async def test_an_adopted_project_does_not_destroy_the_scheduled_copies_of_a_sou
     assert await decision(deleted("Project"), copy) is Step.DELETE_CHILDREN
 
 
+async def test_the_consent_of_a_server_covers_the_scheduled_copies_of_its_databases():
+    copy = scheduled(deleted("DBaaSBackup"))
+    others = (namespace(deletionTimestamp=time_ago(60)), deleted("DBaaSDatabase"))
+    assert await decision(copy, *others, deleted("DBaaS", conditions=IN_USE)) is BLOCK
+    assert await decision(copy, *others, deleted("DBaaS", ALLOWED, conditions=IN_USE)) is Step.DELETE
+
+
 # What the cloud may delete with the resource
 
 
@@ -381,6 +431,17 @@ async def test_a_registry_is_deleted_if_only_unrelated_objects_are_protected():
     assert await decision(registry(), obj("Project", PROTECTED), obj("BlockStorage"), unrelated) is Step.DELETE
 
 
+async def test_an_adopted_copy_of_its_volume_does_not_block_a_registry():
+    assert await decision(registry(), obj("BlockStorage"), obj("Snapshot", origin="Adopted")) is Step.DELETE
+
+
+async def test_the_name_identifies_the_volume_of_a_registry_that_has_not_recorded_its_id():
+    subject = registry()
+    del subject["status"]["volumeID"]
+    assert await decision(subject) is BLOCK
+    assert await decision(subject, obj("BlockStorage")) is Step.DELETE
+
+
 # Failed reads
 
 
@@ -398,3 +459,7 @@ async def test_a_registry_is_deleted_if_only_unrelated_objects_are_protected():
 )
 async def test_a_deletion_waits_if_any_read_from_kubernetes_fails(objects):
     await assert_each_read_is_needed(*objects)
+
+
+async def test_an_orphaning_owner_is_not_released_while_its_children_are_unknown():
+    await assert_each_read_is_needed(deleted("VPC", ORPHANED), obj("Subnet"))

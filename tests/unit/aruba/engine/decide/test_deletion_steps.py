@@ -2,15 +2,34 @@
 
 import pytest
 
-from hooks.aruba.engine.decide.step import ReferenceState, Replacement, Situation, Step, decide, restrict_step
-from hooks.aruba.engine.observe.dependents import DependentState
-from hooks.aruba.engine.observe.diff import DiffKind
-from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.decide.step import (
+    ReferenceState,
+    Replacement,
+    Situation,
+    Step,
+    classify_situation,
+    decide,
+    restrict_step,
+)
+from hooks.aruba.engine.observe.dependents import Dependents, DependentState
+from hooks.aruba.engine.observe.diff import Diff, DiffKind
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.moves import Move
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import CreateMark
-from tests.unit.aruba.engine.deletions import OBSERVED, ORPHANED, SUSPENDED, DeletionPass, decision, deleted, obj, path
+from tests.unit.aruba.engine.builders import time_ago
+from tests.unit.aruba.engine.deletions import (
+    DELETE_ACCEPTED,
+    OBSERVED,
+    ORPHANED,
+    SUSPENDED,
+    DeletionPass,
+    decision,
+    deleted,
+    obj,
+    path,
+)
 
 DELETABLE = Situation(
     goal=Goal.DELETE,
@@ -121,3 +140,68 @@ async def test_a_deletion_does_not_end_while_a_replaced_resource_remains():
 async def test_an_object_that_is_not_being_deleted_has_no_deletion_facts():
     assessment = await DeletionPass(obj("VPC")).assess()
     assert assessment.deletion_facts is None
+
+
+@pytest.mark.parametrize(
+    ("resource", "expected"), [(ResourceState.NOT_FOUND, Step.RESTORE_MARK), (ResourceState.DELETING, Step.WAIT)]
+)
+def test_a_deletion_restores_a_lost_create_mark_only_to_prove_an_absence(resource, expected):
+    assert step(resource=resource, history=History.INTENT_RECORDED, mark=CreateMark.MISSING) is expected
+
+
+@pytest.mark.parametrize("history", [History.ADOPTED, History.CONFIRMED])
+def test_the_deletion_of_a_resource_that_was_seen_ends_without_a_create_mark(history):
+    assert step(resource=ResourceState.GONE, history=history, mark=CreateMark.MISSING) is Step.DONE
+
+
+def test_a_wanted_object_deletes_a_replaced_resource_only_when_its_successor_is_ready():
+    replaced = {"goal": Goal.KEEP, "replacement": Replacement.LEFT_OVER}
+    deleting = [state for state in ResourceState if step(resource=state, **replaced) is Step.DELETE_REPLACED]
+    assert deleting == [ResourceState.READY]
+    assert step(retry_due=False, **replaced) is Step.WAIT
+    assert step(references=ReferenceState.INVALID, **replaced) is Step.BLOCKED
+    assert step(goal=Goal.KEEP) is Step.DONE
+
+
+async def test_a_suspension_does_not_stop_a_release():
+    ctx = await DeletionPass(obj("VPC", SUSPENDED), goal=Goal.RELEASE).context()
+    assert restrict_step(Step.RELEASE, ctx) is Step.RELEASE
+
+
+@pytest.mark.parametrize(
+    ("subject", "expected"),
+    [
+        (deleted("VPC"), Step.DELETE),
+        (deleted("VPC", conditions=DELETE_ACCEPTED), Step.WAIT),
+        (deleted("VPC", conditions=DELETE_ACCEPTED, nextAttemptTime=time_ago(-60)), Step.WAIT),
+        (deleted("VPC", conditions=DELETE_ACCEPTED, nextAttemptTime=time_ago(1)), Step.DELETE),
+        (deleted("VPC", {"reconcile-at": "now"}, conditions=DELETE_ACCEPTED), Step.DELETE),
+    ],
+)
+async def test_an_accepted_delete_that_has_failed_is_repeated_after_a_backoff_or_on_request(subject, expected):
+    assert await decision(subject, state=ResourceState.FAILED) is expected
+
+
+def test_only_a_ready_or_failed_resource_is_replaced():
+    edited = {"goal": Goal.KEEP, "replacement": Replacement.DUE}
+    replaced = {state for state in ResourceState if step(resource=state, **edited) is Step.RECORD_INTENT}
+    assert replaced == {ResourceState.READY, ResourceState.FAILED}
+
+
+@pytest.mark.parametrize(
+    ("build", "fields", "expected"),
+    [(obj, ("port",), Replacement.DUE), (obj, (), Replacement.LEFT_OVER), (deleted, ("port",), Replacement.LEFT_OVER)],
+)
+async def test_only_an_edit_of_a_wanted_object_postpones_the_deletion_of_a_replaced_resource(build, fields, expected):
+    ctx = await DeletionPass(build("SecurityRule", replaces=[f"{path('SecurityRule')}/old-id"])).context()
+    situation = classify_situation(ctx, Observation(ResourceState.READY), Diff(replaced=fields), (), Dependents())
+    assert situation.replacement is expected
+
+
+async def test_an_accepted_delete_without_an_effect_is_repeated():
+    assert await decision(deleted("VPC", conditions=DELETE_ACCEPTED)) is Step.DELETE
+
+
+async def test_a_failed_deletion_does_not_delay_that_of_a_replaced_resource():
+    rule = deleted("SecurityRule", conditions=DELETE_ACCEPTED, replaces=[f"{path('SecurityRule')}/old-id"])
+    assert await decision(rule, state=ResourceState.FAILED) is Step.DELETE_REPLACED

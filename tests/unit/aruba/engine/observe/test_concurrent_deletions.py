@@ -80,6 +80,11 @@ async def test_an_object_does_not_wait_for_an_owner_that_may_never_wake_it():
     assert await decision(deleted("VolumeRestore"), deleted("Backup")) is Step.DELETE
 
 
+async def test_an_object_of_another_namespace_does_not_wait_for_an_owner_that_ignores_it():
+    vpc = deleted("VPC", namespace="away", resourceID="", conditions={"Creating": "ShallSynchronize"})
+    assert await decision(vpc, deleted("Project")) is Step.DELETE
+
+
 # Sources
 
 
@@ -138,6 +143,10 @@ async def test_a_waiting_copy_needs_consent_if_the_resource_of_its_source_is_kep
 async def test_a_copy_waits_for_a_source_that_its_terminating_namespace_has_not_deleted_yet():
     source = obj("BlockStorage", conditions=IN_USE)
     assert await decision(deleted("Backup"), source, namespace(deletionTimestamp=time_ago(60))) is WAITS
+
+
+async def test_a_server_is_only_in_use_and_not_blocked_while_its_databases_have_copies():
+    assert await decision(deleted("DBaaS"), obj("DBaaSDatabase"), obj("DBaaSBackup")) is Step.WAIT
 
 
 # Users
@@ -205,3 +214,24 @@ async def test_a_cascade_that_has_begun_continues_and_leaves_a_new_protection_to
     vpc = deleted("VPC", conditions=CASCADING)
     assert await decision(vpc, obj("Subnet", PROTECTED)) is Step.DELETE_CHILDREN
     assert await decision(deleted("Subnet", PROTECTED), vpc) is ObjectionEffect.BLOCK
+
+
+async def test_a_stalled_user_that_its_owner_is_about_to_delete_is_not_awaited():
+    user = rule("db", "web", conditions={"Stalled": "CloudFailed"})
+    owner = deleted("SecurityGroup", name="db", conditions=CASCADING)
+    assert await decision(WEB, rule("web", "db"), user, owner) is Step.DELETE_CHILDREN
+
+
+async def test_a_stalled_user_in_the_same_tree_is_not_awaited():
+    user = rule("web", "web", deleted_ago=10, conditions=BLOCKED)
+    assert await decision(WEB, user) is Step.DELETE_CHILDREN
+    assert await decision(deleted("VPC"), obj("SecurityGroup", name="web"), user) is Step.DELETE_CHILDREN
+
+
+async def test_a_rule_that_names_a_group_does_not_block_if_the_group_is_kept_or_gone():
+    assert await decision(deleted("SecurityGroup", name="web", origin="Adopted"), *RULES) is Step.DELETE_CHILDREN
+    assert await decision(WEB, *RULES, state=ResourceState.GONE) is Step.DELETE_CHILDREN
+
+
+async def test_a_new_user_does_not_stop_a_cascade_that_has_begun():
+    assert await decision(deleted("SecurityGroup", name="web", conditions=CASCADING), *RULES) is Step.DELETE_CHILDREN

@@ -69,3 +69,18 @@ async def test_a_deletion_accepts_the_loss_of_the_last_project_at_once_only_if_i
 async def test_a_wanted_resource_is_not_given_up_with_its_project_while_no_new_project_exists():
     assert not await is_proven(obj("VPC"), ProjectVisibility.PROJECT_GONE)
     assert await is_proven(obj("Project"), ProjectVisibility.LAST_PROJECT_GONE)
+
+
+async def test_an_earlier_account_does_not_matter_if_no_create_is_pending():
+    project = deleted("Project", {"create-pending": "none project-uid"}, resourceID="", account="earlier")
+    assert await is_proven(project, ProjectVisibility.PROJECT_EXISTS)
+
+
+async def test_the_loss_of_the_last_project_is_expected_while_an_accepted_delete_is_repeated():
+    project = deleted("Project", conditions=DELETE_ACCEPTED, nextAttemptTime=LONG_AGO)
+    assert await is_proven(project, ProjectVisibility.LAST_PROJECT_GONE)
+
+
+@pytest.mark.parametrize(("seconds", "expected"), [(119, False), (120, True)])
+async def test_a_deletion_accepts_a_missing_project_after_two_create_windows(seconds, expected):
+    assert await is_proven(deleted("VPC", missingSince=time_ago(seconds)), ProjectVisibility.PROJECT_GONE) is expected

@@ -5,6 +5,7 @@ import pytest
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.model.failure import Cause, Failure
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
     CASCADING,
@@ -64,6 +65,19 @@ async def test_a_database_of_the_requested_name_is_managed_unless_another_id_is_
     database = obj("DBaaSDatabase", {"requested": "orders dbaasdatabase-uid"}, resourceID=recorded_id)
     cloud = {path("DBaaSDatabase"): [row("orders")], path("DBaaSUser"): [row("stray")]}
     assert await decision(deleted("DBaaS"), database, cloud=cloud) is expected
+
+
+async def test_the_children_of_a_server_that_is_gone_are_deleted_although_its_databases_cannot_be_listed():
+    cloud = {path("DBaaSDatabase"): NOT_FOUND}
+    assert (
+        await decision(deleted("DBaaS"), obj("DBaaSUser"), cloud=cloud, state=ResourceState.GONE)
+        is Step.DELETE_CHILDREN
+    )
+
+
+async def test_a_database_without_an_object_blocks_although_its_server_cannot_be_read():
+    cloud = {path("DBaaSDatabase"): [row("orders")]}
+    assert await decision(deleted("DBaaS"), obj("DBaaSUser"), cloud=cloud, state=ResourceState.UNREACHABLE) is BLOCK
 
 
 # Other contents
@@ -181,6 +195,69 @@ async def test_the_contents_are_listed_where_the_resource_is_even_if_the_status_
     assert await decision(server, obj("DBaaSUser"), cloud={path("DBaaSDatabase"): [row("orders")]}) is BLOCK
 
 
+@pytest.mark.parametrize(
+    "cloud",
+    [
+        {INVENTORY: CLOUD_DOWN},
+        {INVENTORY: [row("leaving", state="Deleting", uri=f"{path('ElasticIP')}/leaving-id")]},
+        {INVENTORY: [row("preset", uri=f"{path('SecurityRule')}/preset-id")]},
+        {path("VolumeRestore"): [row("record")]},
+        {path("Subnet"): [row(tag("vpc"))]},
+        {path("VPCPeering"): [row("mirror", private={"originalRequest": False})]},
+    ],
+    ids=["no-inventory", "deleting", "nested", "restore-record", "part", "mirror-without-original"],
+)
+async def test_a_project_is_not_blocked_without_a_sign_that_a_resource_would_remain(cloud):
+    assert await decision(deleted("Project"), obj("VPC"), obj("Backup"), cloud=cloud) is Step.DELETE_CHILDREN
+
+
+async def test_a_block_ends_although_the_inventory_is_forbidden():
+    cloud = {INVENTORY: Failure(Cause.FORBIDDEN, "forbidden", 403)}
+    assert await decision(deleted("Project", conditions=WAS_BLOCKED), obj("VPC"), cloud=cloud) is Step.DELETE_CHILDREN
+
+
+async def test_an_address_does_not_block_if_one_of_the_clusters_may_delete_it():
+    cluster = obj("KaaS", name="deletes-addresses")
+    cluster["spec"]["deleteLoadBalancerIPs"] = True
+    cloud = {INVENTORY: [row("balancer", uri=f"{path('ElasticIP')}/balancer-id")]}
+    assert await decision(deleted("Project"), obj("KaaS"), cluster, cloud=cloud) is Step.DELETE_CHILDREN
+
+
+async def test_a_user_in_the_cloud_does_not_block_if_its_object_is_deleted_too():
+    server = refer(deleted("DBaaS", conditions=CASCADING), "subnetReference", "subnet")
+    cloud = {path("Subnet"): [row("subnet", used_by("DBaaS", "dbaas"))]}
+    assert await decision(deleted("VPC"), obj("Subnet"), server, cloud=cloud) is Step.DELETE_CHILDREN
+
+
+async def test_an_outdated_link_does_not_block_a_project_or_its_cascade():
+    cloud = {path("Subnet"): [row("subnet", used_by("CloudServer", "gone"))]}
+    assert await decision(deleted("Project"), obj("VPC"), obj("Subnet"), cloud=cloud) is Step.DELETE_CHILDREN
+    project = deleted("Project", conditions=CASCADING)
+    assert await decision(deleted("VPC"), obj("Subnet"), project, cloud=cloud) is Step.DELETE_CHILDREN
+
+
+async def test_the_contents_of_a_descendant_are_not_requested_without_the_ids_of_its_path():
+    server = obj("DBaaS")
+    del server["status"]["projectID"]
+    deletion = DeletionPass(deleted("Project", origin="Adopted"), server)
+    assessment = await deletion.assess()
+    assert assessment.decided_step is Step.DELETE_CHILDREN
+    assert all(uri.startswith("/projects/project-id/") for uri in deletion.cloud.max_ages)
+
+
+async def test_the_children_of_a_resource_that_has_just_disappeared_are_deleted():
+    assert await decision(deleted("VPC"), obj("Subnet"), cloud={f"{path('VPC')}/vpc-id": None}) is Step.DELETE_CHILDREN
+
+
+@pytest.mark.parametrize(("kind", "child"), [("VPC", "Subnet"), ("DBaaS", "DBaaSUser")])
+async def test_neither_users_nor_copies_are_requested_for_a_resource_without_an_id(kind, child):
+    owner = deleted(kind)
+    del owner["status"]["resourceID"]
+    deletion = DeletionPass(owner, obj(child, resourceID=""), state=ResourceState.UNREACHABLE)
+    await deletion.assess()
+    assert deletion.cloud.max_ages == {}
+
+
 # Copies
 
 
@@ -247,3 +324,28 @@ async def test_no_failed_read_from_kubernetes_makes_a_resource_count_as_managed(
         deletion.kube.failing_read = deletion.kube.reads + number
         assessment = await deletion.assess()
         assert assessment.decided_step is Step.WAIT
+
+
+async def test_allow_delete_on_an_adopted_project_leaves_the_check_for_copies_to_its_volumes():
+    project = deleted("Project", ALLOWED, origin="Adopted")
+    assert await decision(project, obj("BlockStorage"), cloud={path("Backup"): [BACKUP]}) is Step.DELETE_CHILDREN
+
+
+async def test_a_volume_without_an_id_checks_for_its_copies_itself():
+    volume = obj("BlockStorage")
+    del volume["status"]["resourceID"]
+    assert (
+        await decision(deleted("Project", origin="Adopted"), volume, cloud={path("Backup"): CLOUD_DOWN})
+        is Step.DELETE_CHILDREN
+    )
+
+
+async def test_a_new_backup_does_not_stop_a_cascade_but_blocks_the_deletion_of_the_server():
+    server = deleted("DBaaS", conditions=CASCADING)
+    cloud = {path("DBaaSBackup"): [row("backup")]}
+    assert await decision(server, obj("DBaaSUser"), cloud=cloud) is Step.DELETE_CHILDREN
+    assert await decision(server, cloud=cloud) is BLOCK
+
+
+async def test_a_failed_listing_of_copies_is_left_to_the_delete_if_nothing_else_is_deleted_first():
+    assert await decision(deleted("BlockStorage"), cloud={path("Backup"): CLOUD_DOWN}) is Step.DELETE
