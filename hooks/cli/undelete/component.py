@@ -10,6 +10,7 @@ The dependents need no adoption, because their owner label follows from the Comp
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from pathlib import Path
 
 from hooks.cli.shared.cached_reader import CachedReader
@@ -20,7 +21,7 @@ from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconc
 from hooks.cli.shared.object_tree import sort_owners_first
 from hooks.cli.shared.views import ObjectKey, ObjectView, format_state
 from hooks.cli.undelete.cloud import undelete_cloud_object
-from hooks.cli.undelete.component_report import can_undelete, report_deletion
+from hooks.cli.undelete.component_report import can_undelete, report_deletion, report_late_losses
 from hooks.cli.undelete.component_status import read_saved
 from hooks.cli.undelete.delete_hooks import stop_delete_hooks
 from hooks.cli.undelete.journal import UndeleteJournal
@@ -65,19 +66,22 @@ async def _start(objects: ObjectClient, journal: UndeleteJournal, target: Object
         if (old := await pause(objects, target)) is None:
             print_message(capitalize(_too_late_message(target.key)))
             return False
-        is_intact = await report_deletion(objects, old)
+        report = await report_deletion(objects, old)
         file = journal.save([old], next(iter(journal.find(objects.catalog, old.key)), None))
     except CommandError as error:
         paused = f"The deletion is paused while the Component has the annotation {UNDELETE}"
         raise error.followed_by(f"{paused}. Run the command again to finish") from None
-    return await _finish(objects, journal, file, old) and is_intact
+    return await _finish(objects, journal, file, old, report.data_at_risk) and report.is_intact
 
 
-async def _finish(objects: ObjectClient, journal: UndeleteJournal, file: Path, old: ObjectView) -> bool:
+async def _finish(
+    objects: ObjectClient, journal: UndeleteJournal, file: Path, old: ObjectView, data_at_risk: Iterable[ObjectKey] = ()
+) -> bool:
     try:
         await stop_delete_hooks(objects, read_saved(old))
         new = await replace_component(objects, old)
         is_complete = await _undelete_dependents(objects, journal, new)
+        is_intact = await report_late_losses(objects, data_at_risk)
         await resume(objects, old, new)
     except CommandError as error:
         raise error.followed_by(f"Run the command again to finish; the Component is saved in {file}") from None
@@ -87,7 +91,7 @@ async def _finish(objects: ObjectClient, journal: UndeleteJournal, file: Path, o
         print_message(f"{old.key} was deleted again: stop the program that deletes it.")
         return False
     print(f"Undeleted: {format_state(live)}", *wrap_message(live.message), sep="\n", flush=True)
-    return is_complete
+    return is_complete and is_intact
 
 
 async def _undelete_dependents(objects: ObjectClient, journal: UndeleteJournal, component: ObjectView) -> bool:

@@ -1,6 +1,8 @@
 """Says what the deletion of a Component has done already, and what could delete the Component again."""
 
 from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.formatting import print_message
@@ -32,19 +34,30 @@ _UNDELETED = "Being deleted, and undeleted too if that is still possible"
 _UNKNOWN = "Possibly deleted, and then created again without any data; they cannot be read from here"
 
 
+class DeletionReport(NamedTuple):
+    is_intact: bool
+    """False if data is lost, or is about to be."""
+    data_at_risk: list[ObjectKey]
+    """The dependents with data that are being deleted, and that can be undeleted unless their deletion ends first."""
+
+
 def can_undelete(objects: ObjectClient, key: ObjectKey) -> bool:
     return objects.supports(key) and not key.is_schedule
 
 
-async def report_deletion(objects: ObjectClient, old: ObjectView) -> bool:
-    """Prints the consequences of the deletion so far. Returns False if data is lost, or is about to be."""
+async def report_deletion(objects: ObjectClient, old: ObjectView) -> DeletionReport:
+    """Prints the consequences of the deletion so far."""
     component, reader = read_saved(old), CachedReader(objects)
     before = read_saved(parse_component(old.raw | {"status": status_before_deletion(component)}))
     untouched = {item.key for item in component.status.inventory if item.is_needed}
     groups: dict[str, list[str]] = defaultdict(list)
+    data_at_risk = []
     for item in before.status.inventory:
         if item.is_needed and item.key not in untouched and item.phase is not Phase.COMPLETED:
-            groups[await _fate_of(reader, component, item)].append(str(item.key))
+            fate = await _fate_of(reader, component, item)
+            groups[fate].append(str(item.key))
+            if fate == _UNDELETED and default_kinds()[item.key[:2]].data:
+                data_at_risk.append(ObjectKey(item.kind, item.namespace, item.name, item.group))
     groups["These delete hooks have started. They are stopped, but what they have done remains"] += (
         str(item.key) for item in started_delete_hooks(component)
     )
@@ -53,12 +66,24 @@ async def report_deletion(objects: ObjectClient, old: ObjectView) -> bool:
         name for name in component.foreign_finalizers if name not in KUBERNETES_FINALIZERS
     )
     for title, names in groups.items():
-        if title and names:
-            print_message(f"{title}:")
-            for name in names:
-                print_message(f"  {name}")
+        _print_group(title, names)
     await _note_sources(reader, old)
-    return not (groups[_LOST] or groups[_LOSING])
+    is_intact = not (groups[_LOST] or groups[_LOSING])
+    return DeletionReport(is_intact, data_at_risk)
+
+
+async def report_late_losses(objects: ObjectClient, data_at_risk: Iterable[ObjectKey]) -> bool:
+    """Names the dependents whose deletion has ended since the first report. Returns False if there are any."""
+    lost = [str(key) for key in data_at_risk if await objects.get(key) is None]
+    _print_group(_LOST, lost)
+    return not lost
+
+
+def _print_group(title: str, names: Sequence[str]) -> None:
+    if title and names:
+        print_message(f"{title}:")
+        for name in names:
+            print_message(f"  {name}")
 
 
 async def _fate_of(reader: CachedReader, component: Component, item: Item) -> str:

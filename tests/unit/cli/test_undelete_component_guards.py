@@ -561,3 +561,13 @@ async def test_a_dependent_that_disappears_during_the_run_is_left_to_the_compone
     cluster.before("POST .*/vpcs", lambda: cluster.drop("VPC", "second"))
     await cluster.undelete(APP)
     assert UNDELETE not in cluster.metadata("Component", "app")["annotations"]
+
+
+@pytest.mark.parametrize(("kind", "has_data"), [("BlockStorage", True), ("VPC", False)])
+async def test_data_that_is_deleted_while_the_command_runs_is_reported_as_lost(cluster, capsys, kind, has_data):
+    set_status(cluster, inventory=[deleted_record(kind, "late")])
+    cluster.add_deleted(kind, "late")
+    cluster.before("POST .*/components", lambda: cluster.drop(kind, "late"))
+    assert await cluster.undelete(APP) == (1 if has_data else 0)
+    assert ("WITHOUT THEIR DATA" in "".join(capsys.readouterr())) == has_data
+    assert not cluster.is_deleting("Component", "app")
