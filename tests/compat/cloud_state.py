@@ -1,0 +1,51 @@
+"""Reads what an upgrade must keep of the Aruba operator's objects, and asks for passes over them."""
+
+from __future__ import annotations
+
+import re
+
+from tests.compat.trees import by_kind_and_name
+from tests.support.checks import is_active_and_ready
+from tests.support.manifests import name_of
+from tests.support.system import System
+from tests.support.types import Object
+
+LASTING_STATUS_FIELD = re.compile(r"^origin$|IDs?$|[aA]ddress")
+
+
+async def read_lasting_fields(system: System) -> dict[str, Object]:
+    """Returns the UID and spec of each object, and the fields of its status that identify its resource."""
+    fields = {}
+    for key, item in by_kind_and_name(await system.objects()).items():
+        stored = item.get("status", {})
+        status = {name: value for name, value in stored.items() if value and LASTING_STATUS_FIELD.search(name)}
+        fields[key] = {"uid": item["metadata"]["uid"], "spec": item["spec"], "status": status}
+    return fields
+
+
+async def reconcile_now(system: System, items: list[Object], request: str) -> None:
+    """Makes the operator compare these objects with the cloud, and waits until it has confirmed that for each."""
+    for item in items:
+        await system.annotate(item["kind"], name_of(item), reconcile_at=request)
+
+    async def all_confirmed() -> bool:
+        live = by_kind_and_name(await system.objects())
+        return all(live[key]["status"].get("lastHandledReconcileAt") == request for key in by_kind_and_name(items))
+
+    await system.until(all_confirmed)
+
+
+async def until_active(system: System, *items: Object) -> None:
+    """Waits until these objects are Active and Ready. Other objects may have any state."""
+
+    async def all_active() -> bool:
+        live = by_kind_and_name(await system.objects())
+        return all(is_active_and_ready(live[key]) for key in by_kind_and_name(list(items)))
+
+    await system.until(all_active)
+
+
+async def find_writes(system: System, since: int) -> list[str]:
+    """Returns a break for each write to the cloud after the call with this number. The lines contain no IDs."""
+    requests = [f"{call['method']} {call['path']}" for call in await system.writes(since)]
+    return [f"cloud: needless {re.sub(r'[0-9a-f]{24}', 'ID', request)}" for request in requests]

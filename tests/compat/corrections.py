@@ -1,0 +1,28 @@
+"""Deliberate differences from the latest release, such as the correction of a wrong default.
+
+To accept a difference, copy its line from the failing test to CORRECTIONS, with the reason as a comment. Tell users
+about it in CHANGELOG.md. For example:
+
+    CORRECTIONS = {
+        "1a334da": [
+            # The old limit was above the provider's.
+            "settings > ARUBA_RATE_LIMIT > default: was '50.0', is '20.0'",
+        ],
+    }
+
+Only the entries of the latest release count. Those of earlier releases can be deleted at any time.
+"""
+
+from collections.abc import Iterable, Mapping
+
+from tests.support.releases import LATEST_RELEASE
+
+CORRECTIONS: dict[str, list[str]] = {}
+
+
+def assert_no_breaks(breaks: Iterable[str], corrections: Mapping[str, list[str]] = CORRECTIONS) -> None:
+    """Fails with all breaks that are not accepted as corrections."""
+    accepted = corrections.get(LATEST_RELEASE, [])
+    remaining = sorted(set(breaks) - set(accepted))
+    heading = f"Incompatible with the release {LATEST_RELEASE}. If that is deliberate, see tests/compat/corrections.py."
+    assert not remaining, "\n".join([heading, *remaining])
