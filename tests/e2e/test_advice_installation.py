@@ -27,7 +27,7 @@ from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.support.component.user import blueprint, component, config_map
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 ENVIRONMENT: ContextVar[InstallEnvironment] = ContextVar("environment")
 VALUES = "--set controller.replicas=1,controller.revisionHistoryLimit=7"  # GET_KEPT_VALUE looks for the 7

@@ -29,7 +29,6 @@ async def test_the_scenario_passes(name: str, cluster: ControlPlane, tmp_path: P
         await run_and_check_scenario(system, name)  # compares the outcome with results.json
 
 
-@pytest.mark.sample(0)
 async def test_a_schedule_runs_at_its_time_and_deletes_the_older_copy(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_system(cluster, tmp_path) as system:
         for invalid in (schedule(schedule="* * * * *"), schedule(keep=0), schedule("a.b"), schedule(kind="Other")):

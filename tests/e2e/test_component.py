@@ -143,7 +143,6 @@ async def test_ordinary_edits_are_applied_or_come_with_advice(cluster: ControlPl
         await run_concurrently(user, scenarios_edits.SCENARIOS)
 
 
-@pytest.mark.sample(0)
 async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(
     cluster: ControlPlane, tmp_path: Path
 ) -> None:

@@ -70,7 +70,6 @@ async def test_the_page_on_teams_works(cluster: ControlPlane, tmp_path: Path) ->
         await _follow_page(cluster, tmp_path, "docs/operate/teams-components.md")
 
 
-@pytest.mark.sample(0)
 async def test_the_page_on_other_operators_works(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path):
         await asyncio.to_thread(cloudnative_pg.follow_guide, GuideReader(tmp_path, KUBECONFIG=str(cluster.admin)))

@@ -68,7 +68,6 @@ def fail_in_the_cloud(reader: GuideReader, name: str, reason: str) -> None:
     reader.run(f"kubectl annotate {name} arubacloud.com/reconcile-at=now")
 
 
-@pytest.mark.sample(0)
 async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, second_reader, tmp_path):
     new_reader.start_local_mode()  # a reader is a simulated user who runs commands in terminals
     async with chromium(tmp_path) as page:

@@ -14,7 +14,7 @@ from tests.manifests.chart.rendering import MINIMAL_VALUES
 from tests.support.pages import steps
 from tests.support.releases import BEFORE_GROUP_SWITCHES, extract_release
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 DATABASE_GUIDE = "docs/cloud/database.md"
 MORE_KINDS_SECTION = "Enable more kinds"

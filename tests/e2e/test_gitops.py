@@ -104,7 +104,6 @@ async def test_a_stack_is_applied_again_and_pruned_with_correct_health(
 
 
 @pytest.mark.parametrize("mode", APPLY_FLAGS)
-@pytest.mark.sample(0)
 @pytest.mark.field_case(99)
 async def test_omitted_fields_are_no_difference(mode: str, cluster: ControlPlane, tmp_path: Path) -> None:
     """Defaults of the API server and fields written by the operator must not appear as a difference."""

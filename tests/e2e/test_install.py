@@ -29,7 +29,6 @@ pytestmark = pytest.mark.real_time
 HELM_INSTALL = "helm install aruba ./helm/aruba-cloud-operator --namespace aruba-system --values aruba-values.yaml"
 
 
-@pytest.mark.sample(0)
 async def test_one_helm_install_leads_from_an_empty_cluster_to_a_vpc(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
         await follow_page(env, HELM_GUIDE, INSTALL_SECTION, edit=lambda _name, text: env.with_simulator_url(text))

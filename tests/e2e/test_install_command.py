@@ -103,6 +103,7 @@ async def assert_teams_are_separated(env: InstallEnvironment) -> None:
     await env.sh("kubectl -n shop delete -f attempts.yaml --timeout=90s")
 
 
+@pytest.mark.core
 async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp_path: Path) -> None:
     async with packaged_environment(tmp_path) as env:
         write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})
@@ -158,7 +159,6 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         await env.sh(f"kubectl get secret db {operator} && kubectl get backupschedules,dbaases {operator}")
 
 
-@pytest.mark.sample(0)
 async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
     """The Helm releases and the Secret of the API key have custom names. Metacontroller is installed separately."""
     old = extract_release(BEFORE_INSTALL_COMMAND, tmp_path / "old", "helm") / "helm"
@@ -192,7 +192,6 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
         assert (await secrets(env), await env.cloud_writes()) == before[1:]  # without the Helm values
 
 
-@pytest.mark.sample(0)
 async def test_install_explains_each_failure_and_succeeds_when_it_is_run_again(tmp_path: Path) -> None:
     async with packaged_environment(tmp_path) as env:
         write_settings_file(env)

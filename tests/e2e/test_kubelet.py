@@ -15,7 +15,7 @@ from tests.support.component.user import User
 from tests.support.types import Object
 from tests.support.waiting import until
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 NAMESPACE = "kubelet"
 

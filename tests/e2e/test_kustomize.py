@@ -23,7 +23,7 @@ from tests.e2e.install_environment import InstallEnvironment, install_environmen
 from tests.e2e.pages import follow_page, skip_command
 from tests.support.pages import steps
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 PAGE = "docs/operate/install-without-helm.md"
 SECTIONS = ["1. Install Metacontroller", "2. Install the Aruba operator", "Check the result"]

@@ -11,7 +11,7 @@ from tests.e2e.helm_installation import create_project_tree, install_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.support.pages import REPO_ROOT
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 RESTRICTED = "pod-security.kubernetes.io/enforce=restricted"
 METRICS = "/api/v1/namespaces/aruba-system/services/aruba-cloud-operator-hooks-metrics:8081/proxy/metrics"

@@ -219,7 +219,6 @@ async def _are_being_deleted(env: InstallEnvironment) -> bool:
     return all(item["metadata"].get("deletionTimestamp") for item in [*remaining, project])
 
 
-@pytest.mark.sample(0)
 async def test_the_migration_from_a_kustomization_and_its_undo_lose_nothing(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
         write_go_kustomization(env.folder)

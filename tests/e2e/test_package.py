@@ -17,7 +17,7 @@ from tests.supply.wheel import build_wheel, install
 from tests.support.pages import REPO_ROOT
 from tests.support.waiting import REAL_TIMEOUT
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 FAILS_ON_IMPORT = "raise SystemExit('a file of the user was imported')"
 INSTALL_OPERATORS = """

@@ -35,7 +35,6 @@ async def local_mode_on(cluster: ControlPlane, folder: Path, *options: str) -> A
             yield endpoints
 
 
-@pytest.mark.sample(0)
 async def test_the_demo_leaves_nothing_and_shows_no_password(
     empty_cluster: ControlPlane, tmp_path: Path, capsys
 ) -> None:

@@ -208,7 +208,6 @@ async def check_image_serves(container: str, operator: str, mounts: Path) -> Non
 
 
 @pytest.mark.usefixtures("buildah")
-@pytest.mark.sample(0)
 def test_the_wheel_brings_all_that_its_commands_need_to_a_machine_with_only_python(tmp_path):
     wheel = build_wheel(tmp_path / "wheel")
     sources = {

@@ -16,7 +16,7 @@ from tests.e2e.install_environment import InstallEnvironment, install_environmen
 from tests.process.serve.process import CALL_BODY
 from tests.support.manifests import cloud_object
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 WEBHOOK_URL = "http://aruba-cloud-operator-hooks.aruba-system.svc:8080/v2/vpcs/customize"
 CALLER_COUNT = 12

@@ -94,7 +94,6 @@ INVALID_EDITS: dict[str, Object] = {
 
 
 @pytest.mark.field_case(113)
-@pytest.mark.sample(0)
 async def test_objects_stored_before_the_installation_work_or_report_why_not(
     cluster: ControlPlane, tmp_path: Path
 ) -> None:
@@ -122,7 +121,6 @@ async def test_objects_stored_before_the_installation_work_or_report_why_not(
 
 
 @pytest.mark.field_case(113)
-@pytest.mark.sample(0)
 async def test_active_objects_survive_stricter_schemas(cluster: ControlPlane, tmp_path: Path) -> None:
     """The schemas become strict while everything is running. Nothing is lost or sent, and edits still work."""
     async with real_system(cluster, tmp_path) as system:

@@ -12,7 +12,7 @@ from tests.e2e.helm_installation import create_project_tree, install_with_helm, 
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import follow_page
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 SERVICE = "aruba-cloud-operator-hooks.aruba-system.svc"
 

@@ -16,7 +16,7 @@ from tests.e2e.pages import follow_page
 from tests.process.vault.bao import running_dev_server
 from tests.support.pages import steps
 
-pytestmark = [pytest.mark.real_time, pytest.mark.sample(0)]
+pytestmark = pytest.mark.real_time
 
 VAULT = "docs/operate/vault.md"
 TEAMS = "docs/operate/teams-cloud.md"
