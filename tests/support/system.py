@@ -72,6 +72,8 @@ class System(Waiting):
     catalog = _ALL
     timeout = 120.0
     poll_interval = 0.25
+    metacontroller_task: asyncio.Future[None]
+    """Set by `running_system`."""
 
     def __init__(
         self,
@@ -138,6 +140,11 @@ class System(Waiting):
             clock=self.clock,
             delivery=self._delivery,
         )
+
+    async def stop_metacontroller(self) -> None:
+        """Stops the Metacontroller that `running_system` has started, so that it starts no more passes."""
+        self.metacontroller_task.cancel()
+        await asyncio.gather(self.metacontroller_task, return_exceptions=True)
 
     async def prepare(self) -> None:
         """Installs the CRDs. Call it before Metacontroller starts."""
@@ -382,14 +389,13 @@ async def running_system(**options: Any) -> AsyncIterator[System]:
     system = System(**options)
     guard = system.net.handle_async_request = _LoopGuard(system)  # type: ignore[method-assign]
     await system.prepare()
-    running = asyncio.ensure_future(system.metacontroller.run())
+    system.metacontroller_task = asyncio.ensure_future(system.metacontroller.run())
     try:
         async with asyncio.timeout(300):
             await system.metacontroller.started()
         yield system
     finally:
-        running.cancel()
-        await asyncio.gather(running, return_exceptions=True)
+        await system.stop_metacontroller()
         await system.kubernetes.aclose()
         system.operator.limiter.cancel_all()
         await asyncio.sleep(0)

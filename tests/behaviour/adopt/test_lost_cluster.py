@@ -41,7 +41,7 @@ async def create_sample_secrets(system: System) -> None:
 async def lose_cluster(system: System) -> list[dict]:
     """Saves the objects, and keeps this cluster's operator from doing anything more."""
     saved = deepcopy(await system.objects())
-    await system.annotate("Namespace", "default", suspend="true")
+    await system.stop_metacontroller()
     await asyncio.sleep(60)
     return saved
 

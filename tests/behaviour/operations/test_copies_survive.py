@@ -90,7 +90,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
         await run_on_july_days(first, 2, 3)
         saved = deepcopy(await first.objects())
         await run_on_july_days(first, 4)
-        await lose_cluster(first)  # suspends all its objects, and returns them as saved objects
+        await lose_cluster(first)  # stops its operator
         await databases.delete_in_console(first, "BlockStorage")
         await databases.delete_in_console(first, "DBaaS")
         backups, dumps = await resource_ids(first, "Backup"), await resource_ids(first, "DBaaSBackup")
