@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from base64 import b64decode
+from datetime import timedelta
 from itertools import cycle
 
 import pytest
@@ -187,7 +188,8 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
 
     await user.install_files(files, as_revision=2, **spec)
     assert await verified_secret_data() == first
-    await asyncio.sleep(16.2 * 3600)  # more than two thirds of the day for which the certificates are valid
+    cluster.clock.skipped += timedelta(hours=15.5)
+    await asyncio.sleep(0.7 * 3600)  # in all, more than two thirds of the day for which the certificates are valid
     renewed = await verified_secret_data()
     assert renewed["password"] == first["password"]
     assert renewed["tls.crt"] != first["tls.crt"]

@@ -8,10 +8,17 @@ from typing import Any
 
 import pytest
 
+from hooks.fakes.aruba_cloud.resource import ResourceStore
 from tests.kinds.data import kind_data  # returns a kind's test data from tests/kinds/data
 from tests.kinds.test_drift import nulls_in
 from tests.support import kinds
-from tests.support.adoption import create_orphaned_resources, kind_and_name, set_tunnel_key, with_resource_id
+from tests.support.adoption import (
+    allow_adoption,
+    create_orphaned_resources,
+    kind_and_name,
+    set_tunnel_key,
+    with_resource_id,
+)
 from tests.support.checks import is_active_and_ready
 from tests.support.console import last_call_number
 from tests.support.edits import (
@@ -63,13 +70,40 @@ def stored_resource(system: System, resource_id: str) -> Object:
     )
 
 
-async def adopt_without_field(system: System, kind: str, field: str) -> str:
+def copy_of_store(store: ResourceStore) -> ResourceStore:
+    """Copies the resources but not their kinds, which the simulated cloud compares by identity."""
+    shared = {id(resource.kind): resource.kind for resource in store}
+    return deepcopy(store, shared)
+
+
+class OrphanedResources:
+    """Creates the resources for a list of objects once, and gives later systems of the same test a copy of them."""
+
+    def __init__(self) -> None:
+        self._saved: dict[str, Any] = {}
+
+    async def add_to(self, system: System, items: list[Object]) -> dict[tuple[str, str], str]:
+        """Returns the IDs of the resources by kind and name."""
+        world, key = system.simulator.world, repr(items)
+        if key in self._saved:
+            ids, store, id_generator = self._saved[key]
+            world.store = copy_of_store(store)
+            world.ids = deepcopy(id_generator)
+            await allow_adoption(system, *(item["kind"] for item in items))
+        else:
+            ids = await create_orphaned_resources(system, *items)
+            if not await system.resources("ScheduledJob"):  # a copy would lack the timer of its next run
+                self._saved[key] = ids, copy_of_store(world.store), deepcopy(world.ids)
+        return ids
+
+
+async def adopt_without_field(system: System, kind: str, field: str, orphaned: OrphanedResources) -> str:
     """Adopts a resource that has a value for this field, with a manifest that omits it. Returns the resource's ID."""
     subject = kinds.subject(kind)
     if field == "dataVolumeReferences":
         subject["spec"][field] = [ref("next")]  # one of the `objects_for_edits`
     items = [*kinds.prerequisites(kind), *objects_for_edits(kind, *({field} & set(KIND_BY_REFERENCE_FIELD))), subject]
-    ids = await create_orphaned_resources(system, *items)
+    ids = await orphaned.add_to(system, items)
     resource_id = ids[kind, kinds.name(kind)]
     if field not in KIND_BY_REFERENCE_FIELD:  # it is no reference
         await system.admin(
@@ -99,15 +133,16 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(3)
 async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subtests: pytest.Subtests) -> None:
+    orphaned = OrphanedResources()
     for field in (field for field_kind, field in OPTIONAL_FIELDS if field_kind == kind):
         with subtests.test(field):
-            await check_omitted_field(kind, field)
+            await check_omitted_field(kind, field, orphaned)
 
 
-async def check_omitted_field(kind: str, field: str) -> None:
+async def check_omitted_field(kind: str, field: str, orphaned: OrphanedResources) -> None:
     """Neither the adoption nor a PUT for an edit of another field changes the omitted field."""
     async with running_system(environ=FAST_POLLING) as system:
-        resource_id = await adopt_without_field(system, kind, field)
+        resource_id = await adopt_without_field(system, kind, field, orphaned)
         await set_tunnel_key(system, kind)  # an adopted tunnel refuses changes without its key
         before = stored_resource(system, resource_id)
         for other in sorted(kinds.KINDS[kind].mutable - {field} - set(KIND_BY_REFERENCE_FIELD)):
@@ -159,7 +194,7 @@ async def test_removing_a_field_from_the_manifest_changes_nothing_in_the_cloud(k
 async def test_after_adoption_a_schema_default_is_sent_only_once_the_spec_had_another_value() -> None:
     """The cloud has `Month`, and the CRD's default is `Hour`. Only a spec edit from `Month` to `Hour` sends a PUT."""
     async with running_system(environ=FAST_POLLING) as system:
-        resource_id = await adopt_without_field(system, "ElasticIP", "billingPeriod")
+        resource_id = await adopt_without_field(system, "ElasticIP", "billingPeriod", OrphanedResources())
         message = (await live_subject(system, "ElasticIP"))["status"]["message"]
         assert "spec.billingPeriod is Hour, the cloud has Month" in message
         since = await last_call_number(system)

@@ -7,6 +7,8 @@ from datetime import UTC, datetime, timedelta
 
 import looptime
 
+from hooks.common.reconcile.requeue import MAX_WAIT
+
 EPOCH = datetime(2026, 7, 1, 8, 0, 0, tzinfo=UTC)
 
 
@@ -29,3 +31,12 @@ class LoopClock:
 
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
+
+    async def fast_forward(self, minutes: int) -> None:
+        """Lets the time pass in ten jumps of the date. After each jump, every waiting object gets a pass."""
+        pause = timedelta(seconds=MAX_WAIT + 1)
+        jump = timedelta(minutes=minutes) / 10 - pause
+        assert jump > timedelta(), "use sleep for a short time"
+        for _ in range(10):
+            self.skipped += jump
+            await asyncio.sleep(pause.total_seconds())

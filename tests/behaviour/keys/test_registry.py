@@ -76,13 +76,13 @@ async def test_a_registry_waits_for_the_rules_of_its_group_however_long_they_tak
         assert f"{group} has no SecurityRule for incoming HTTPS" in message
         assert ("outgoing traffic" in message, "Detach" in message) == (True, False)
         await system.apply(https_in)
-        await system.clock.sleep(4000)  # longer than the hour after which a registry times out
+        await system.clock.fast_forward(minutes=70)  # longer than the hour after which a registry times out
         message = (await system.status(REGISTRY, "shop"))["message"]
         assert ("incoming HTTPS" in message, "outgoing traffic" in message) == (False, True)
         assert await kinds.create_requests(system, REGISTRY) == []
         await system.apply(traffic_out)
         await system.until(lambda: kinds.was_create_sent(system, REGISTRY), within=60)
-        await system.clock.sleep(1500)  # with these timings, a registry takes 1800 s
+        await system.clock.fast_forward(minutes=25)  # with these timings, a registry takes 30 minutes
         assert (await system.status(REGISTRY, "shop"))["phase"] == "Provisioning"
         await system.until(system.all_active, within=600, every=10)
 

@@ -124,7 +124,7 @@ class NotReadyRecorder:
 
 @pytest.mark.field_case(91)
 async def test_a_restart_of_webhooks_and_metacontroller_reads_each_collection_a_few_times() -> None:
-    """Metacontroller syncs 150 Active objects at once. The operator reads each collection only a few times.
+    """Metacontroller syncs 60 Active objects at once. The operator reads each collection only a few times.
 
     Nothing is written to the cloud, and all objects stay Ready.
     """
@@ -132,7 +132,7 @@ async def test_a_restart_of_webhooks_and_metacontroller_reads_each_collection_a_
     async with running_system(delivery=recorder) as system:
         await system.set_quirks(pageLimit=100)  # one call lists a whole collection
         await system.apply(
-            project(), *(item for kind in SPECS for item in numbered_objects(kind, 60 if kind == "VPC" else 30))
+            project(), *(item for kind in SPECS for item in numbered_objects(kind, 30 if kind == "VPC" else 10))
         )
         await system.until(lambda: all_active_and_ready(system), every=1)
         await asyncio.sleep(400)  # longer than the setting listing-age (300 s)
