@@ -38,6 +38,8 @@ PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")  # tests/promise: Aruba in Engli
 UNKNOWN_DOCUMENT = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
 """Names of documents that are not in the repository."""
 DESIGN_LINK = re.compile(r"\bdesign\.md#([\w-]+)")
+PART_OF_ANY_CITATION = re.compile(r"§|\.md|[0-9]")
+"""Lines without a match are replaced with a dot, since the other patterns are slow."""
 
 
 def tracked_files() -> list[Path]:
@@ -66,6 +68,7 @@ def citations(text: str, own_word: str = "") -> Iterator[tuple[str, str]]:
 
 def unresolved(path: Path) -> set[str]:
     text = path.read_text(errors="replace")  # some files in tests/inputs are not UTF-8
+    text = "\n".join(line if PART_OF_ANY_CITATION.search(line) else "." for line in text.split("\n"))
     cited = citations(text, WORD_BY_PAGE.get(path.resolve(), ""))
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
     rows = set(PROMISE.findall(text)) - PROMISES

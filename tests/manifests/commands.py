@@ -13,9 +13,13 @@ import pytest
 import yaml
 
 from hooks.aruba import kinds
+from hooks.cli import generate
 from hooks.cli.usage import usage_of
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
 from tests.support.types import Object
+
+cached_generate_files = cache(generate.generate_files)
+"""For tests that change nothing that the files are made of. Generating them takes seconds."""
 
 
 def run(command: ModuleType, *words: str) -> int:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from functools import cache
 from pathlib import Path
 
 import pytest
@@ -11,14 +10,11 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack_samples
 from hooks.cli import generate
 from hooks.manifests.yaml_writer import is_generated
-from tests.manifests.commands import empty_checkout, run
+from tests.manifests.commands import cached_generate_files, empty_checkout, run
 from tests.support import kinds
 
 pytestmark = pytest.mark.sweep  # `make check` compares the committed files too
 REPO_ROOT = Path(__file__).parents[2]
-
-
-cached_generate_files = cache(generate.generate_files)
 
 
 @pytest.fixture(autouse=True)

@@ -13,7 +13,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from types import MappingProxyType
 
-WORDS = r"(?:secret|token|passwo?r?d|credential|(?:api|access|private)[-_ ]?key|(?:client|role)[-_ ]?id)"
+WORDS = (
+    r"(?:secret|token|passwo?r?d|credential|"
+    r"api[-_ ]?key|access[-_ ]?key|private[-_ ]?key|client[-_ ]?id|role[-_ ]?id)"
+)
+"""Each alternative begins with a letter instead of a group, which makes the search much faster."""
+WORDS_IN_BYTES = re.compile(WORDS.encode())
 
 SHAPES = MappingProxyType(
     {
@@ -75,10 +80,18 @@ def _values(text: str) -> Iterator[tuple[str, str, int]]:
     for shape, pattern in SHAPES.items():
         for match in pattern.finditer(text):
             yield shape, match.groupdict().get("value") or match.group(), match.start()
-    for match in NAMED.finditer(text):
+    for match in _named_matches(text):
         value = match.group("value").strip(".=")
         if random_looking(value):
             yield "secret by its name", value, match.start("value")
+
+
+def _named_matches(text: str) -> Iterator[re.Match[str]]:
+    """Yields the matches of `NAMED`. It looks for the words first, since a search that ignores case is slow."""
+    lowercase = text.encode("ascii", errors="replace").lower()  # one byte for each character
+    for word in WORDS_IN_BYTES.finditer(lowercase):
+        if match := NAMED.match(text, word.start()):
+            yield match
 
 
 def random_looking(value: str) -> bool:

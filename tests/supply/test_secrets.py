@@ -127,7 +127,10 @@ def rules() -> Iterator[tuple[str, dict]]:
         for path in sorted((ROOT / folder).rglob("*.yaml")):
             if {"templates", "overlays"} & set(path.parts):
                 continue  # the chart's own tests check the rendered templates
-            for document in yaml.load_all(path.read_text("utf-8"), yaml.CSafeLoader):
+            text = path.read_text("utf-8")
+            if "rbac.authorization.k8s.io" not in text:
+                continue  # it has no role, and the CRDs take seconds to parse
+            for document in yaml.load_all(text, yaml.CSafeLoader):
                 if document and document.get("kind") in {"Role", "ClusterRole"}:
                     for rule in document.get("rules") or ():
                         yield f"{path.name}: {document['metadata']['name']}", rule
