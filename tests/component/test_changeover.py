@@ -83,7 +83,7 @@ async def hand_back(cluster: ComponentSystem) -> int:
     return int(bool(problem))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_takeover_writes_no_dependent_and_a_reapply_changes_nothing() -> None:
     async with observing_saps_component() as (cluster, user):
         before, status = await sap.dependents(user), await user.status()

@@ -92,7 +92,7 @@ def git_component(name: str, path: str, source: str = "all", **spec) -> str:
     return COMPONENT % (name, json.dumps({"sourceRef": {"fluxGitRepository": {"name": source}}, "path": path} | spec))
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", pytest.param("utf-8", marks=pytest.mark.sample(0))])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-8"])
 def test_each_mistake_of_the_shop_is_found_also_as_windows_saves_it(run_check, encoding):
     copy_input_folder("shop-mistakes")
     for path in Path().rglob("*.yaml"):

@@ -65,7 +65,7 @@ async def test_a_finished_hook_that_somebody_deletes_does_not_run_again(user, ru
     assert runs.take_started() == ["init-1"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_hooks_run_one_after_the_other_by_weight_and_name(user, runs) -> None:
     files = chart(
         a=hook_job("b-seed", "pre-install"),
@@ -345,7 +345,7 @@ async def test_a_deletion_leaves_no_running_job_and_no_finalizer(user, runs) -> 
     assert runs.killed == ["a", "a"]
 
 
-@pytest.mark.parametrize("every", [2, pytest.param(3, marks=pytest.mark.sample(0))])
+@pytest.mark.parametrize("every", [2, 3])
 @pytest.mark.parametrize("lost", ["reply", "process"])
 async def test_lost_replies_and_restarts_of_the_operator_repeat_and_skip_no_hook(
     cluster, user, runs, every, lost

@@ -26,7 +26,7 @@ async def cluster_resource_version(user: User) -> str:
     return (await user.client.get("/api/v1/namespaces")).json()["metadata"]["resourceVersion"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_operator_does_what_the_plan_says(user) -> None:
     await check_plans_of_a_lifecycle(user)  # a rollout, an update, a refused update and a pruning
 

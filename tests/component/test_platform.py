@@ -37,7 +37,7 @@ async def test_a_new_password_reaches_the_application_which_is_deleted_before_it
 
 
 # `first` is what is deleted first: the Project object, or the managed cluster in the cloud's console.
-@pytest.mark.parametrize("first", [pytest.param("Project", marks=pytest.mark.sample(0)), "console"])
+@pytest.mark.parametrize("first", ["Project", "console"])
 async def test_the_component_is_deleted_although_its_cluster_was_deleted_first(first: str) -> None:
     async with running_platform() as platform:
         (cluster, user, system), _ = platform, await platform.new_cluster()

@@ -60,7 +60,7 @@ async def successor_of(old: ManagedPlatform) -> AsyncIterator[ManagedPlatform]:
         yield new
 
 
-@pytest.mark.parametrize("scenario", ["loss", pytest.param("move", marks=pytest.mark.sample(0))])
+@pytest.mark.parametrize("scenario", ["loss", "move"])
 async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
     """In a "loss", the old cluster just stops. In a "move", its objects are first removed as the guide says."""
     async with running_platform() as old:
@@ -96,7 +96,6 @@ async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
         assert await state(new) == before
 
 
-@pytest.mark.sample(0)
 async def test_a_reapply_keeps_a_changed_password_although_the_manifests_contain_its_secret() -> None:
     (annotation,) = re.findall(r"```yaml\n(.*)\n```", (REPO_ROOT / "docs/cloud/with-gitops.md").read_text())
     async with running_platform() as platform:  # `annotation` is Flux's `ssa: IfNotPresent`

@@ -34,6 +34,7 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 
 
 @pytest.mark.sweep
+@pytest.mark.core
 def test_the_page_is_up_to_date_and_each_message_has_a_next_step() -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
     entries = [entry_for(chapter, situation) for chapter, situation in ALL_SITUATIONS]  # each runs the operator

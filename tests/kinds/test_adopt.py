@@ -129,7 +129,7 @@ async def test_an_imported_resource_is_adopted_without_a_write(kind: str) -> Non
         await check_adoption(system, items)  # applies and deletes the objects; the cloud must not change
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.sample(3)
 async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subtests: pytest.Subtests) -> None:

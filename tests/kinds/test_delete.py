@@ -82,7 +82,7 @@ async def test_an_object_whose_resource_is_lost_can_be_deleted(kind: str) -> Non
         await until_all_deleted(system)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_deletions_wait_for_the_server_that_needs_the_resources() -> None:
     """Each object names the server. Nothing is sent to the cloud until the server is deleted."""
     async with running_system() as system:

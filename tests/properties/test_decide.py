@@ -21,6 +21,8 @@ from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import CreateMark
 
+pytestmark = pytest.mark.core
+
 SituationsByStep = dict[Step, list[Situation]]
 BOOLEANS = (False, True)
 

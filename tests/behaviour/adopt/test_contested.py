@@ -529,7 +529,7 @@ async def test_a_deletion_that_was_already_sent_pauses_while_the_object_is_suspe
         assert resource not in await resource_ids(system)
 
 
-@pytest.mark.parametrize("child", ["VPC", pytest.param("BlockStorage", marks=pytest.mark.quick), "Subnet"])
+@pytest.mark.parametrize("child", ["VPC", pytest.param("BlockStorage", marks=pytest.mark.core), "Subnet"])
 @pytest.mark.sample(1)
 async def test_deletion_protection_stops_the_deletion_of_a_child_that_has_not_started(child: str) -> None:
     """A child whose deletion has not started stays and says why. Its parent waits until the protection is removed."""
@@ -589,7 +589,7 @@ async def is_namespace_gone(system: System, name: str) -> bool:
     return (await system.kube.get(f"/api/v1/namespaces/{name}")).status_code == 404
 
 
-@pytest.mark.parametrize("origin", [pytest.param("created", marks=pytest.mark.quick), "adopted"])
+@pytest.mark.parametrize("origin", [pytest.param("created", marks=pytest.mark.core), "adopted"])
 @pytest.mark.field_case(107)
 async def test_deleting_all_crds_at_once_removes_all_objects_and_no_resource(origin: str) -> None:
     """A cache may still show children that are already gone. They must not block their parents."""

@@ -89,7 +89,7 @@ async def test_all_kinds_come_back_and_are_still_deleted_with_their_objects(sour
 @pytest.mark.parametrize(
     ("source", "policy"),
     [
-        pytest.param("status", "restore", marks=pytest.mark.quick),
+        pytest.param("status", "restore", marks=pytest.mark.core),
         ("git", "restore"),
         ("git", "always"),
         ("saved", "always"),

@@ -51,7 +51,7 @@ async def test_a_restored_etcd_in_a_second_cluster_changes_nothing_until_it_is_h
             assert await first.resources() == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_copied_objects_stay_managed_elsewhere_after_kubectl_replace() -> None:
     """`kubectl replace` removes all annotations, also in the second cluster, for example by a GitOps tool."""
     async with running_system() as first:

@@ -85,7 +85,7 @@ DATA_QUIRKS = [
 """The option of `probe`, the assumption, and a quirk that destroys data or keeps a volume from growing."""
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_simulator_confirms_every_assumption_and_the_report_is_anonymous(tmp_path):
     cloud = ProbedCloud(tmp_path)
     assert await cloud.probe("--billable") == 0
@@ -96,7 +96,7 @@ async def test_the_simulator_confirms_every_assumption_and_the_report_is_anonymo
     assert not [write for write in cloud.writes if re.search(rb'"(default|preset)": ?true', write.content)]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_probe_only_reads_by_default_and_with_the_option_network_changes_no_other_project(tmp_path):
     cloud = ProbedCloud(tmp_path)
     foreign = await make_foreign_project(cloud.http)  # a project with resources that the probe has not made

@@ -75,7 +75,7 @@ async def test_an_unusable_key_is_not_sent(text: str, secret_options: Object, me
         assert await kinds.create_requests(system, TUNNEL) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_adopted_tunnel_keeps_its_key_until_its_secret_changes() -> None:
     async with running_system() as system:
         tunnel_id = await adopt_subject(system, TUNNEL)

@@ -67,7 +67,7 @@ async def test_a_project_is_deleted_although_its_kinds_refer_to_each_other() -> 
         await until_all_deleted(system, within=300)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_lost_volume_is_never_made_again_without_its_data() -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "30s"}) as system:  # frequent reads of the cloud
         await system.apply(restored_volume(BACKUP))

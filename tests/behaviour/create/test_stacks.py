@@ -27,7 +27,7 @@ async def create_and_delete(items: list[Object], seed: int) -> None:
         await create_and_delete_shuffled(system, items, seed)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_full_stack_is_created_and_deleted() -> None:
     await create_and_delete(stack_of("full"), seed=10)  # a server with all that it needs, and a data volume
 

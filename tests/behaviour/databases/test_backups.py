@@ -77,7 +77,7 @@ async def test_a_backup_waits_without_failing_until_the_cloud_can_back_up_its_ne
         assert len(await kinds.create_requests(system, BACKUP)) < 50  # the retries have pauses
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_without_tags_a_lost_response_makes_the_object_ambiguous_and_causes_no_second_backup() -> None:
     async with running_system() as system:
         await system.set_quirks(databaseBackupDropsTags=True)  # so the backup has no owner tag
@@ -134,7 +134,7 @@ async def test_the_deletion_of_the_source_of_a_backup_waits_for_that_backup(sour
         await assert_no_rejected_writes(system)
 
 
-@pytest.mark.parametrize("remedy", [pytest.param("drop", marks=pytest.mark.quick), "consent"])
+@pytest.mark.parametrize("remedy", [pytest.param("drop", marks=pytest.mark.core), "consent"])
 async def test_a_project_keeps_its_backups_while_their_dbaas_cannot_be_deleted(remedy: str) -> None:
     async with running_system() as system:
         await create_dbaas(system, database(), backup())

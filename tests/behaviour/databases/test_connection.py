@@ -66,7 +66,7 @@ async def count_downloads(system: System) -> int:
 
 
 @with_database_kinds
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_grant_writes_the_login_and_only_passwords_that_the_cloud_has() -> None:
     async with running_system(environ=DEBUG_LOGGING) as system:
         await create_grant(system)

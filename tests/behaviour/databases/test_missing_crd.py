@@ -27,7 +27,7 @@ def upgrade_webhooks(system: System) -> None:
     system.catalog = installed
 
 
-@pytest.mark.parametrize("forbidden", [pytest.param(True, marks=pytest.mark.quick), False])
+@pytest.mark.parametrize("forbidden", [pytest.param(True, marks=pytest.mark.core), False])
 async def test_deletions_do_not_wait_for_a_kind_without_a_crd(forbidden):
     async with running_system(kinds=[BACKUP]) as system:
         await kinds.create_subject(system, BACKUP)

@@ -37,7 +37,7 @@ async def cloud_names(system: System, kind: str = "DBaaSDatabase") -> list[str]:
     return sorted(row["name"] for row in await system.resources(kind))
 
 
-@pytest.mark.parametrize("quirks", [pytest.param({}, marks=pytest.mark.quick), *QUIRKS], ids=str)
+@pytest.mark.parametrize("quirks", [pytest.param({}, marks=pytest.mark.core), *QUIRKS], ids=str)
 @pytest.mark.sample(1)
 async def test_each_resource_is_created_once_and_deleted_with_the_project(quirks: dict[str, object]) -> None:
     async with running_system() as system:
@@ -187,7 +187,7 @@ async def test_a_name_with_a_hyphen_is_refused_until_it_is_edited() -> None:
         assert await cloud_names(system) == ["my_shop"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_reference_from_another_namespace_always_needs_allow_references_from() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())

@@ -132,7 +132,7 @@ async def patch_status(system: System, **status: str | None) -> None:
     await restore_status(dbaas_user() | {"status": status}, system)
 
 
-@pytest.mark.parametrize("origin", ["created", pytest.param("adopted", marks=pytest.mark.quick)])
+@pytest.mark.parametrize("origin", ["created", pytest.param("adopted", marks=pytest.mark.core)])
 async def test_only_a_new_value_changes_the_password(origin: str) -> None:
     async with running_system() as system:
         await (adopt_user(system) if origin == "adopted" else create_dbaas(system, dbaas_user()))

@@ -77,7 +77,7 @@ async def test_the_server_of_another_namespace_must_consent_for_its_databases_wi
         await system.until_reason(KIND, "undo", "Available", namespace="team", within=400)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_restore_waits_for_the_consent_and_blocks_the_deletion_of_its_backup():
     async with running_system() as system:
         await create_stack(system, allow_restore="other")  # consents only to a DBaaSRestore named `other`
@@ -113,7 +113,7 @@ async def test_a_restore_without_consent_blocks_the_deletion_of_its_backup_too()
         await system.until_gone(BACKUP, "shop", within=19)  # sooner than its next periodic pass, after 30 s
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_consent_of_another_database_does_not_count():
     """The request names only the backup, so it would overwrite the backup's own database, which has not agreed."""
     async with running_system() as system:
@@ -140,7 +140,7 @@ async def test_the_consent_of_a_database_of_the_same_name_on_another_dbaas_does_
 
 @pytest.mark.parametrize(
     "fault",
-    [{"drop": "after"}, pytest.param({"status": 429, "work": True}, marks=pytest.mark.quick), {"status": 403}],
+    [{"drop": "after"}, pytest.param({"status": 429, "work": True}, marks=pytest.mark.core), {"status": 403}],
 )
 async def test_a_restore_request_with_an_unclear_result_is_never_repeated(fault):
     async with running_system() as system:

@@ -147,7 +147,7 @@ async def test_a_protected_server_protects_what_it_uses(deleted: bool) -> None:
             await system.until_gone("BlockStorage", "shop-data", within=60)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_volumes_and_addresses_name_their_users() -> None:
     """The annotation `used-by` names the server once it is Active, and is removed when its deletion starts."""
     async with running_system() as system:

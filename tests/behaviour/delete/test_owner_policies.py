@@ -97,7 +97,7 @@ async def test_the_policy_orphan_of_a_dbaas_overrides_the_policy_delete_of_its_d
         assert "delete-policy is orphan" in event["message"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_advised_allow_delete_annotation_deletes_only_the_database_that_it_names():
     async with running_system() as system:
         other = renamed(database(), "other") | {"spec": database()["spec"] | {"name": "other"}}

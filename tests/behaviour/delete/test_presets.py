@@ -30,7 +30,7 @@ async def import_project_with_presets(system: System) -> list[dict[str, Any]]:
     return items
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_imported_project_can_be_deleted() -> None:
     async with running_system() as system:
         await import_project_with_presets(system)

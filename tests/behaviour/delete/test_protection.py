@@ -49,7 +49,7 @@ async def assert_deletion_is_blocked(system: System, parent: str, since: int, *t
     assert await system.writes(since) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_protected_object_is_not_deleted(kind: str) -> None:
     async with running_system() as system:

@@ -96,7 +96,7 @@ async def test_the_deletion_waits_while_the_snapshots_cannot_be_listed(failure: 
         assert [row["status"] for row in await system.writes(since)] == [202]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_deletion_waits_while_the_list_of_snapshots_changes_between_its_pages() -> None:
     """The only snapshot moves to another page while the operator reads. It sends no DELETE until two reads agree."""
     async with running_system() as system:

@@ -33,7 +33,7 @@ async def adopted_project(system: System) -> dict[str, Any]:
     return cloud_object("Project", "shop", {}, resource_id=row["id"], adoption_policy="always")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_protected_volume_keeps_its_backup_until_the_protection_ends() -> None:
     async with running_system() as system:
         await shop.apply_and_wait(system, PROJECT, *shop.volume_and_backup())

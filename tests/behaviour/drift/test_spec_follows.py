@@ -29,7 +29,7 @@ async def change_in_console_and_spec(system: System, kind: str, field: str, memb
     assert await system.writes(since) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_spec_accepts_a_flavor_from_the_console_and_is_immutable_again_afterwards() -> None:
     async with running_system() as system:
         await change_in_console_and_spec(system, "CloudServer", "flavorName", member="flavorName", value="CSO1A2")

@@ -44,7 +44,7 @@ async def test_a_resource_without_tags_is_found_again_after_temporary_404s() -> 
         await assert_survives_404(system, "DBaaSUser", "Aruba.Database")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("kind", "service"), [("CloudServer", "Aruba.Compute"), ("SecurityRule", "Aruba.Network")])
 async def test_a_404_is_not_believed_while_the_inventory_lists_the_resource(kind: str, service: str) -> None:
     async with running_system() as system:

@@ -28,7 +28,7 @@ def demo_manifests() -> str:
 DEFAULT_VPC = {"projectPreset": True}  # a new project contains a default VPC
 NO_BODY = {"thinCreate": "noBody"}  # the response to a create has no body
 CASES = [(tutorial_manifests, DEFAULT_VPC), (demo_manifests, NO_BODY)]
-EXHAUSTIVE_CASES = [
+SAMPLED_CASES = [
     (tutorial_manifests, {}),
     (tutorial_manifests, NO_BODY),
     (demo_manifests, {}),
@@ -38,7 +38,7 @@ EXHAUSTIVE_CASES = [
 
 @pytest.mark.parametrize(
     ("manifests", "extra_quirks"),
-    [*CASES, *(pytest.param(*case, marks=pytest.mark.sample(0)) for case in EXHAUSTIVE_CASES)],
+    [*CASES, *(pytest.param(*case, marks=pytest.mark.sample(1)) for case in SAMPLED_CASES)],
 )
 async def test_a_stack_is_created_once_changed_and_deleted(manifests, extra_quirks: dict) -> None:
     items = list(filter(None, yaml.safe_load_all(manifests())))

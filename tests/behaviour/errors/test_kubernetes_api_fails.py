@@ -103,7 +103,7 @@ async def assert_finishes(system: System, moment: str) -> None:
 
 
 HARDEST_CASES = [("errors", "create"), ("writes refused", "create"), ("reads refused", "delete")]
-"""These cases always run. Of the others, the CI runs a sample."""
+"""`make sweep` runs these cases, and a sample of the others."""
 OTHER_CASES = [case for case in product(FAILURES, MOMENTS) if case not in HARDEST_CASES]
 
 

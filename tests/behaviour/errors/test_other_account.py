@@ -46,7 +46,7 @@ async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> Non
 
 
 @pytest.mark.sample(1)
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("kind", kinds.WITH_ID)  # the kinds whose resources have an ID
 async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(kind: str) -> None:
     """It does not matter for how long the key is in use. The deletion finishes when the right key is back."""

@@ -297,7 +297,7 @@ async def test_a_copy_belongs_to_the_resource_of_its_source_and_not_to_the_name(
         assert "BlockStorage default/data" in message
 
 
-@pytest.mark.parametrize("protected", [pytest.param("BlockStorage", marks=pytest.mark.quick), "Namespace", "DBaaS"])
+@pytest.mark.parametrize("protected", [pytest.param("BlockStorage", marks=pytest.mark.core), "Namespace", "DBaaS"])
 @pytest.mark.sample(1)
 async def test_copies_inherit_deletion_protection_but_retention_still_deletes_them(protected):
     kind = "DBaaSBackup" if protected == "DBaaS" else "Backup"

@@ -92,7 +92,7 @@ async def test_failing_runs_neither_use_up_the_good_copies_nor_pile_up(fault, ca
         assert await reason_and_message(system) == ("Available", "")
 
 
-@pytest.mark.parametrize("operator_is_down", [pytest.param(False, marks=pytest.mark.quick), True])
+@pytest.mark.parametrize("operator_is_down", [pytest.param(False, marks=pytest.mark.core), True])
 async def test_a_protected_copy_and_one_that_a_restore_uses_are_kept(operator_is_down):
     async with running_system() as system:
         await create_schedule(system, schedule(keep=3))
@@ -136,7 +136,7 @@ async def test_a_schedule_keeps_an_old_copy_whose_delete_policy_is_orphan():
         assert "delete-policy is not delete" in (await reason_and_message(system))[1]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_copies_of_an_earlier_volume_are_not_replaced_by_copies_of_a_new_one():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))
@@ -299,7 +299,7 @@ async def test_copies_that_the_cloud_lets_expire_do_not_count_towards_keep():
         assert await copy_names(system) == copy_names_of_days(2, 4, 5)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("nights", [(), (4,)], ids=["between two runs", "until after the next run"])
 async def test_a_wrong_404_deletes_no_copy_in_the_cloud(nights):
     """The cloud shows the copies again just when the schedule deletes their objects."""
@@ -422,7 +422,7 @@ async def test_plan_and_tree_show_schedules(capsys):
         assert "correct spec.template.spec.volumeReference of BackupSchedule default/nightly. Did you mean" in output
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_no_complete_copy_is_deleted_while_the_source_is_suspended():
     async with running_system() as system:
         await create_schedule(system, schedule(keep=1))

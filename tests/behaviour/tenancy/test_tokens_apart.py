@@ -181,7 +181,7 @@ async def revoke_tokens(system: System) -> None:
 @pytest.mark.parametrize(
     ("seed", "fault"),
     [
-        *(pytest.param(*case, marks=pytest.mark.sample(0)) for case in enumerate([keep_tokens, expire_tokens])),
+        *(pytest.param(*case, marks=pytest.mark.sample(1)) for case in enumerate([keep_tokens, expire_tokens])),
         (2, expire_tokens_early),
         (3, revoke_tokens),
     ],

@@ -106,7 +106,7 @@ async def writes_since(system: System, since: int = 0) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    "quirks", [pytest.param(HIDDEN_LINKS, marks=pytest.mark.quick), *SERVER_QUIRKS, *OTHER_QUIRKS], ids=quirks_id
+    "quirks", [pytest.param(HIDDEN_LINKS, marks=pytest.mark.core), *SERVER_QUIRKS, *OTHER_QUIRKS], ids=quirks_id
 )
 @pytest.mark.sample(1)
 async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
@@ -200,9 +200,7 @@ async def test_an_edit_during_the_creation_is_sent_although_the_reply_was_lost()
         assert attached(system) == EDITED_ATTACHMENTS
 
 
-@pytest.mark.parametrize(
-    "record", [None, pytest.param("{", marks=pytest.mark.sample(0)), '{"subnetReferences":["../x"]}']
-)
+@pytest.mark.parametrize("record", [None, "{", '{"subnetReferences":["../x"]}'])
 async def test_without_a_valid_attachments_annotation_a_server_stays_ready_and_gets_no_write(
     record: str | None,
 ) -> None:

@@ -46,7 +46,7 @@ async def send_server_action_in_console(system: System, action: str) -> None:
     await console.call(system, "POST", f"{server['uri']}/{action}", body={})
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.kinds("ScheduledJob")
 async def test_the_new_server_gets_the_volumes_the_address_the_power_state_and_the_jobs() -> None:
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):

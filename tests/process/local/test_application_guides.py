@@ -26,7 +26,7 @@ tar czf podinfo-6.9.2.tgz podinfo
 """Replaces the download of a published chart."""
 
 
-@pytest.mark.quick
+@pytest.mark.core
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     reader.follow_page("docs/start/local-mode.md", "Check")  # only the sections whose titles begin with this text
     reader.follow_page(TUTORIAL)
@@ -77,7 +77,6 @@ def test_the_guide_to_a_server_and_its_application_can_be_followed(reader: Guide
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
-@pytest.mark.sample(0)
 def test_the_guide_to_the_platform_can_be_followed(reader: GuideReader) -> None:
     assert " Active " in reader.follow_page("docs/together/platform.md")
     assert reader.run("kubectl get aruba,components,blueprints") == ""

@@ -30,10 +30,9 @@ type ssh-keygen >/dev/null || ssh-keygen() { grep -o 'ssh-ed.*' docs/reference/s
 TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "metadata": {"name": "db"}, "spec": {}}'
 
 
-def with_kubectl_and_in_component(sampled: int = 0) -> pytest.MarkDecorator:
-    """Runs a test again with a `reader` that puts the objects in a Component. The CI runs `sampled` such cases."""
-    in_component = pytest.param(ComponentReader, id="component", marks=pytest.mark.sample(sampled))
-    return pytest.mark.parametrize("reader_type", [pytest.param(GuideReader, id="kubectl"), in_component])
+def with_kubectl_and_in_component() -> pytest.MarkDecorator:
+    """Runs a test again with a `reader` that puts the objects in a Component."""
+    return pytest.mark.parametrize("reader_type", [GuideReader, ComponentReader], ids=["kubectl", "component"])
 
 
 def follow_tutorial(reader: GuideReader, *sections: str) -> str:
@@ -53,7 +52,7 @@ def apply_diffs(page: str, file: Path) -> None:
         file.write_text(file.read_text().replace(old, new))
 
 
-@with_kubectl_and_in_component(sampled=1)
+@with_kubectl_and_in_component()
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     printed = follow_tutorial(reader, "")  # "" matches every section
     assert "Warning" not in printed
@@ -63,14 +62,12 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     reader.run("! kubectl get projects --request-timeout=5s 2>/dev/null")
 
 
-@pytest.mark.sample(0)
 def test_the_tutorial_works_with_all_plausible_quirks(reader: GuideReader) -> None:
     reader.simulator("POST", "quirks", plausible_quirks(lag=2.0))  # the cloud lags by 2 s
     follow_tutorial(reader, "")
     assert reader.resource_ids() == set()
 
 
-@pytest.mark.sample(0)
 def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader) -> None:
     reader.follow_page("docs/reference/manifests.md", "Samples")  # only this section
     warned = reader.run(f"! kubectl apply --dry-run=server --warnings-as-errors -f - 2>&1 <<<'{TOO_SHORT_NAME}'")

@@ -14,7 +14,7 @@ SYNC = "/v2/vpcs/sync"
 FIRST_TOKEN, SECOND_TOKEN = "first-token-of-the-test", "second-token-of-the-test"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.field_case(19)
 def test_the_bearer_token_rotates_without_a_restart(start_serve):
     """Calls without a valid token get a 401. During a rotation, two tokens are valid."""

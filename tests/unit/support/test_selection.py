@@ -1,4 +1,4 @@
-"""Which tests and cases each stage runs. In particular, a new kind adds few cases to the CI."""
+"""Which tests and cases each stage runs."""
 
 from __future__ import annotations
 
