@@ -103,7 +103,7 @@ all-kinds: $(VENV)/.test ## run the per-kind tests for every kind: make all-kind
 check: $(VENV)/.test ## lint, and check types, import contracts and generated files
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
-	$(BIN)/mypy
+	$(BIN)/mypy --num-workers auto
 	$(BIN)/lint-imports --no-logo
 	$(RUN) -m hooks generate --check
 
