@@ -17,7 +17,7 @@ Turn = int | Literal["all"]
 
 SWEEP_PARTS = 4
 E2E_PARTS = 8
-CAMPAIGN_PARTS = 8
+CAMPAIGN_PARTS = 4
 """A turn runs one of this many parts of each stage. Raise the numbers if the CI exceeds its budget."""
 
 

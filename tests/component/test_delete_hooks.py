@@ -16,6 +16,8 @@ from tests.support.component.scenarios_transitions import delete_component
 from tests.support.component.user import component, config_map
 from tests.support.rendering import chart
 
+pytestmark = pytest.mark.core
+
 SKIP_HOOKS_ADVICE = """-p '{"spec":{"skipHooks":true}}'`"""
 """The end of the command with which a message advises to delete without hooks."""
 DELETE_HOOKS_CHART = chart(

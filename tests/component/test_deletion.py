@@ -10,6 +10,8 @@ from tests.support.component.scenarios_ownership import crd_is_kept_until_compon
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.types import Object
 
+pytestmark = pytest.mark.core
+
 GROUP = "shop.example.com"
 CRD = ("CustomResourceDefinition", f"widgets.{GROUP}")
 ADD_FINALIZER = {"metadata": {"finalizers": ["example.com/somebody"]}}

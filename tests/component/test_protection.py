@@ -20,6 +20,8 @@ from tests.support.component.scenarios_protection import (
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, without_permissions
 
+pytestmark = pytest.mark.core
+
 
 @pytest.mark.parametrize("name", SCENARIOS)
 async def test_the_shared_protection_scenario_succeeds(user, name) -> None:

@@ -15,6 +15,8 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.upgrades import PVC
 from tests.support.component.user import blueprint, component, config_map, operator_annotations, secret
 
+pytestmark = pytest.mark.core
+
 
 async def existing_keys(user, *keys):
     """Returns those of the keys, such as `ConfigMap/a`, whose object exists."""

@@ -26,6 +26,8 @@ from tests.support.component.upgrades import PVC, claim_spec
 from tests.support.component.user import User, blueprint, component, config_map
 from tests.support.manifests import project, vpc
 
+pytestmark = pytest.mark.core
+
 # A Secret template with random values, the time, and the revision of the release.
 GENERATED = """
 apiVersion: v1

@@ -19,5 +19,5 @@ def test_spacing_ages_and_omitted_text_may_differ():
 
 
 def test_a_different_value_in_the_output_is_detected():
-    with pytest.raises(AssertionError, match="The page shows:\nweb 2/2 20s\n"):
+    with pytest.raises(AssertionError, match=r"The page shows:\n *web 2/2 20s\n"):
         check_output(DOCUMENTED_STEP, "NAME READY AGE\nweb 1/2 20s\nReady: All objects are ready (3)\n")

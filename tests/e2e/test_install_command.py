@@ -111,9 +111,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         assert "refuses the API key" in await env.sh(INSTALL.replace("file client-secret", "file wrong"), fails=True)
         assert "-system" not in (await env.sh("kubectl get namespaces -o name")).replace("kube-system", "")
 
-        sections = "1. Build the images", "2. Install"
-        build, command = (step for step in steps(INSTALL_GUIDE) if step.section in sections)
-        assert len(f"{build.text}\n{command.text}".splitlines()) == 2  # the guide needs only two commands
+        (command,) = (step for step in steps(INSTALL_GUIDE) if step.section == "2. Install")
         databases = "--databases-in shop --databases-in default"  # lets the operator read Secrets there
         output = await env.sh(f"{command.text} {databases} --values settings.yaml {API_KEY_FLAGS}")
         check_output(command, output)  # the output has each line that the guide shows

@@ -13,11 +13,12 @@ import pytest
 from tests.support.pages import REPO_ROOT
 
 RELEASES = (
-    "d35a473",
-    "166ccbf",
-    "dc96a66",
-    "1a334da",
-    "caff5dd",
+    # Development versions from before 0.1.0. They have no tags, but count as released.
+    "d35a473",  # only the Aruba operator
+    "166ccbf",  # adds the Component operator
+    "dc96a66",  # adds connection Secrets, and the operations and history of Components
+    "1a334da",  # adds schedules, renames, resizing and watch Leases
+    "caff5dd",  # adds facts as conditions, and advice in the status
 )
 """The commits of all releases, oldest first. After a release, append its commit. No test needs another change."""
 LATEST_RELEASE = RELEASES[-1]

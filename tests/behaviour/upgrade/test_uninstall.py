@@ -13,7 +13,7 @@ from tests.support.shop import resource_ids
 from tests.support.stacks import stack_of
 from tests.support.system import PLURALS, SERVER_KINDS, System, running_system
 
-pytestmark = pytest.mark.every_kind
+pytestmark = [pytest.mark.core, pytest.mark.every_kind]
 
 CRDS_PATH = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 
@@ -63,7 +63,6 @@ async def are_crds_gone(system: System) -> bool:
     return await remaining_crds(system) == []
 
 
-@pytest.mark.sample(1)
 @pytest.mark.kinds(*SERVER_KINDS)  # the kinds of a server and its network
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(107)

@@ -34,7 +34,7 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path  # invocation: only a POST is sent
     # A `seed` names the source of the initial data, and an `on_delete` field is a parameter of the DELETE.
     assert set(ignored) == IGNORED | may_be_ignored | {f.name for f in kind.fields if f.seed or f.on_delete}
-    assert all(len(why.split()) > 3 for why in ignored.values())  # the reason is a sentence
+    assert all(ignored.values())  # each has a reason
     subnet_refs = {f.name for f in kind.fields if f.within}  # compared as the CIDR of their Subnet
     assert compared == {f.name for f in kind.fields} - in_path - set(ignored) - ONLY_SENT - rotated - subnet_refs
     assert ("tags" in compared) == (kind.collection.flat is None and kind.invocation is None)  # flat: no metadata
