@@ -6,8 +6,9 @@ import pytest
 
 from hooks.aruba.engine.read.other_object import wrap_object
 from hooks.aruba.engine.read.policies import Policies, read_policies
-from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION
+from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, RUN_AT
 from hooks.aruba.schedules.decide import (
+    due_run,
     outlived_copies,
     reason_to_keep,
     recovered_objects,
@@ -183,3 +184,34 @@ def test_a_copy_without_an_object_comes_under_the_retention_only_in_a_restore(po
 
 def test_nothing_is_deleted_if_all_copies_are_dated_in_the_future():
     assert surplus_ages(copy(-4), copy(-3), copy(-2), copy(-1, state=CopyState.FAILED)) == []
+
+
+@pytest.mark.parametrize("annotations", [{}, {RUN_AT: "now"}], ids=["scheduled", "requested"])
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"policies": Policies(suspended=True)},
+        {"policies": Policies(observing=True)},
+        {"source": deleted("BlockStorage")},
+    ],
+)
+def test_no_run_is_due_while_the_schedule_is_paused_or_has_no_source(annotations, changes):
+    metadata = MANIFEST["metadata"] | {"annotations": annotations}
+    schedule = read_schedule(Parent.model_validate(MANIFEST | {"metadata": metadata}), CATALOG)
+    assert due_run(schedule, facts(copy(2)), NOW) is not None
+    assert due_run(schedule, facts(copy(2), **changes), NOW) is None
+
+
+def test_a_copy_that_is_dated_in_the_future_does_not_stop_the_retention():
+    assert surplus_ages(copy(-4), copy(1), copy(2), copy(3)) == [3]
+
+
+def test_all_restored_copies_that_had_outlived_the_retention_are_found():
+    restored = [copy(age, restored=True) for age in (3, 4)]
+    cloud = CloudCopies(own=tuple(cloud_copy(age) for age in (1, 2, 3, 4)))
+    assert list(outlived_copies(SCHEDULE, facts(*restored, cloud=cloud))) == restored
+
+
+def test_a_run_after_the_restore_does_not_release_a_restored_copy_while_the_cloud_cannot_be_listed():
+    old = copy(3, restored=True)
+    assert reason_to_keep(old, facts(copy(0), copy(1), old, cloud=CloudCopies(is_unread=True)))

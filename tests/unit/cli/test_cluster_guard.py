@@ -86,3 +86,9 @@ async def test_the_server_can_start_in_a_foreign_cluster(cluster):
 
     await guard_for(cluster, "other/state").wrap(app)({"type": "lifespan"}, None, None)
     assert scopes == [{"type": "lifespan"}]
+
+
+async def test_a_foreign_object_is_found_beside_an_own_one(cluster):
+    cluster.add("VPC", "production")
+    with pytest.raises(ForeignClusterError, match="production"):
+        await guard_for(cluster).check()

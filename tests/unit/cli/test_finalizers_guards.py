@@ -137,3 +137,12 @@ async def test_a_component_keeps_its_finalizer_until_its_dependents_are_released
     cluster.respond("PATCH .*/customresourcedefinitions/", 503)
     assert await process_finalizers(cluster.api, remove=True)
     assert cluster.writes == []
+
+
+async def test_the_dependents_of_all_components_are_released_and_keep_all_foreign_finalizers(cluster):
+    cluster.add("Component", "second", {"finalizers": [OURS]})
+    for name in ("app", "second"):
+        cluster.add(CRD, name, {"finalizers": [FOREIGN, SAP_OPERATOR_NAME, "example.org/last"], **owned_by(name)})
+    assert not await process_finalizers(cluster.api, remove=True)
+    for name in ("app", "second"):
+        assert finalizers_of(cluster, CRD, name) == [FOREIGN, "example.org/last"]

@@ -455,3 +455,59 @@ async def test_data_that_outlives_its_object_needs_no_consent():
     cluster = with_replica()
     cluster.edit("Database", "db", spec={"orphan": True})
     assert await cluster.run(REMOVE) == 0
+
+
+async def test_one_depending_component_among_several_is_enough_to_refuse():
+    cluster = deployed()
+    cluster.add("Component", "unrelated")
+    cluster.add("Component", "web", spec={"dependencies": [{"name": "app"}]})
+    await assert_refused(cluster, "these Components depend on default/app")
+
+
+@pytest.mark.parametrize(
+    ("kind", "reference"),
+    [
+        ("Component", {"fluxGitRepository": {"name": "app"}}),
+        ("Kustomization", {"kind": "GitRepository", "name": "app"}),
+    ],
+)
+async def test_one_reader_among_several_objects_keeps_a_source(kind, reference):
+    cluster = deployed("GitRepository")
+    cluster.add(kind, "unrelated")
+    cluster.add(kind, "web", spec={"sourceRef": reference})
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.get("GitRepository", "app")
+
+
+async def test_both_the_current_and_the_earlier_source_are_deleted():
+    cluster = deployed("GitRepository")
+    cluster.add("Blueprint", "app", DEPLOYED)
+    assert await cluster.run(REMOVE) == 0
+    assert sorted(cluster.writes) == ["DELETE Blueprint/app", "DELETE Component/app", "DELETE GitRepository/app"]
+
+
+async def test_each_record_is_checked_for_data_if_the_objects_cannot_be_read():
+    cluster = deployed(inventory=[record("ConfigMap", "settings"), record(PVC, "data")])
+    cluster.respond("/apis$", 403)
+    await assert_refused(cluster, "data would be lost")
+
+
+async def test_each_part_with_data_is_named():
+    cluster = with_replica()
+    cluster.add("Database", "second", spec={"parent": "db"})
+    await assert_refused(cluster, "data would be lost with .*default/second")
+
+
+async def test_an_unreadable_protected_object_keeps_its_namespace_wherever_its_record_is():
+    protected = [record("Namespace", "b", deletePolicy="Orphan"), record(PVC, "data", deletePolicy="Orphan")]
+    cluster = deployed(inventory=[*protected, record("Namespace", "default")])
+    cluster.respond("/data$", 403)
+    assert await cluster.run(REMOVE) == 0
+
+
+async def test_a_dry_run_names_everything_that_would_be_deleted(capsys):
+    cluster = deployed(inventory=[record("ConfigMap", "settings"), record(PVC, "data")])
+    await cluster.run(f"{REMOVE} --dry-run")
+    printed = capsys.readouterr().out
+    for text in ("default/settings", "default/data (WITH ITS DATA", "Blueprint default/app"):
+        assert text in printed

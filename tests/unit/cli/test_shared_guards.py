@@ -11,6 +11,7 @@ from hooks.cli.shared.components import annotate_component, find_component
 from hooks.cli.shared.object_client import ACCESS_FAILURE_GRACE, CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.cli.shared.views import ObjectKey, parse_component
+from hooks.common.http import Response
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.read.component import read_component
@@ -306,3 +307,30 @@ async def test_groups_and_reviews_that_are_not_served_are_no_failure(cluster):
     assert served.get("DBaaS") is None
     cluster.respond("POST", 404)
     assert await cluster.api.post("/apis/reviews", {}) is None
+
+
+@pytest.mark.parametrize("plugin", ["aruba", "component"])
+async def test_a_failed_list_of_the_other_operator_does_not_hide_an_own_one(cluster, plugin):
+    cluster.respond("/(vpcs|components)$", 403)
+    with pytest.raises(CommandError, match="cannot list the kind"):
+        await cluster.run(f"{plugin} suspend --all --no-wait")
+
+
+async def test_suspend_all_waits_for_the_confirmation_of_each_object(cluster):
+    cluster.edit("Project", "shop", status={"conditions": [{"type": "Suspended", "status": "True"}]})
+    with pytest.raises(CommandError, match="did not confirm"):
+        await cluster.run("aruba suspend --all")
+
+
+async def test_a_list_has_all_pages_and_sends_its_selector_for_each(cluster, monkeypatch):
+    pages = [{"items": [{"page": 1}], "metadata": {"continue": "next"}}, {"items": [{"page": 2}]}]
+    queries = []
+
+    async def serve_page(request):
+        queries.append(request.url.params)
+        return Response(200, json=pages.pop(0))
+
+    monkeypatch.setattr(cluster, "handle_async_request", serve_page)
+    assert await cluster.api.list_items("/api/v1/secrets", "app=shop") == [{"page": 1}, {"page": 2}]
+    assert [query.get("labelSelector") for query in queries] == ["app=shop", "app=shop"]
+    assert [query.get("continue") for query in queries] == [None, "next"]

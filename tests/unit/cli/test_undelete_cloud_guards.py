@@ -480,3 +480,66 @@ async def test_the_end_of_the_suspension_is_awaited_before_a_success_is_reported
 
     asyncio.get_running_loop().call_later(2, resume_and_fail)
     assert await cluster.undelete("net") == 1
+
+
+@pytest.mark.parametrize("text", ["finalizers of other", "cannot create"])
+async def test_no_object_is_replaced_if_a_child_cannot_be_replaced(cluster, text):
+    cluster.add_deleted("Project", "shop")
+    if text == "cannot create":
+        cluster.respond("POST .*/vpcs", 403)
+    else:
+        cluster.edit("VPC", "net", metadata=DELETING)
+    await cluster.assert_fails("shop", text)
+    assert cluster.is_deleting("Project", "shop")
+    assert cluster.is_deleting("VPC", "net")
+
+
+async def test_the_next_run_finishes_all_saved_objects_whichever_is_named(cluster):
+    cluster.add_deleted("Project", "shop")
+    await cluster.interrupt("shop", "POST .*/vpcs")
+    assert await cluster.undelete("net") == 0
+    assert cluster.get("VPC", "net")["status"]["resourceID"] == RESOURCE_ID
+
+
+async def test_the_objects_of_several_interrupted_runs_are_found_in_the_journal(cluster):
+    cluster.add_deleted("VPC", "second")
+    await cluster.interrupt("net", "POST")
+    await cluster.interrupt("second", "POST")
+    assert await cluster.undelete("net second") == 0
+    assert cluster.saved_names() == []
+
+
+async def test_all_children_come_back_and_all_their_suspended_users_point_to_them(cluster):
+    cluster.add_deleted("Project", "shop")
+    cluster.add_deleted("VPC", "second")
+    metadata = {"labels": {names.user_label("old-second"): "true"}, "annotations": {names.SUSPEND: "true"}}
+    for name in ("api", "web"):
+        confirm_requests(cluster.add("CloudServer", name, metadata, spec={"vpcReference": {"name": "second"}}))
+    assert await cluster.undelete("shop") == 0
+    assert not cluster.is_deleting("VPC", "second")
+    uid = cluster.metadata("VPC", "second")["uid"]
+    for name in ("api", "web"):
+        assert cluster.metadata("CloudServer", name)["labels"] == {names.user_label(uid): "true"}
+
+
+async def test_each_connection_secret_is_handed_to_the_new_object(cluster):
+    cluster.edit("VPC", "net", status={"connection": {"names": ["login", "earlier"]}})
+    cluster.add("Secret", "earlier", {"ownerReferences": [{"uid": "old-net"}]}, type=CONNECTION)
+    assert await cluster.undelete("net") == 0
+    [owner] = cluster.metadata("Secret", "earlier")["ownerReferences"]
+    assert owner["uid"] == cluster.metadata("VPC", "net")["uid"]
+
+
+async def test_each_user_whose_deletion_continues_is_named(cluster, capsys):
+    for name in ("api", "web"):
+        cluster.add_deleted("CloudServer", name, spec={"vpcReference": {"name": "net"}})
+    await cluster.undelete("net")
+    assert capsys.readouterr().out.count("refers to an undeleted object") == 2
+
+
+async def test_a_pruned_object_is_refused_wherever_its_record_is_in_the_inventory(cluster):
+    cluster.edit("VPC", "net", metadata=owned_by("app"))
+    cluster.add(
+        "Component", "app", status={"inventory": [record("VPC", "first"), record("VPC", "net", since=DELETED_AT)]}
+    )
+    await cluster.assert_fails("net", "would delete VPC default/net again")

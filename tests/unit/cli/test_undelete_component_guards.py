@@ -16,6 +16,7 @@ from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.component.controllers.stores.helm_hooks import hooks_secret_name
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.digest import ONCE_DIGEST
+from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.names import HOOK_RUN, RECONCILE_AT, RESULT_FINALIZER, SAP_OPERATOR_NAME, UNDELETE
 from tests.unit.cli.stored_cluster import CREATED_AT, DELETED_AT, DELETING, PVC, SERVER, owned_by, record
 from tests.unit.cli.undeleting import UndeleteCluster
@@ -571,3 +572,50 @@ async def test_data_that_is_deleted_while_the_command_runs_is_reported_as_lost(c
     assert await cluster.undelete(APP) == (1 if has_data else 0)
     assert ("WITHOUT THEIR DATA" in "".join(capsys.readouterr())) == has_data
     assert not cluster.is_deleting("Component", "app")
+
+
+async def test_each_named_component_is_undeleted(cluster):
+    cluster.add_deleted("Component", "second")
+    assert await cluster.undelete(f"{APP} component/second") == 0
+    assert not cluster.is_deleting("Component", "second")
+
+
+async def test_lost_data_is_found_among_other_dependents_in_the_local_cluster(cluster):
+    set_status(cluster, cluster=LOCAL, inventory=[deleted_record("ConfigMap", "settings"), deleted_record(PVC, "data")])
+    assert await cluster.undelete(APP) == 1
+
+
+async def test_one_of_several_volumes_that_is_lost_while_the_command_runs_fails_it(cluster):
+    set_status(cluster, inventory=[deleted_record("BlockStorage", "first"), deleted_record("BlockStorage", "second")])
+    cluster.add_deleted("BlockStorage", "first")
+    cluster.add_deleted("BlockStorage", "second")
+    cluster.before(CREATION, lambda: cluster.drop("BlockStorage", "second"))
+    assert await cluster.undelete(APP) == 1
+
+
+async def test_each_delete_hook_in_the_local_cluster_is_stopped(cluster):
+    add_hook(cluster, "Job")
+    [job] = status_of(cluster)["inventory"]
+    add_hook(cluster, "Pod")
+    [pod] = status_of(cluster)["inventory"]
+    set_status(cluster, cluster=LOCAL, inventory=[job, pod])
+    assert await cluster.undelete(APP) == 0
+    assert cluster.is_deleting("Job", "hook")
+    assert cluster.is_deleting("Pod", "hook")
+
+
+async def test_each_stored_revision_is_handed_to_the_new_component(cluster):
+    set_status(cluster, history=[{"revision": 1, "secret": "history"}, {"revision": 2, "secret": "second"}])
+    cluster.add("Secret", "second", {"ownerReferences": [{"uid": "old-app"}]})
+    assert await cluster.undelete(APP) == 0
+    [owner] = cluster.metadata("Secret", "second")["ownerReferences"]
+    assert owner["uid"] == cluster.metadata("Component", "app")["uid"]
+
+
+async def test_a_dependent_that_was_saved_together_with_its_owner_is_created_again(cluster):
+    cluster.add_deleted("Project", "shop")
+    cluster.add_deleted("VPC", "net")
+    await cluster.interrupt("project/shop", "POST .*/vpcs")
+    set_status(cluster, inventory=[deleted_record("VPC", "net")])
+    assert await cluster.undelete(APP) == 0
+    assert cluster.get("VPC", "net")

@@ -202,3 +202,18 @@ def test_a_release_of_flux_in_another_namespace_does_not_contradict_the_given_na
     cluster.add_release(COMPONENT)
     cluster.edit("CompositeController", ARUBA.main_kind, metadata={"labels": {FLUX_RELEASE[1]: "aruba"}})
     assert cluster.run_uninstall(namespace=COMPONENT.namespace) == 0
+
+
+def test_the_second_release_is_also_checked_for_flux_and_for_its_namespace(cluster, assert_refused):
+    cluster.add_release(ARUBA)
+    cluster.add_release(COMPONENT)
+    assert_refused("correct --namespace", namespace=ARUBA.namespace)
+    cluster.edit("CompositeController", COMPONENT.main_kind, metadata={"labels": {FLUX_RELEASE[1]: "component"}})
+    assert_refused("Flux manages", operator="both")
+
+
+def test_a_dry_run_names_both_operators(cluster, capsys):
+    cluster.add_release(ARUBA)
+    cluster.add_release(COMPONENT)
+    cluster.run_uninstall(dry_run=True)
+    assert capsys.readouterr().out.count("This would uninstall") == 2

@@ -541,3 +541,48 @@ async def test_undelete_is_offered_after_the_hooks_while_an_object_is_untouched(
     )
     result = await deletion.run_without_loss()
     assert "undelete" in str(result.message)
+
+
+# Several records and kinds
+
+
+async def test_cascade_orphan_applies_although_the_first_object_is_kept_anyway():
+    deletion = Finalization(
+        others=[HOME, CONFIG, VOLUME], records=[record(CONFIG, deletePolicy="Orphan"), record(VOLUME)]
+    )
+    deletion.propagation = Propagation.ORPHAN
+    await deletion.run_without_loss()
+
+
+async def test_all_records_are_kept_during_the_wait_for_a_depending_component():
+    deletion = Finalization(CONFIG, VOLUME)
+    deletion.dependers = HAS_DEPENDER
+    result = await deletion.run_without_loss()
+    assert [item.name for item in result.inventory] == ["config", "volume"]
+
+
+async def test_all_custom_objects_of_hooks_join_the_inventory():
+    widgets = [live("Widget", name, {HOOK_RUN: "1"}) for name in ("first", "second")]
+    records = [record(widget, **FINISHED_RUN) for widget in widgets]
+    result = await Finalization(live("ConfigMap", deleting=True), live(CRD), others=widgets, records=records).run()
+    assert [item.name for item in result.inventory if item.kind == "Widget" and not item.hook] == ["first", "second"]
+
+
+async def test_each_job_is_released_in_a_terminating_namespace():
+    second = live("Job", "second", finalizers=[RESULT_FINALIZER])
+    deletion = Finalization(CONFIG, JOB, second, others=[TERMINATING_HOME], failures=NO_PERMISSION)
+    assert await deletion.run() is DELETED
+    assert deletion.cluster.patches.keys() == {"job", "second"}
+
+
+async def test_hooks_are_skipped_if_any_of_their_namespaces_is_gone():
+    deletion = Finalization(CONFIG, status=with_hooks(deleteHooksIn=["home", "missing"]))
+    await deletion.run()
+    assert deletion.cluster.deleted == ["config"]
+
+
+async def test_a_hook_runs_although_the_cached_discovery_lacks_its_kind():
+    deletion = Finalization(CONFIG, status=with_hooks())
+    deletion.stored_hooks = [hook("pre-delete") | {"apiVersion": "x.io/v1", "kind": "Widget"}]
+    result = await deletion.run_without_loss()
+    assert [(item.kind, item.namespace) for item in result.hooks] == [("Widget", "home")]

@@ -31,6 +31,8 @@ from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, NOW, PREFIX, FrozenClock, time_ago
 
+TENANT = "own-tenant"
+
 PROTECTED = {"deletion-protection": "true"}
 ORPHANED = {"delete-policy": "orphan"}
 SUSPENDED = {"suspend": "true"}
@@ -61,7 +63,7 @@ def obj(kind, annotations=None, *, name="", namespace="default", deleted_ago=Non
     status["conditions"] = [{"type": key, "status": "True", "reason": text} for key, text in (conditions or {}).items()]
     if status["resourceID"] and status["origin"] == "Created":
         meta["annotations"].setdefault(CREATE_PENDING, f"{time_ago(86400)} {name}-uid")
-    raw = {"apiVersion": API_VERSION, "kind": kind, "metadata": meta, "spec": {}, "status": status}
+    raw = {"apiVersion": API_VERSION, "kind": kind, "metadata": meta, "spec": {"tenant": TENANT}, "status": status}
     parents = [declared.parent_field(segment) for segment in declared.collection.placeholders]
     for field in declared.references:
         if field in parents or field.source:
@@ -122,6 +124,8 @@ class PreparedKube(KubePort):
         self.failing_read = None
         self.writes = []
         self.write_failure = None
+        self.patch_failures = {}
+        """By UID: the failure of a change of that object's annotations."""
 
     def _respond(self, result):
         self.reads += 1
@@ -148,7 +152,7 @@ class PreparedKube(KubePort):
 
     async def patch_metadata(self, target, annotations, labels, deadline):
         self.writes.append(("annotate", target.uid, annotations))
-        return self.write_failure or Patched({})
+        return self.patch_failures.get(target.uid) or self.write_failure or Patched({})
 
     async def set_finalizers(self, target, finalizers, deadline):
         self.writes.append(("set finalizers", target.uid, finalizers))
@@ -165,6 +169,8 @@ class PreparedCloud:
 
     def __init__(self, contents):
         self.contents = dict(contents)
+        self.cached = {}
+        """By URI: the outdated resource, or None, that a read without `proof` finds in a cached listing."""
         self.visibility = ProjectVisibility.PROJECT_EXISTS
         self.own_account = "account"
         self.responses = []
@@ -174,24 +180,30 @@ class PreparedCloud:
         """By path: how many seconds old the result of the last read was allowed to be."""
 
     async def list_resources(self, tenant, path, since, deadline, *, proof):
+        assert tenant == TENANT, "the request uses other credentials"
         self.max_ages[path] = (NOW - since).total_seconds()
         found = self.contents.get(path, [])
         return Listing(tuple(found), complete=proof, started=NOW) if isinstance(found, list) else found
 
     async def get_resource(self, tenant, path, resource_id, since, deadline, *, proof):
+        assert tenant == TENANT, "the request uses other credentials"
         uri = f"{path}/{resource_id}"
         self.max_ages[uri] = (NOW - since).total_seconds()
-        found = self.contents.get(uri)
+        visible = self.contents if proof else self.contents | self.cached
+        found = visible.get(uri)
         return found if isinstance(found, Failure) else Reading(found, NOW)
 
     async def account(self, tenant, deadline):
+        assert tenant == TENANT, "the request uses other credentials"
         return self.own_account
 
     async def project_visibility(self, tenant, path, resource_id, since, deadline):
+        assert tenant == TENANT, "the request uses other credentials"
         self.max_ages["visibility"] = (NOW - since).total_seconds()
         return self.visibility
 
     async def write(self, tenant, call, deadline):
+        assert tenant == TENANT, "the request uses other credentials"
         self.writes.append(call)
         return self.responses.pop(0) if self.responses else Live({})
 

@@ -240,3 +240,13 @@ async def test_the_advice_for_a_foreign_object_is_to_keep_its_own_crd():
     message = str(await find_foreign_instance(owner, cluster, cluster, DEADLINE))
     assert "widgets" in message
     assert "servers" not in message
+
+
+@pytest.mark.parametrize(("served", "text"), [(SERVED, "away/foreign"), (GROUP_UNAVAILABLE, "cannot list its objects")])
+async def test_each_definition_of_a_component_is_checked_for_foreign_objects(served, text):
+    unused = live(CRD, "jobs")
+    service = live("APIService")
+    types = [{"group": "batch", "version": "*", "kind": "Job"}]
+    owner = component(record(unused, managedTypes=types), record(service))
+    cluster = PreparedCluster(unused, service, FOREIGN_WIDGET, served=served)
+    assert text in str(await find_foreign_instance(owner, cluster, cluster, DEADLINE))

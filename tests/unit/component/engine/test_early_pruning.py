@@ -206,3 +206,10 @@ def test_deleting_a_predecessor_with_data_is_not_advised_although_it_uses_the_sa
     message = str(with_early_pruning(plan, state).held_back)
     assert f"uses {PVC}" in message
     assert "delete" not in message
+
+
+def test_a_workload_is_found_among_other_dropped_objects_and_deleted_as_it_was_read():
+    assert "old" in pruned_early(live("ConfigMap"), live("Deployment", "unrelated", namespace="away"), OLD)
+    [step] = plan_while_unready(OLD, BLOCKED).steps
+    assert step.live == OLD
+    assert step.item.phase == "Deleting"

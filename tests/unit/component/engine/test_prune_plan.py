@@ -249,6 +249,7 @@ def test_only_the_crd_of_a_chart_is_shared_with_its_owner(is_chart_crd, adoption
         (True, live(CRD, "a", SHARED_WITH_OTHER | SHARED_WITH_US), SHARED_WITH_OTHER),
         (True, live(CRD, owner=OTHER), SHARED_WITH_OTHER),
         (False, live(CRD, owner=OTHER), {}),
+        (True, live(CRD, "a", SHARED_WITH_US | SHARED_WITH_OTHER), SHARED_WITH_OTHER),
     ],
 )
 def test_an_update_keeps_the_users_and_the_former_owner_of_a_shared_crd(is_chart_crd, obj, users):
@@ -302,3 +303,8 @@ def test_a_request_for_consent_repeats_the_token_of_an_object_that_still_waits(k
 def test_a_dropped_namespace_does_not_wait_for_the_deletion_of_a_needed_object():
     """The check of its contents, just before the write, keeps the Namespace."""
     assert not prune(NAMESPACE, needed=[CONFIG]).waits
+
+
+def test_one_request_for_consent_covers_several_objects():
+    volumes = [live(PVC, name, CONFIRM_PRUNING) for name in ("first", "second")]
+    assert prune(*volumes).unconfirmed == tuple(map(consent_token, volumes))

@@ -345,3 +345,68 @@ def test_a_kept_parent_does_not_hold_its_other_contents_for_a_consent():
 def test_a_secret_does_not_wait_for_the_deletion_of_another_component():
     relatives = {"peers": frozenset({Key.of(server())})}
     assert remove(SECRET, outside=[server(owner=OTHER)], relatives=relatives) == Removal()
+
+
+# Several relatives
+
+
+def test_a_kept_object_keeps_all_its_parents():
+    part = database(KEEP, ownerReferences=[{"uid": "uid-owner"}])
+    assert names(remove(part, server(), live("Network", "owner")).kept) == {"server", "owner"}
+
+
+def test_all_data_of_a_remaining_parent_is_kept():
+    assert names(remove(database(), database(name="second"), needed=[server(KEEP)]).kept) == {"database", "second"}
+
+
+def test_each_protected_part_outside_the_inventory_is_an_obstacle():
+    parts = [database(PROTECTED, name, owner=None) for name in ("first", "second")]
+    assert obstacles(remove(server(), outside=parts)).keys() == {"first", "second"}
+
+
+def test_each_protected_object_of_a_child_component_is_an_obstacle():
+    outside = [live("Server", name, PROTECTED, owner=OTHER) for name in ("first", "second")]
+    members = dict.fromkeys(by_key(outside), Key.of(CHILD))
+    assert obstacles(remove(CHILD, outside=outside, relatives={"members": members})).keys() == {"first", "second"}
+
+
+def test_each_remaining_user_of_each_deleted_object_is_an_obstacle():
+    assert obstacles(remove(NETWORK, server(), needed=[SUBNET, database()])).keys() == {"subnet", "database"}
+
+
+def test_each_object_whose_related_data_cannot_be_listed_is_an_obstacle():
+    relatives = {"unread": {("x.io", "Subnet"): set(), ("x.io", "Server"): set()}}
+    assert obstacles(remove(PROJECT, NETWORK, relatives=relatives)).keys() == {"project", "net"}
+
+
+def test_each_part_is_kept_that_would_be_deleted_before_its_orphaned_parent():
+    parts = (database(), database(name="second"))
+    records = [record(part, deleteOrder=-1) for part in parts]
+    assert {"database", "second"} <= names(remove(server(ORPHANED), *parts, records=records).kept)
+
+
+def test_the_token_does_not_apply_to_an_additional_obstacle():
+    confirmed = confirming(remove(server(PROTECTED)).token)
+    assert remove(server(PROTECTED), live("Server", "web", PROTECTED), policies=confirmed).obstacles
+
+
+def test_the_token_keeps_the_parts_of_a_protected_object():
+    objects = (live("Network", "net", PROTECTED), SUBNET)
+    assert names(remove(*objects, policies=confirming(remove(*objects).token)).kept) == {"net", "subnet"}
+
+
+def test_a_rollback_holds_what_any_needed_object_still_uses():
+    assert "password" in names(remove(SECRET, needed=[PROJECT, server()], policies=policies(rolls_back=True)).held)
+
+
+def test_each_user_that_another_component_deletes_is_awaited():
+    networks = [live("Network", name) for name in ("first", "second")]
+    users = [live("Server", f"in-{name}", owner=OTHER, spec={"network": name}) for name in ("first", "second")]
+    removal = remove(*networks, outside=users, relatives={"peers": frozenset(by_key(users))})
+    assert {"first", "second"} <= names(removal.awaited)
+
+
+def test_none_of_several_unproven_users_in_another_namespace_is_named():
+    spec = {"network": {"name": "net", "namespace": "home"}}
+    users = [live("Server", name, owner=None, namespace="away", spec=spec) for name in ("first", "second")]
+    assert names(remove(NETWORK, outside=users).hidden) == {"first", "second"}

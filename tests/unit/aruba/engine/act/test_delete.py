@@ -114,6 +114,13 @@ async def test_a_child_that_waits_for_its_owner_is_woken():
     assert [(uid, list(change)) for _, uid, change in deletion.kube.writes] == [("subnet-uid", [RECONCILE_AT])]
 
 
+async def test_no_child_is_deleted_if_only_one_of_them_does_not_get_the_policy_orphan():
+    deletion = DeletionPass(deleted("VPC", ORPHANED), obj("Subnet", name="first"), obj("Subnet", name="second"))
+    deletion.kube.patch_failures["second-uid"] = KUBE_DOWN
+    assert await deletion.run(delete_children) == KUBE_DOWN
+    assert [verb for verb, *_ in deletion.kube.writes] == ["annotate", "annotate"]
+
+
 # The resource
 
 
@@ -188,6 +195,7 @@ async def test_a_404_proves_nothing_unless_a_later_read_shows_the_project(respon
     deletion.cloud.visibility = ProjectVisibility.NOTHING_VISIBLE
     outcome = await deletion.run(delete)
     assert outcome.cause is Cause.NOT_VISIBLE
+    assert not outcome.sent
     assert deletion.cloud.max_ages["visibility"] < 0
 
 
@@ -196,6 +204,7 @@ async def test_a_404_proves_nothing_for_a_resource_that_was_just_created():
     deletion.cloud.responses = [NOT_FOUND]
     outcome = await deletion.run(delete)
     assert outcome.cause is Cause.NOT_READY
+    assert not outcome.sent
 
 
 @pytest.mark.parametrize(
@@ -318,6 +327,13 @@ async def test_a_replaced_resource_is_deleted_if_its_tag_its_name_or_the_status_
     assert FORGOTTEN not in deletion.kube.writes
 
 
+async def test_the_time_of_the_delete_of_a_replaced_resource_is_recorded():
+    deletion = replacing(TAGGED)
+    await deletion.run(delete_replaced)
+    [(_, _, annotations)] = deletion.kube.writes
+    assert annotations[REPLACED].startswith(f"{OLD_URI}@")
+
+
 @pytest.mark.parametrize(
     ("arguments", "changes"),
     [
@@ -389,3 +405,30 @@ async def test_a_404_for_a_replaced_resource_needs_no_proof_after_its_delete():
     deletion = DeletionPass(obj("SecurityRule", replaces=[f"{OLD_URI}@{time_ago(1)}"]))
     deletion.cloud.visibility = ProjectVisibility.NOTHING_VISIBLE
     assert await deletion.run(delete_replaced) == Done(gone=True)
+
+
+# Cached listings
+
+
+async def test_a_refused_delete_is_no_success_if_only_a_cached_listing_lacks_the_resource():
+    deletion = DeletionPass(deleted("VPC"))
+    deletion.cloud.cached[VPC_URI] = None
+    deletion.cloud.responses = [REFUSED]
+    assert await deletion.run(delete) == REFUSED
+
+
+async def test_a_replaced_resource_is_not_forgotten_if_only_a_cached_listing_lacks_it():
+    deletion = replacing(TAGGED)
+    deletion.cloud.cached[OLD_URI] = None
+    await deletion.run(delete_replaced)
+    assert deletion.cloud.requests == [f"DELETE {OLD_URI}"]
+
+
+async def test_the_flag_default_is_removed_without_losing_the_tags_that_a_listing_omits():
+    deletion = DeletionPass(
+        deleted("VPC"), deleted("Project", ago=600), live=row("vpc", {"default": True}, tags=["team"])
+    )
+    deletion.cloud.cached[VPC_URI] = row("vpc", {"default": True})
+    deletion.cloud.responses = [REFUSED._replace(text="it is the default VPC")]
+    await deletion.run(delete)
+    assert deletion.cloud.writes[-1].body["metadata"]["tags"] == ["team"]

@@ -261,3 +261,34 @@ async def test_what_a_cluster_has_only_possibly_left_is_neither_deleted_nor_awai
     cloud = {path("Subnet"): [], path("ElasticIP"): listing, path("BlockStorage"): listing}
     assessment = await after_cluster(cloud).assess()
     assert assessment.decided_step is Step.DONE
+
+
+async def test_the_tags_of_another_cluster_are_not_taken_from_a_cached_listing():
+    uri = f"{path('KaaS')}/twin-id"
+    deletion = after_cluster({path("KaaS"): [row("twin")], uri: row("twin", tags=[tag("kaas")])})
+    deletion.cloud.cached[uri] = row("twin")
+    assert await requests_of(deletion) == []
+
+
+# Several leftovers
+
+
+async def test_all_parts_are_deleted_except_those_in_use():
+    subnets = [PART, row(tag("kaas"), used_by("CloudServer", "server")), row(tag("kaas"), id="last-id")]
+    assert await requests_of(after_cluster({path("Subnet"): subnets})) == [
+        DELETE_PART,
+        f"DELETE {path('Subnet')}/last-id",
+    ]
+
+
+async def test_a_link_to_the_deleted_cluster_does_not_hide_a_server_that_uses_a_part():
+    links = [{"uri": f"{path('KaaS')}/kaas-id"}, {"uri": f"{path('CloudServer')}/server-id"}]
+    assert await requests_of(after_cluster({path("Subnet"): [row(tag("kaas"), {"linkedResources": links})]})) == []
+
+
+async def test_a_vpc_is_no_preset_if_a_rule_was_added_beside_the_original_one():
+    rules = [row("original", creationDate=CREATED), row("added", creationDate=time_ago(100))]
+    cloud = await refuse_project(
+        {path("SecurityGroup"): [row("securitygroup", creationDate=CREATED)], path("SecurityRule"): rules}
+    )
+    assert cloud.requests == [DELETE_PROJECT]

@@ -463,3 +463,70 @@ async def test_a_deletion_waits_if_any_read_from_kubernetes_fails(objects):
 
 async def test_an_orphaning_owner_is_not_released_while_its_children_are_unknown():
     await assert_each_read_is_needed(deleted("VPC", ORPHANED), obj("Subnet"))
+
+
+# Several owners, claims and descendants, of which only one objects
+
+
+@pytest.mark.parametrize("claim", [{"resource-id": "project-id"}, {"resource-name": "project"}])
+async def test_a_project_that_another_object_asks_for_is_deleted_only_with_consent(claim):
+    new = claimant("Project", claim)
+    assessment = await DeletionPass(deleted("Project"), obj("BlockStorage"), new).assess()
+    [objection] = assessment.objections
+    assert objection.effect is BLOCK
+    assert "asks for the resource of Project default/project" in objection.text
+    assert await decision(deleted("Project", ALLOWED), obj("BlockStorage"), new) is Step.DELETE_CHILDREN
+
+
+@pytest.mark.parametrize("claim", [{"resource-id": "second-id"}, {"moved-from": "second"}])
+async def test_the_consent_for_one_claimed_volume_does_not_cover_another(claim):
+    volumes = (obj("BlockStorage", ALLOWED, name="first"), obj("BlockStorage", name="second"))
+    claimants = (claimant("BlockStorage", {"resource-id": "first-id"}, name="allowed"), claimant("BlockStorage", claim))
+    assert await decision(deleted("Project"), *volumes, *claimants) is BLOCK
+
+
+async def test_the_policy_of_an_inner_owner_applies_too():
+    project = obj("Project")
+    assert await decision(deleted("Subnet"), deleted("VPC", PROTECTED, ago=600), project) is BLOCK
+    assert await decision(deleted("Subnet", ago=29), obj("VPC", PROTECTED), project) is DELAY
+
+
+async def test_the_delay_begins_with_the_deletion_of_an_inner_owner():
+    assert await decision(deleted("Subnet", ago=1), deleted("VPC", conditions=CASCADING), obj("Project")) is Step.DELETE
+
+
+async def test_a_kept_descendant_blocks_whichever_resource_contains_it():
+    vpcs = (obj("VPC", name="empty"), obj("VPC"))
+    assert await decision(deleted("Project", origin="Adopted"), *vpcs, obj("Subnet", ORPHANED)) is BLOCK
+
+
+async def test_one_copy_of_another_namespace_among_several_blocks_a_project():
+    assert await decision(deleted("Project"), obj("Backup"), obj("Backup", name="far", namespace="remote")) is BLOCK
+
+
+async def test_an_adopted_project_checks_the_source_of_each_scheduled_copy():
+    with_source = scheduled(obj("Backup"))
+    without_source = scheduled(refer(obj("Backup", name="last"), "volumeReference", "remaining"))
+    assert (
+        await decision(deleted("Project", origin="Adopted"), obj("BlockStorage"), with_source, without_source) is BLOCK
+    )
+
+
+async def test_one_protected_copy_of_its_volume_among_several_blocks_a_registry():
+    copies = (obj("Snapshot", name="first"), obj("Snapshot", PROTECTED, name="second"))
+    assert await decision(registry(), obj("BlockStorage"), *copies) is BLOCK
+
+
+async def test_all_undeletable_children_of_another_namespace_are_left_alone():
+    children = [obj("Subnet", PROTECTED, name=name, namespace="away", resourceID="") for name in ("first", "second")]
+    assert await decision(deleted("VPC"), *children) is Step.DELETE
+
+
+@pytest.mark.parametrize("protected", ["DBaaS", "DBaaSDatabase"])
+async def test_a_scheduled_copy_inherits_the_protection_of_its_database_and_of_its_server(protected):
+    sources = [obj(kind, PROTECTED if kind == protected else {}) for kind in ("DBaaS", "DBaaSDatabase")]
+    assert await decision(scheduled(deleted("DBaaSBackup")), *sources) is BLOCK
+
+
+async def test_a_scheduled_copy_waits_for_a_source_that_is_deleted_with_it():
+    assert await decision(scheduled(deleted("Backup")), deleted("BlockStorage")) is ObjectionEffect.WAIT

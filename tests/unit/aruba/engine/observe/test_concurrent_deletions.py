@@ -235,3 +235,33 @@ async def test_a_rule_that_names_a_group_does_not_block_if_the_group_is_kept_or_
 
 async def test_a_new_user_does_not_stop_a_cascade_that_has_begun():
     assert await decision(deleted("SecurityGroup", name="web", conditions=CASCADING), *RULES) is Step.DELETE_CHILDREN
+
+
+@pytest.mark.parametrize(("deleted_ago", "expected"), [(None, ObjectionEffect.BLOCK), (60, WAITS)])
+async def test_a_user_that_leaves_does_not_hide_another_user_of_a_group(deleted_ago, expected):
+    leaving = deleted("SecurityGroup", name="db", conditions=CASCADING)
+    third = obj("SecurityGroup", name="third", deleted_ago=deleted_ago)
+    assert await decision(WEB, *RULES, leaving, third, rule("third", "web")) is expected
+
+
+async def test_each_user_of_each_descendant_is_checked():
+    tree = (deleted("Project"), obj("Backup"), obj("KeyPair"), obj("VPC"))
+    servers = [deleted("CloudServer", name="leaving", conditions=DELETE_ACCEPTED), obj("CloudServer", name="remaining")]
+    for server in servers:
+        refer(server, "projectReference", "another")
+        refer(server, "keyPairReference", "keypair")
+    assert await decision(*tree, servers[0]) is Step.DELETE_CHILDREN
+    assert await decision(*tree, *servers) is ObjectionEffect.BLOCK
+
+
+async def test_a_user_that_is_deleted_without_its_owner_does_not_block():
+    user = rule("db", "web", deleted_ago=10, conditions=DELETE_ACCEPTED)
+    assert await decision(WEB, rule("web", "db"), user, obj("SecurityGroup", name="db")) is Step.DELETE_CHILDREN
+
+
+async def test_a_copy_waits_for_a_database_that_is_deleted_without_its_server():
+    assert await decision(deleted("DBaaSBackup"), obj("DBaaS"), deleted("DBaaSDatabase")) is WAITS
+
+
+async def test_a_copy_waits_for_a_protected_source_that_is_deleted_with_it():
+    assert await decision(deleted("Backup"), deleted("BlockStorage", PROTECTED)) is WAITS

@@ -349,3 +349,51 @@ async def test_a_new_backup_does_not_stop_a_cascade_but_blocks_the_deletion_of_t
 
 async def test_a_failed_listing_of_copies_is_left_to_the_delete_if_nothing_else_is_deleted_first():
     assert await decision(deleted("BlockStorage"), cloud={path("Backup"): CLOUD_DOWN}) is Step.DELETE
+
+
+# Several resources, of which only one blocks
+
+
+async def test_a_managed_database_does_not_hide_one_without_an_object():
+    cloud = {path("DBaaSDatabase"): [row("dbaasdatabase"), row("orders")]}
+    assert await decision(deleted("DBaaS"), obj("DBaaSDatabase"), cloud=cloud) is BLOCK
+
+
+@pytest.mark.parametrize("origin", ["Created", "Adopted"])
+async def test_the_delete_policy_of_one_server_does_not_cover_the_databases_of_another(origin):
+    servers = (obj("DBaaS", {"delete-policy": "delete"}), obj("DBaaS", name="second"))
+    cloud = {path("DBaaSDatabase"): [row("orders")], path("DBaaSDatabase", dbaas="second-id"): [row("orders")]}
+    assert await decision(deleted("Project", origin=origin), *servers, cloud=cloud) is BLOCK
+
+
+async def test_a_failed_listing_does_not_hide_the_contents_of_another_resource():
+    cloud = {path("Subnet", vpc="first-id"): CLOUD_DOWN, path("Subnet"): [row("stray")]}
+    assert await decision(deleted("Project"), obj("VPC", name="first"), obj("VPC"), cloud=cloud) is BLOCK
+
+
+async def test_a_failed_listing_blocks_if_any_descendant_has_data():
+    tree = (deleted("Project"), obj("ElasticIP"), obj("KMS"), obj("VPC"))
+    assert await decision(*tree, cloud={path("Subnet"): CLOUD_DOWN}) is BLOCK
+
+
+async def test_the_whole_inventory_of_a_project_is_checked():
+    rows = [row(name, uri=f"{path('ElasticIP')}/{name}-id") for name in ("elasticip", "stray")]
+    assert await decision(deleted("Project"), obj("ElasticIP"), cloud={INVENTORY: rows}) is BLOCK
+
+
+async def test_each_user_in_the_cloud_of_each_subnet_is_checked():
+    server = refer(deleted("DBaaS", conditions=CASCADING), "subnetReference", "subnet")
+    links = [{"uri": f"{path('DBaaS')}/{name}-id"} for name in ("dbaas", "stray")]
+    cloud = {path("Subnet"): [row("first"), row("subnet", {"linkedResources": links})]}
+    assert await decision(deleted("VPC"), obj("Subnet", name="first"), obj("Subnet"), server, cloud=cloud) is BLOCK
+
+
+async def test_an_adopted_project_looks_for_the_copies_of_each_volume():
+    tree = (deleted("Project", origin="Adopted"), obj("BlockStorage", name="another"), obj("BlockStorage"))
+    assert await decision(*tree, cloud={path("Backup"): [BACKUP]}) is BLOCK
+
+
+@pytest.mark.parametrize(("annotations", "expected"), [({}, Step.DELETE_CHILDREN), (ORPHANED, BLOCK)])
+async def test_one_kept_copy_among_several_blocks(annotations, expected):
+    tree = (deleted("Project", origin="Adopted"), obj("BlockStorage"), obj("Backup", name="another"))
+    assert await decision(*tree, obj("Backup", annotations), cloud={path("Backup"): [BACKUP]}) is expected
