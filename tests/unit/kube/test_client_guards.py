@@ -154,3 +154,33 @@ async def test_an_error_with_items_is_not_an_empty_list(code):
 def test_a_terminating_namespace_among_several_causes_makes_a_refusal_temporary():
     causes = ["odd", {"reason": "Other"}, {"reason": "NamespaceTerminating"}]
     assert not to_failure(Response(403, json={"details": {"causes": causes}})).permanent
+
+
+async def test_a_conditional_patch_tests_every_expected_field():
+    harness = responding(vpc())
+    expected = {"metadata": {"namespace": "b", "name": "a", "uid": "u-1"}, "spec": {"size": 1}, "status": {}}
+    await harness.kube.patch_if_equal("vpcs", expected, {"labels": {}, "annotations": {}}, harness.deadline())
+    [request] = harness.api.requests
+    assert request.body == [
+        {"op": "test", "path": "/metadata/namespace", "value": "b"},
+        {"op": "test", "path": "/metadata/name", "value": "a"},
+        {"op": "test", "path": "/metadata/uid", "value": "u-1"},
+        {"op": "test", "path": "/spec", "value": {"size": 1}},
+        {"op": "test", "path": "/status", "value": {}},
+        {"op": "add", "path": "/metadata/labels", "value": {}},
+        {"op": "add", "path": "/metadata/annotations", "value": {}},
+    ]
+
+
+async def test_a_failed_list_of_an_optional_kind_is_a_failure_if_it_is_one_of_several_served_kinds():
+    harness = responding(403, {"resources": [{"name": "projects"}, {"name": "vpcs"}]})
+    harness.kube.optional_plurals = frozenset({"vpcs"})
+    assert isinstance(await harness.kube.list_objects("vpcs", "", harness.deadline()), KubeFailure)
+
+
+async def test_a_shared_list_gives_an_object_to_each_selector_that_matches_it():
+    item = vpc()
+    item["metadata"]["labels"] = {"a": "1", "b": "1"}
+    harness = responding({"items": [item]})
+    calls = [harness.kube.list_objects("vpcs", selector, harness.deadline()) for selector in ("a=1", "a=2", "b=1")]
+    assert [len(found) for found in await asyncio.gather(*calls)] == [1, 0, 1]

@@ -189,3 +189,26 @@ async def test_the_memory_allowance_reaches_the_transport_of_the_http_library():
 
 async def test_a_failed_discovery_is_not_an_empty_list_of_kinds():
     assert isinstance(await ScriptedServer(503, 503).kube.resources(NO_DEADLINE), KubeFailure)
+
+
+async def test_the_annotations_of_all_crds_are_returned():
+    server = ScriptedServer(page(item("a", annotations={"data": "1"}), item("b", annotations={"data": "2"})))
+    assert await server.kube.crd_annotations("data", NO_DEADLINE) == {"a": "1", "b": "2"}
+
+
+async def test_discovery_reads_every_version_of_every_group():
+    widgets = {"resource": "widgets", "responseKind": {"kind": "Widget"}}
+    served = {
+        "metadata": {"name": "a.test"},
+        "versions": [{"version": "v2"}, {"version": "v1", "resources": [widgets]}],
+    }
+    stale = {"metadata": {"name": "b.test"}, "versions": [{"version": "v1", "freshness": "Stale"}]}
+    resources = await ScriptedServer(page(), page(served, stale)).kube.resources(NO_DEADLINE)
+    assert resources.find("a.test", "Widget")
+    assert resources.unavailable == {"b.test"}
+
+
+async def test_a_list_selects_by_all_given_fields():
+    server = ScriptedServer(page())
+    await server.kube.list(PODS, NO_DEADLINE, fields={"a": "1", "b": "2"})
+    assert server.sent("fieldSelector") == ["a=1,b=2"]

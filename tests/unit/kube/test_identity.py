@@ -4,6 +4,7 @@ import asyncio
 import json
 import os
 import ssl
+from base64 import b64encode
 from contextlib import asynccontextmanager, closing, suppress
 
 import pytest
@@ -239,3 +240,25 @@ def test_a_kubeconfig_file_with_a_malformed_cluster_is_refused(tmp_path, change)
 def test_a_service_account_is_not_used_without_the_address_of_its_cluster(tmp_path):
     with pytest.raises(KubeconfigError, match="not inside a cluster"):
         config.in_cluster_config({}, tmp_path)
+
+
+def test_the_named_user_is_found_among_several():
+    users = [{"name": "admin", "user": {"token": "other"}}, {"name": "u", "user": {"token": "own"}}]
+    content = json.loads(kubeconfig()) | {"users": users}
+    assert parse_untrusted(json.dumps(content)).token == "own"
+
+
+def test_the_certificates_and_the_server_name_of_a_kubeconfig_are_read(authority):
+    issued = authority.issue_cert("user.test")
+    pems = (authority.cert_pem.bytes(), issued.cert_chain_pems[0].bytes(), issued.private_key_pem.bytes())
+    trusted, certificate, key = (b64encode(pem).decode() for pem in pems)
+    cluster = {"certificate-authority-data": trusted, "tls-server-name": "inner.test"}
+    access = parse_untrusted(kubeconfig(cluster, {"client-certificate-data": certificate, "client-key-data": key}))
+    assert (access.authority.encode(), access.certificate, access.key) == pems
+    assert access.server_name == "inner.test"
+
+
+def test_an_impersonation_has_all_its_groups_and_extra_values():
+    extra = (("scopes", ("read", "write")), ("site", ("rome",)))
+    headers = Impersonation("ada", groups=("blue", "red"), extra=extra).headers()
+    assert [value for _, value in headers] == ["ada", "blue", "red", "read", "write", "rome"]
