@@ -543,3 +543,10 @@ async def test_a_pruned_object_is_refused_wherever_its_record_is_in_the_inventor
         "Component", "app", status={"inventory": [record("VPC", "first"), record("VPC", "net", since=DELETED_AT)]}
     )
     await cluster.assert_fails("net", "would delete VPC default/net again")
+
+
+async def test_an_owner_is_created_before_its_children_whatever_their_kinds(cluster):
+    cluster.add_deleted("Project", "shop")
+    cluster.add_deleted("BlockStorage", "disk")
+    assert await cluster.undelete("shop") == 0
+    assert cluster.writes.index("POST Project/shop") < cluster.writes.index("POST BlockStorage/disk")

@@ -619,3 +619,35 @@ async def test_a_dependent_that_was_saved_together_with_its_owner_is_created_aga
     set_status(cluster, inventory=[deleted_record("VPC", "net")])
     assert await cluster.undelete(APP) == 0
     assert cluster.get("VPC", "net")
+
+
+async def test_several_components_that_only_the_journal_has_are_created_again(cluster):
+    cluster.add_deleted("Component", "second")
+    await cluster.interrupt(APP, CREATION)
+    await cluster.interrupt("component/second", CREATION)
+    assert await cluster.undelete(f"{APP} component/second") == 0
+    assert cluster.saved_names() == []
+
+
+async def test_the_new_component_keeps_all_its_owners_and_field_managers(cluster):
+    owners = []
+    for name in ("first", "second"):
+        cluster.add("ConfigMap", name, {"uid": name})
+        owners.append({"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": name})
+    metadata = {"ownerReferences": owners, "managedFields": [{"manager": "flux"}, {"manager": "kubectl"}]}
+    cluster.edit("Component", "app", metadata=metadata)
+    assert await cluster.undelete(APP) == 0
+    assert metadata.items() <= cluster.metadata("Component", "app").items()
+
+
+async def test_each_lost_volume_is_named_after_the_other_dependents(cluster, capsys):
+    set_status(
+        cluster,
+        inventory=[
+            deleted_record("ConfigMap", "settings"),
+            deleted_record(PVC, "first"),
+            deleted_record(PVC, "second"),
+        ],
+    )
+    await cluster.undelete(APP)
+    assert "default/second" in capsys.readouterr().out

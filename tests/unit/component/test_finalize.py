@@ -316,6 +316,8 @@ async def test_the_end_of_the_hooks_is_stored_before_their_manifests_are_removed
     deletion = Finalization(status=with_hooks(type="Delete", stage="PostHooks"))
     result = await deletion.run_without_loss()
     assert result.operation.stage == "Done"
+    assert result.inventory == ()
+    assert result.requeue_after != DELETED.requeue_after
 
 
 @pytest.mark.parametrize("failures", [{}, {"list Database": UNAVAILABLE}])

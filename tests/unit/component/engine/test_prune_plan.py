@@ -168,6 +168,7 @@ def test_what_a_kept_object_needs_is_recorded_as_kept_before_anything_is_deleted
     plan = prune(CONFIG, live("Network", "net"), live("Server", "server", KEEP, spec={"network": "net"}))
     assert writes(plan) == [(WriteAction.KEEP, None)]
     assert plan.steps[0].item.keptFor == "Server home/server"
+    assert plan.steps[0].live == live("Network", "net")
 
 
 def test_the_data_of_a_server_of_another_component_is_left_to_that_server():

@@ -361,7 +361,7 @@ def test_all_data_of_a_remaining_parent_is_kept():
 
 def test_each_protected_part_outside_the_inventory_is_an_obstacle():
     parts = [database(PROTECTED, name, owner=None) for name in ("first", "second")]
-    assert obstacles(remove(server(), outside=parts)).keys() == {"first", "second"}
+    assert obstacles(remove(server(), outside=parts)) == {"first": Problem.PROTECTED, "second": Problem.PROTECTED}
 
 
 def test_each_protected_object_of_a_child_component_is_an_obstacle():
@@ -410,3 +410,19 @@ def test_none_of_several_unproven_users_in_another_namespace_is_named():
     spec = {"network": {"name": "net", "namespace": "home"}}
     users = [live("Server", name, owner=None, namespace="away", spec=spec) for name in ("first", "second")]
     assert names(remove(NETWORK, outside=users).hidden) == {"first", "second"}
+
+
+@pytest.mark.parametrize("early", ["first", "second"])
+def test_one_early_part_among_several_is_kept_for_its_orphaned_parent(early):
+    records = [record(database(name=early), deleteOrder=-1)]
+    assert early in names(
+        remove(server(ORPHANED), database(name="first"), database(name="second"), records=records).kept
+    )
+
+
+def test_the_token_does_not_apply_if_any_child_component_was_created_again():
+    confirmed = confirming(remove(server(PROTECTED), CHILD, live("Component", "second")).token)
+    assert remove(server(PROTECTED), CHILD, live("Component", "second", uid="later"), policies=confirmed).obstacles
+    assert remove(
+        server(PROTECTED), live("Component", "child", uid="later"), live("Component", "second"), policies=confirmed
+    ).obstacles

@@ -302,6 +302,14 @@ async def test_a_cluster_is_deleted_without_a_listing_of_other_clusters_inside_i
     assert deletion.cloud.max_ages == {}
 
 
+@pytest.mark.parametrize("response", [NOT_FOUND, REFUSED])
+async def test_the_loss_of_the_last_project_is_accepted_after_a_delete(response):
+    deletion = DeletionPass(deleted("VPC"), cloud={VPC_URI: None})
+    deletion.cloud.responses = [response]
+    deletion.cloud.visibility = ProjectVisibility.LAST_PROJECT_GONE
+    assert isinstance(await deletion.run(delete), Done)
+
+
 # Replaced resources
 
 OLD_URI = f"{path('SecurityRule')}/old-id"

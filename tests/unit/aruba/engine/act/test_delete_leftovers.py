@@ -282,7 +282,7 @@ async def test_all_parts_are_deleted_except_those_in_use():
 
 
 async def test_a_link_to_the_deleted_cluster_does_not_hide_a_server_that_uses_a_part():
-    links = [{"uri": f"{path('KaaS')}/kaas-id"}, {"uri": f"{path('CloudServer')}/server-id"}]
+    links = [{"uri": f"{path('KaaS')}/kaas-id"}, {"uri": f"{path('DBaaS')}/server-id"}]
     assert await requests_of(after_cluster({path("Subnet"): [row(tag("kaas"), {"linkedResources": links})]})) == []
 
 
@@ -292,3 +292,9 @@ async def test_a_vpc_is_no_preset_if_a_rule_was_added_beside_the_original_one():
         {path("SecurityGroup"): [row("securitygroup", creationDate=CREATED)], path("SecurityRule"): rules}
     )
     assert cloud.requests == [DELETE_PROJECT]
+
+
+async def test_the_deletion_of_a_preset_begins_with_its_innermost_contents():
+    contents = {path(kind): [row(kind.lower(), creationDate=CREATED)] for kind in ("SecurityGroup", "SecurityRule")}
+    cloud = await refuse_project(contents)
+    assert cloud.requests == [DELETE_PROJECT, f"DELETE {path('SecurityRule')}/securityrule-id"]

@@ -530,3 +530,23 @@ async def test_a_scheduled_copy_inherits_the_protection_of_its_database_and_of_i
 
 async def test_a_scheduled_copy_waits_for_a_source_that_is_deleted_with_it():
     assert await decision(scheduled(deleted("Backup")), deleted("BlockStorage")) is ObjectionEffect.WAIT
+
+
+async def test_a_protection_counts_among_other_annotations_of_a_namespace():
+    assert await decision(deleted("VPC"), namespace("default", {"timeout": "30m"} | PROTECTED)) is BLOCK
+
+
+async def test_the_policy_orphan_of_an_inner_owner_outranks_the_protection_of_an_outer_one():
+    owners = (deleted("VPC", ORPHANED, ago=600), deleted("Project", PROTECTED, ago=600))
+    assert await decision(deleted("Subnet"), *owners) is ObjectionEffect.ORPHAN
+
+
+async def test_the_consent_is_requested_for_the_claimed_object_and_not_for_the_claimant():
+    assessment = await DeletionPass(deleted("KMS"), claimant("KMS", {"resource-id": "kms-id"})).assess()
+    [objection] = assessment.objections
+    assert "allow-delete=kms" in str(objection.advice)
+
+
+async def test_a_copy_whose_source_was_kept_reports_the_reason_that_keeps_it_blocked():
+    assessment = await DeletionPass(deleted("Backup", conditions={"WaitingForSource": "WaitingForSource"})).assess()
+    assert [objection.reason for objection in assessment.objections] == ["WaitingForSource"]

@@ -265,3 +265,19 @@ async def test_a_copy_waits_for_a_database_that_is_deleted_without_its_server():
 
 async def test_a_copy_waits_for_a_protected_source_that_is_deleted_with_it():
     assert await decision(deleted("Backup"), deleted("BlockStorage", PROTECTED)) is WAITS
+
+
+async def test_a_copy_is_kept_while_a_protected_copy_of_another_database_keeps_the_server():
+    sources = (deleted("DBaaS", conditions=IN_USE), obj("DBaaSDatabase"), obj("DBaaSDatabase", name="second"))
+    protected = refer(obj("DBaaSBackup", PROTECTED, name="protected"), "databaseReference", "second")
+    assert await decision(deleted("DBaaSBackup"), *sources, protected) is WAITS
+
+
+async def test_a_group_waits_for_a_vpc_whose_descendant_has_a_remaining_user():
+    others = (
+        deleted("VPC", name="far", conditions=IN_USE),
+        refer(obj("SecurityGroup", name="db"), "vpcReference", "far"),
+    )
+    user = refer(rule("db", "web"), "vpcReference", "far")
+    assert await decision(WEB, rule("web", "web"), user, *others) is Step.DELETE_CHILDREN
+    assert await decision(WEB, rule("web", "web"), user, *others, rule("third", "db")) is WAITS

@@ -372,7 +372,7 @@ async def test_a_failed_listing_does_not_hide_the_contents_of_another_resource()
 
 
 async def test_a_failed_listing_blocks_if_any_descendant_has_data():
-    tree = (deleted("Project"), obj("ElasticIP"), obj("KMS"), obj("VPC"))
+    tree = (deleted("Project"), obj("KeyPair"), obj("Snapshot"), obj("VPC"))
     assert await decision(*tree, cloud={path("Subnet"): CLOUD_DOWN}) is BLOCK
 
 
@@ -397,3 +397,33 @@ async def test_an_adopted_project_looks_for_the_copies_of_each_volume():
 async def test_one_kept_copy_among_several_blocks(annotations, expected):
     tree = (deleted("Project", origin="Adopted"), obj("BlockStorage"), obj("Backup", name="another"))
     assert await decision(*tree, obj("Backup", annotations), cloud={path("Backup"): [BACKUP]}) is expected
+
+
+async def test_an_orphaned_copy_blocks_its_volume_before_the_other_copies_are_deleted():
+    objects = (deleted("BlockStorage"), deleted("Backup", name="another"))
+    cloud = {path("Backup"): [BACKUP]}
+    assert await decision(*objects, deleted("Backup", ORPHANED), cloud=cloud) is BLOCK
+    assert await decision(*objects, deleted("Backup"), cloud=cloud) is Step.WAIT
+
+
+async def test_several_users_in_the_cloud_do_not_block_if_their_objects_are_deleted_too():
+    names = ("first", "second")
+    servers = [refer(deleted("DBaaS", name=name, conditions=CASCADING), "subnetReference", "subnet") for name in names]
+    links = [{"uri": f"{path('DBaaS')}/{name}-id"} for name in names]
+    cloud = {path("Subnet"): [row("subnet", {"linkedResources": links})]}
+    tree = (deleted("VPC"), obj("Subnet", name="empty"), obj("Subnet"))
+    assert await decision(*tree, *servers, cloud=cloud) is Step.DELETE_CHILDREN
+
+
+async def test_a_backup_blocks_a_project_although_its_inventory_lacks_it():
+    assert await decision(deleted("Project"), obj("BlockStorage"), cloud={path("Backup"): [BACKUP]}) is BLOCK
+
+
+async def test_the_snapshots_of_a_volume_are_found_before_its_backups_are_deleted():
+    deletion = DeletionPass(
+        deleted("BlockStorage"),
+        deleted("Backup", name="another"),
+        cloud={path("Snapshot"): [SNAPSHOT], path("Backup"): [BACKUP]},
+    )
+    assessment = await deletion.assess()
+    assert assessment.deletion_facts.remaining_copies == 2

@@ -41,3 +41,8 @@ def test_each_policy_against_a_deletion_is_reported_as_inherited_unless_the_obje
     assert inherited_policies(policies, metadata({})) == PROTECTED | others
     assert inherited_policies(policies, metadata(PROTECTED)) == others
     assert inherited_policies(Policies(deletion="delete"), metadata({})) == {}
+
+
+def test_an_inherited_suspension_is_not_confused_with_the_mode_observe():
+    assert inherited_policies(Policies(suspended=True), metadata({})) == {"suspend": "true"}
+    assert inherited_policies(Policies(observing=True), metadata({})) == {"mode": "observe"}
