@@ -16,7 +16,7 @@ ALL = "all"
 Turn = int | Literal["all"]
 
 SWEEP_PARTS = 4
-E2E_PARTS = 8
+E2E_PARTS = 9
 CAMPAIGN_PARTS = 4
 """A turn runs one of this many parts of each stage. Raise the numbers if the CI exceeds its budget."""
 

@@ -207,7 +207,8 @@ async def test_install_explains_each_failure_and_succeeds_when_it_is_run_again(t
         for signal, operation, other_pids in (("INT", "install", ""), ("KILL", "upgrade", helm_pids)):
             await env.sh(f"""
                 set -m
-                {INSTALL} --set aruba.image.repository=missing > log 2>&1 &
+                # If the tests run in the background, their processes inherit an ignored SIGINT.
+                env --default-signal=INT {INSTALL} --set aruba.image.repository=missing > log 2>&1 &
                 until kubectl -n aruba-system get secrets -l status=pending-{operation} -o name | grep -q .
                 do kill -0 $!; done
                 kill -{signal} $! {other_pids}; wait $! || true

@@ -18,7 +18,8 @@ from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 
-START_TIMEOUT = 60.0
+START_TIMEOUT = 300.0
+"""A first start compiles all modules, which can take more than a minute on a busy machine."""
 STOP_TIMEOUT = 10.0
 _BOOTSTRAP = """
 import sys
