@@ -163,7 +163,7 @@ def _kept_tags(request: pytest.FixtureRequest) -> Iterator[None]:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Starts the longest test first, so that no worker is still busy with it when the others have finished."""
+    """Starts the longest tests first, so that no worker is still busy with them when the others have finished."""
     items.sort(key=lambda item: not item.nodeid.startswith(SLOWEST_FILE))
 
 

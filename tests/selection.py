@@ -24,7 +24,7 @@ OPERATOR_TESTS = {
     "component": "advice/follow/test_component.py component manifests/component unit/component".split(),
 }
 """The paths below tests/ that concern only one operator. All other tests concern both."""
-SLOWEST_FILE = "tests/properties/test_no_dead_ends.py"
+SLOWEST_FILE = "tests/process/local/test_cloud_guides.py"
 
 
 def choose_kinds(test: str, offered: Collection[str], preferred: Sequence[str] = ()) -> list[str]:

@@ -54,7 +54,7 @@ async def test_a_component_continues_when_its_service_account_gets_the_permissio
         await scenarios.permissions_are_granted_and_revoked(user)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.component_scenario(85)
 async def test_a_service_account_that_may_only_write_config_maps_creates_nothing_else() -> None:
     async with two_clusters() as (user, _):

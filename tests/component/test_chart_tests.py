@@ -30,7 +30,7 @@ async def until_the_inventory_has_no_test(user: AppUser) -> None:
     )
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_command_runs_the_tests_each_time_and_changes_nothing_else(user, runs) -> None:
     await user.install_files(CHART_WITH_TESTS, values={"result": "2s"})
     assert runs.take_started() == []  # the Jobs and Pods that have started since the last call

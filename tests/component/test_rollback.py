@@ -47,7 +47,7 @@ async def stored_revisions(user: AppUser) -> list[int]:
     return [entry["revision"] for entry in (await user.status()).get("history", ())]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_upgrade_that_times_out_is_undone_until_the_next_change(user) -> None:
     await deploy_versions(user, count=1)
     await user.set_manifests(*version_manifests("2", takes="never"))
@@ -173,7 +173,7 @@ async def test_a_crd_is_not_rolled_back(user, path) -> None:
     assert (await user.live("CustomResourceDefinition", "widgets.things.example"))["spec"]["names"]["shortNames"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_requested_rollback_needs_no_source_and_lasts_until_it_is_withdrawn(user) -> None:
     await deploy_versions(user, count=3, rollback={"history": 2})
     await asyncio.sleep(1)

@@ -178,7 +178,7 @@ async def claim_sizes(user: AppUser) -> list[str]:
     return [size_of(await user.live(PVC, f"data-db-{name}")) for name in (0, 1, 7, "other")]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_volumes_grow_and_a_rollback_keeps_their_size(user) -> None:
     await deploy_scaled_database(user, **WITH_QUICK_ROLLBACK)
     before = await spec_of(user, "db", "StatefulSet")

@@ -91,7 +91,7 @@ def test_the_test_data_has_every_mutable_field() -> None:
     assert all(len(edit_values(kind, field)) >= 2 for kind, field in EDITABLE_FIELDS)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("kind", sorted({kind for kind, _ in EDITABLE_FIELDS}))
 async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests: pytest.Subtests) -> None:
     for field in (field for field_kind, field in EDITABLE_FIELDS if field_kind == kind):

@@ -94,6 +94,8 @@ class FakeRelease:
         return any(not page["isDraft"] for page in self.github["pages"])
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("only_response_lost", [False, True], ids=["request lost", "response lost"])
 def test_after_a_failure_at_any_call_one_commit_is_published_completely(tmp_path, monkeypatch, only_response_lost):
     expected = {}

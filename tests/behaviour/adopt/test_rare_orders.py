@@ -102,7 +102,7 @@ async def test_a_namespace_that_is_protected_one_second_before_a_deletion_blocks
         assert await system.writes(since) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_child_that_is_protected_one_second_before_the_deletion_of_its_parent_blocks_it() -> None:
     """The cache does not show the protection yet. The operator lists all children again before it deletes anything."""
     delayed_events = DelayedEvents(5, "vpcs", is_on=False)  # events come 5 s late

@@ -31,7 +31,7 @@ def output_of(capsys, monkeypatch):
     return run
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_why_names_a_shared_root_cause_once(output_of):
     async with running_system() as system:
         await system.apply(*(item for item in kinds.prerequisites("CloudServer") if item["kind"] != "VPC"))

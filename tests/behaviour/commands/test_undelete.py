@@ -156,7 +156,7 @@ async def test_if_gitops_recreates_the_object_during_undelete_that_object_gets_t
         await assert_undeleted(system, writes)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_undelete_fails_and_keeps_the_old_object_if_it_cannot_create_the_new_object():
     async with running_with_vpc() as system:
         finalizers = (await system.list("VPC"))[0]["metadata"]["finalizers"]

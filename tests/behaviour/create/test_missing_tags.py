@@ -37,7 +37,7 @@ async def create_rule_in_console(system: System, **properties: object) -> str:
     return (await system.admin("POST", "resources", new | {"properties": RULE_PROPERTIES | properties}))["id"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.every_kind(RULE, "Snapshot", "VPCPeering")
 @pytest.mark.needs_tags_or_region  # leaves out the kinds whose API has no tags
 @pytest.mark.parametrize("loss", ["always", "untilUpdate"])

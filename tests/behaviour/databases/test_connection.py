@@ -118,7 +118,7 @@ async def test_the_secret_is_restored_renamed_and_removed() -> None:
 
 
 @with_database_kinds
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_secret_of_another_type_or_without_the_owner_reference_is_never_touched() -> None:
     async with running_system() as system:
         await create_grant(system)

@@ -125,7 +125,7 @@ async def test_a_database_deleted_in_the_console_is_recreated_only_if_its_own_an
         await system.until(system.all_active, within=600)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("alone", [True, False])  # whether only the database is deleted, or the whole Project
 async def test_a_database_that_is_found_after_a_lost_response_is_deleted_only_with_its_dbaas(alone: bool) -> None:
     async with running_system() as system:

@@ -61,7 +61,7 @@ async def test_copies_show_their_volume_and_are_not_listed_as_its_users() -> Non
         assert post["requestBody"]["properties"] == sent
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_volume_deletion_waits_for_copies_and_needs_consent_if_an_orphaned_backup_remains() -> None:
     async with running_system() as system:
         await create_volume_with_copies(system)

@@ -37,7 +37,7 @@ async def assert_deletion_waits(system: System, kind: str, reason: str = "Tenant
     assert (phase, ready_status, ready_reason) == ("Deleting", "False", reason)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize(("kind", "body_type"), [*((kind, "problem") for kind in kinds.WITH_ID), ("VPC", "bare")])
 async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, body_type: str) -> None:
     """The object is kept for two propagation windows. If the tenant is visible again, the resource is deleted."""

@@ -76,7 +76,7 @@ async def test_an_object_without_an_id_gets_the_resource_of_its_name(kind: str, 
         assert await system.writes(since) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_kinds_named_by_cloud
 async def test_an_object_without_an_id_fails_if_two_resources_have_its_name(kind: str) -> None:
@@ -104,7 +104,7 @@ async def test_an_object_without_a_resource_creates_one(kind: str) -> None:
         assert [row["method"] for row in await system.writes(since)] == ["POST"]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 # `rotation` excludes the VPN tunnel: its PUT also sends the tunnel's key, and so needs a confirmation first.
 @pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_EDITABLE_TAGS if kinds.KINDS[kind].rotation is None])
 async def test_drift_from_the_go_operator_is_reported_and_edits_are_applied(kind: str) -> None:
@@ -169,7 +169,7 @@ async def test_an_object_in_deletion_without_a_resource_is_removed(kind: str) ->
             assert await system.writes(since) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_only_one_of_two_objects_keeps_a_resource_that_they_shared() -> None:
     """The second object never had an ID. The first object keeps the resource, and the second names the first."""
     async with left_by_go("VPC", ACTIVE) as (system, resource, since):

@@ -69,7 +69,7 @@ async def test_a_key_is_adopted_without_a_write() -> None:
         assert await system.writes() == writes
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_key_without_an_object_blocks_the_deletion_of_its_kms_whatever_the_policy() -> None:
     async with running_system() as system:
         await system.set_quirks(deletedListed=True)  # lists keep deleted resources

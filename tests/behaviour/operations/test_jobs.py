@@ -38,7 +38,7 @@ async def server_state_after(system: System, hours: float) -> str:
     return str(row["state"])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_jobs_of_the_guide_stop_a_server_at_night_and_over_the_weekend() -> None:
     [text] = [step.text for step in steps("docs/cloud/schedule.md") if step.file]
     jobs = [cloud_object(JOB, item["metadata"]["name"], item["spec"]) for item in yaml.safe_load_all(text)]

@@ -122,7 +122,7 @@ async def test_a_forged_deletion_timestamp_deletes_nothing(kind: str) -> None:
         await forger.repeat("finalize", with_deletion_timestamp(await forger.live_object()))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 async def test_a_forged_id_in_a_real_deletion_deletes_nothing(kind: str) -> None:
     """The object is really being deleted, but the status in the body has the ID of another resource.

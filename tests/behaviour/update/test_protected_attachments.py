@@ -108,7 +108,7 @@ async def test_a_protected_address_is_not_replaced() -> None:
         assert await system.writes(since) == []
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_nothing_is_detached_while_the_protection_is_unknown() -> None:
     """The operator may not read the Namespace, whose annotation could protect the volume."""
     async with running_system() as system:

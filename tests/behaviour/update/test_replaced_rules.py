@@ -445,7 +445,7 @@ async def test_the_mode_observe_only_reports_the_replacement() -> None:
         assert status["message"].startswith("Would replace the resource to change spec.port")
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_rule_follows_an_elastic_ip_as_its_target_and_blocks_its_deletion() -> None:
     async with running_rule() as (system, old_id):
         await edit(system, target={"value": None, "elasticIPReference": ref("shop")})

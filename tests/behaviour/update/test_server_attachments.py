@@ -184,7 +184,7 @@ async def is_attached(system: System, field: str, server: str, value: Any) -> bo
     return set(await referenced_uris(system, field, value)) <= set(cloud_value(system, SERVER, server, field))
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_an_additional_volume_survives_the_deletion_of_the_server() -> None:
     """A volume that was attached in the console still exists and is free afterwards."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:

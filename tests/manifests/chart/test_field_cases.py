@@ -108,6 +108,8 @@ def test_a_secret_reference_replaces_the_inline_role_id():
     assert only("Secret", found)["stringData"] == {"role-secret": "s"}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.field_case(111)
 def test_the_documentation_of_the_values_is_current():
     files = chart_files(discover())

@@ -294,6 +294,8 @@ def test_the_setting_replicas_is_at_least_one():
     assert settings_of(INSTALLATIONS["stopped"]).replicas == 1  # it has controller.replicas=0
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("key", SETTINGS)
 def test_every_key_of_the_value_settings_reaches_the_operator(key):
     words = SETTINGS[key].get("enum") or [EXAMPLE_VALUES.get(key, "5m")]

@@ -15,6 +15,7 @@ from tests.process.local.reader import GuideReader
 from tests.support.foreign_project import make_foreign_project
 from tests.support.pages import REPO_ROOT, Step, steps
 from tests.support.plausible_quirks import plausible_quirks
+from tests.support.skips import needs_linux
 
 pytestmark = pytest.mark.real_time
 
@@ -32,7 +33,8 @@ TOO_SHORT_NAME = '{"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "
 
 def with_kubectl_and_in_component() -> pytest.MarkDecorator:
     """Runs a test again with a `reader` that puts the objects in a Component."""
-    return pytest.mark.parametrize("reader_type", [GuideReader, ComponentReader], ids=["kubectl", "component"])
+    in_component = pytest.param(ComponentReader, id="component", marks=needs_linux("it uses options of GNU cp"))
+    return pytest.mark.parametrize("reader_type", [pytest.param(GuideReader, id="kubectl"), in_component])
 
 
 def follow_tutorial(reader: GuideReader, *sections: str) -> str:

@@ -57,6 +57,8 @@ async def install_project_crd(user):
     await asyncio.sleep(REFUSED_RETRY_DELAY)  # until the board looks for the kind again
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_board_shows_new_crds_and_objects_and_recovers_from_an_outage_of_the_api():
     async with running_board() as (board, net, user):
         assert board.build_state()["problems"] == [NO_CRDS_MESSAGE]
@@ -76,6 +78,8 @@ async def test_the_board_shows_new_crds_and_objects_and_recovers_from_an_outage_
         assert board.rows() == board.build_state()["problems"] == []
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_what_it_shows(monkeypatch):
     monkeypatch.setattr("hooks.cli.dashboard.informer.PAGE_SIZE", "2")
     monkeypatch.setattr("hooks.cli.dashboard.board.MAX_ROWS", 3)

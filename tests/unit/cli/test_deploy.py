@@ -240,6 +240,8 @@ def test_a_kustomization_is_packed_with_its_bases_and_nothing_else(deploy):
     )
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("files", "folder", "expected"),
     [

@@ -69,6 +69,8 @@ def older_release(tmp_path_factory):
     return extract_release(WITH_HELM_HOOKS_AS_WAVES, folder, "crds", "component-operator/crds", "helm")
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("folder", "levels"),  # the level of each operator's finding; crds/ has only the Aruba operator's CRDs
     [("", ["ok", "ok"]), ("crds", ["ok", "warn"]), ("helm", ["fail", "fail"])],

@@ -286,6 +286,8 @@ async def test_options_that_separate_teams_are_refused_if_they_would_stop_existi
     await plan_restricted_options(cluster, FakeHelm(), **{option: ["any"] if option == "httpSources" else True})
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("megabytes", "chosen", "memory"),
     [
@@ -439,6 +441,8 @@ async def test_the_operator_is_added_to_the_rolebinding_of_an_earlier_installati
     assert live["subjects"] == [earlier, OPERATOR_SUBJECT]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_export_has_one_metacontroller_and_no_secret(capsys):
     assert main([*EXPORT, "--restrict-to", "shop", "--databases-in", "shop"]) == 0
     printed, notes = capsys.readouterr()
@@ -480,6 +484,8 @@ def test_an_export_that_is_refused_prints_nothing(capsys, arguments, cause):
     assert cause in printed.err
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_export_has_only_the_metacontroller_that_the_values_choose(capsys):
     assert main([*EXPORT, "--set", "component.metacontroller.enabled=true"]) == 0
     servers = [item for item in yaml.safe_load_all(capsys.readouterr().out) if item["kind"] == "StatefulSet"]

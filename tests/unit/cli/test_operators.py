@@ -35,6 +35,8 @@ def test_each_operator_offers_what_the_commands_use(operator):
         assert names <= set(dir(import_operator_module(operator, module)))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("operator", OPERATORS)
 def test_the_other_operators_are_not_imported(operator):
     done = subprocess.run(

@@ -34,6 +34,8 @@ def project(tenant="ARU-1", **metadata):
     return {**head, "metadata": {"name": "shop", **metadata}, "spec": {"tenant": tenant}}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_plans_for_the_creation_change_and_deletion_of_a_stack():
     async with running_system() as system:
         items = demo_stack()

@@ -68,5 +68,7 @@ def test_ordinary_values_leave_a_message_readable() -> None:
     assert redact(text, values) == text
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_a_secret_in_a_very_deeply_nested_document_is_hidden() -> None:
     assert redact("is swordfish", "a: " + "[" * 500_000 + "\nb: swordfish") == "is (hidden)"

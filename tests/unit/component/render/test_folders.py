@@ -202,6 +202,8 @@ RENAME = {"target": {"kind": "ConfigMap"}, "patch": "- {op: replace, path: /meta
 DELETE = {"patch": "{apiVersion: v1, kind: Pod, metadata: {name: c}, $patch: delete}"}
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize(
     ("patches", "sizes"),
     [([{"patch": config_map(text="new")}, DELETE], [2, 1, 3]), ([RENAME, {"patch": config_map("z")}], [3, 6])],
