@@ -6,16 +6,15 @@ import asyncio
 import re
 import sys
 from argparse import Namespace
-from collections.abc import Iterator, Mapping
 from contextlib import aclosing
 from difflib import get_close_matches
-from pathlib import Path
 from secrets import token_bytes
 
 import yaml
 
 from hooks.cli.shared.formatting import print_line
 from hooks.cli.shared.operators import check_installed
+from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_objects
@@ -27,7 +26,6 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.resources import COMPONENT
 from hooks.component.planning.offline import ClusterFacts, Preview, load_offline, read_manifests
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import not_ignored
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
@@ -76,38 +74,6 @@ async def _preview(manifests: list[Manifest], files: SourceFolder | None, args: 
     facts = ClusterFacts(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
     async with aclosing(WorkerPool([WorkerProcess()])) as pool:
         return await (await load_offline(manifests, files, facts)).preview(Renderer(pool))
-
-
-class SourceFolder(Mapping[str, bytes]):
-    """The plain files below a folder, without `.git`. Reads a file only when it is needed, and follows no link."""
-
-    def __init__(self, root: Path) -> None:
-        self.skipped: list[str] = []
-        self._paths = dict(self._walk(root, ""))
-
-    def _walk(self, folder: Path, prefix: str) -> Iterator[tuple[str, Path]]:
-        for path in sorted(folder.iterdir()):
-            if path.name == ".git":
-                continue
-            if path.is_symlink() or not (path.is_dir() or path.is_file()):
-                self.skipped.append(prefix + path.name)
-            elif path.is_dir():
-                yield from self._walk(path, f"{prefix}{path.name}/")
-            else:
-                yield prefix + path.name, path
-
-    def leave_out(self, ignore_file: str) -> None:
-        """Forgets the files that an ignore file at the top lists. Raises BadInput."""
-        self._paths = {name: self._paths[name] for name in not_ignored(self, ignore_file)}
-
-    def __getitem__(self, name: str) -> bytes:
-        return self._paths[name].read_bytes()
-
-    def __iter__(self) -> Iterator[str]:
-        return iter(self._paths)
-
-    def __len__(self) -> int:
-        return len(self._paths)
 
 
 class _Dumper(yaml.SafeDumper):

@@ -1,6 +1,6 @@
 """`check`: finds the mistakes in a repository without a cluster, an account or a network.
 
-`rendering` reads the objects and renders the Components, `schemas` validates each object, and `relations` runs the plan
+`rendering` renders the Components of a checkout, `schemas` validates each object, and `relations` runs the plan
 of the cloud and the other checks between objects. `locations` then finds the line of each finding.
 """
 
@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import asyncio
 import os
-import re
 from argparse import Namespace
 from collections.abc import Iterator, Sequence
 from contextlib import aclosing
@@ -16,30 +15,27 @@ from pathlib import Path
 from secrets import token_bytes
 
 from hooks.cli.check import relations
-from hooks.cli.check.discovery import is_component
 from hooks.cli.check.encrypted import PLACEHOLDER
-from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, Severity
 from hooks.cli.check.locations import Locator, Place
 from hooks.cli.check.output import FORMATS, CheckReport, LocatedFinding
-from hooks.cli.check.rendering import RepositoryReader, with_namespace
+from hooks.cli.check.rendering import RepositoryReader
 from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.plan.rendered import is_cloud_object
-from hooks.cli.render import SourceFolder
+from hooks.cli.shared.checkout.discovery import is_component
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity
+from hooks.cli.shared.checkout.folder import open_checkout
+from hooks.cli.shared.checkout.roots import with_namespace
 from hooks.cli.shared.formatting import print_stderr, report_failure
-from hooks.cli.shared.inputs import SUFFIXES, read_named_files
+from hooks.cli.shared.inputs import read_named_files
 from hooks.cli.shared.operators import check_installed
 from hooks.common.clock import SystemClock
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
-from hooks.common.parsing.text import normalize_text
 from hooks.component.model.kinds import CRD
 from hooks.component.planning.offline import ClusterFacts
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
-from hooks.component.sources.flux import SOURCE_IGNORE
-
-_PATH_FIELD = re.compile(r"""\bpath["']?\s*:\s*["']?[./]*([\w-][\w./-]*)""")
 
 
 def run(args: Namespace) -> int:
@@ -67,20 +63,19 @@ async def _check_all(args: Namespace) -> CheckReport:
 
 
 async def _check_folder(path: Path, given: Sequence[CheckedObject], pool: WorkerPool, args: Namespace) -> CheckReport:
-    top, folder = _split_path(path, args.files)
-    files, schemas = SourceFolder(top), SchemaCheck()
-    files.leave_out(SOURCE_IGNORE)
+    checkout = open_checkout(path, args.files)
+    schemas = SchemaCheck()
     served = [*args.api_versions, *schemas.own_kinds]
     facts = ClusterFacts(args.kube_version, served, 1, token_bytes(32), SystemClock().now())
-    reader = RepositoryReader(files, given, args.namespace, facts, pool)
-    await reader.read(folder, schemas)
-    findings = [*reader.findings, *await _check_objects(reader.objects, given, schemas, folder, args)]
+    reader = RepositoryReader(checkout, given, args.namespace, facts, pool)
+    await reader.read(schemas)
+    findings = [*reader.findings, *await _check_objects(reader.objects, given, schemas, checkout.folder, args)]
     findings = [item._replace(severity=Severity.UNCHECKED) if PLACEHOLDER in item.text else item for item in findings]
     components = sum(is_component(obj.raw) for obj in reader.objects)
     has_errors = any(finding.severity is Severity.ERROR for finding in findings)
     if not (components or has_errors or any(is_cloud_object(obj.raw) for obj in reader.objects)):
         raise InvalidFileError(f"{path} has no Component and no cloud object: pass the folder with their manifests")
-    return CheckReport(list(_locate(findings, Locator(files), top)), len(reader.objects), components)
+    return CheckReport(list(_locate(findings, Locator(checkout.files), checkout.top)), len(reader.objects), components)
 
 
 async def _check_objects(
@@ -102,28 +97,6 @@ async def _check_objects(
         *(() if args.allow_unlisted else relations.check_catalog(objects)),
         *await relations.check_cloud(valid, given, invalid, folder),
     ]
-
-
-def _split_path(path: Path, given_top: Path | None) -> tuple[Path, str]:
-    """Returns the top folder of the repository, and the path of a folder in it."""
-    if not path.is_dir():
-        raise InvalidFileError(f"{path} is not a folder: pass the folder with the manifests")
-    top = (given_top or _find_top(path)).resolve()
-    if not path.resolve().is_relative_to(top):
-        raise InvalidFileError(f"{path} is not inside {given_top}: correct --files")
-    return top, "/".join(path.resolve().relative_to(top).parts)
-
-
-def _find_top(folder: Path) -> Path:
-    """Returns the nearest folder that has a path of the manifests. It looks no further up than the Git checkout."""
-    folder, files = folder.resolve(), SourceFolder(folder)
-    texts = (normalize_text(files[name]) for name in files if name.endswith(SUFFIXES))
-    paths = {path for text in texts if "sourceRef" in text for path in _PATH_FIELD.findall(text)}
-    upwards = [folder, *folder.parents]
-    checkout = next((candidate for candidate in upwards if (candidate / ".git").exists()), None)
-    limit = checkout or (Path.cwd() if folder.is_relative_to(Path.cwd()) else folder)
-    candidates = upwards[: upwards.index(limit) + 1]
-    return next((top for top in candidates if any((top / path).is_dir() for path in paths)), limit)
 
 
 def _locate(findings: Sequence[CheckFinding], locator: Locator, top: Path) -> Iterator[LocatedFinding]:

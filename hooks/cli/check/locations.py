@@ -12,8 +12,8 @@ from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import Any, NamedTuple
 
-from hooks.cli.check.discovery import is_component, path_of_component
-from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin
+from hooks.cli.shared.checkout.discovery import is_component, path_of_component
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin
 from hooks.cli.shared.inputs import KUSTOMIZATIONS
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text

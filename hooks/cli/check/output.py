@@ -7,8 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from hooks.cli.check.findings import CheckedObject, CheckFinding, Severity
 from hooks.cli.check.locations import Place
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, Severity
 from hooks.common.text import one_line
 
 MAX_MESSAGE_LENGTH = 2000

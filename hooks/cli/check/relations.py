@@ -14,11 +14,12 @@ from hooks.aruba.model.wire import Listing
 from hooks.aruba.planning import FinalStatus
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
-from hooks.cli.check.discovery import is_component
-from hooks.cli.check.findings import CheckedObject, CheckFinding, FileOrigin, error, report_absent, unchecked
+from hooks.cli.check.absent import report_absent
 from hooks.cli.plan.cloud import CloudPlan, simulate_manifests
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.rendered import RenderedObjects, is_cloud_object
+from hooks.cli.shared.checkout.discovery import is_component
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, error, unchecked
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response

@@ -13,10 +13,10 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALL_ANNOTATIONS
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE
-from hooks.cli.check.discovery import is_component
-from hooks.cli.check.findings import CheckedObject, CheckFinding, error, unchecked
 from hooks.cli.plan.manifests import schema_of_kind, suggest
 from hooks.cli.plan.rendered import is_cloud_object
+from hooks.cli.shared.checkout.discovery import is_component
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, error, unchecked
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component import manifests as component
 from hooks.component.model import names

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
-from hooks.cli.render import SourceFolder
+from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError

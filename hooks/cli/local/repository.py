@@ -7,8 +7,8 @@ from pathlib import Path
 
 from hooks.cli.deploy.folder import MAX_READ_BYTES
 from hooks.cli.local.stack import LocalCluster, serve_app, start_task
-from hooks.cli.render import SourceFolder
 from hooks.cli.shared.cluster_guard import CRDS_PATH
+from hooks.cli.shared.source_folder import SourceFolder
 from hooks.component.render.fault import BadInput
 from hooks.fakes.source_controller import SourceController, git_repository_crd
 

@@ -17,11 +17,11 @@ from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport, prefixed, remedies_of
 from hooks.cli.plan.renames import rename_warning
 from hooks.cli.plan.rendered import RenderedObjects
-from hooks.cli.render import SourceFolder
 from hooks.cli.shared.cluster import ApiClient, open_client
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.shared.progress import ProgressLine
+from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
 from hooks.common.http import clients

@@ -1,12 +1,10 @@
-"""What `check` works on, and what it reports."""
+"""The objects of a checkout with their origins, and the mistakes that are found in them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from enum import StrEnum
 from typing import NamedTuple
 
-from hooks.cli.plan.manifests import suggest
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.status import Key
 
@@ -52,11 +50,4 @@ def unchecked(text: str, subject: CheckedObject | FileOrigin, field: str = "") -
     return CheckFinding(Severity.UNCHECKED, text, subject, field)
 
 
-def report_absent(key: Key, known: Iterable[Key], user: CheckedObject, consequence: str = "") -> CheckFinding:
-    """Reports a source or a Secret that the files lack. It may exist elsewhere, unless it looks like a typing error."""
-    one_character = 1 - 1 / max(len(key.name), 4)
-    hint = suggest(key.name, (other.name for other in known if other[:3] == key[:3]), one_character)
-    text = f"{key} is not in the files{consequence}"
-    if hint:
-        return error(f"{text}{hint} If it exists elsewhere, pass it with -f", user, key.name)
-    return unchecked(f"{text}: pass it, or a stand-in, with -f", user, key.name)
+Loaded = tuple[list[CheckedObject], list[CheckFinding]]

@@ -1,0 +1,17 @@
+"""Reports an object that another object needs, and that the files lack."""
+
+from collections.abc import Iterable
+
+from hooks.cli.plan.manifests import suggest
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, error, unchecked
+from hooks.component.model.status import Key
+
+
+def report_absent(key: Key, known: Iterable[Key], user: CheckedObject, consequence: str = "") -> CheckFinding:
+    """Reports a source or a Secret that the files lack. It may exist elsewhere, unless it looks like a typing error."""
+    one_character = 1 - 1 / max(len(key.name), 4)
+    hint = suggest(key.name, (other.name for other in known if other[:3] == key[:3]), one_character)
+    text = f"{key} is not in the files{consequence}"
+    if hint:
+        return error(f"{text}{hint} If it exists elsewhere, pass it with -f", user, key.name)
+    return unchecked(f"{text}: pass it, or a stand-in, with -f", user, key.name)
