@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from hooks.aruba.model.annotations import owner_tag
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from tests.docs.situation import Setup, Situation, Subject
 from tests.docs.situations_creating import create_foreign_vpc
 from tests.support import kinds
@@ -353,6 +354,16 @@ async def protected_address(system: System) -> str:
     return "CloudServer"
 
 
+async def back_in_source(system: System) -> str:
+    """A Component has pruned a volume that has a backup in the cloud, and has its manifest again."""
+    await kinds.create_subject(system, "Backup")
+    await system.annotate("Backup", "shop", delete_policy="orphan")
+    await system.delete_and_wait("Backup", "shop")
+    await system.delete("BlockStorage", "shop")
+    await system.patch("BlockStorage", "shop", {"metadata": {"annotations": {BACK_IN_SOURCE: "true"}}})
+    return "BlockStorage"
+
+
 SUBNET = "Subnet default/shop"
 BLOCKED_DELETIONS = [
     Situation("The deletion has just been requested", "DeletionDelayed", deleted_with()),
@@ -364,6 +375,9 @@ BLOCKED_DELETIONS = [
     Situation("A dependent is protected", "DeletionBlocked", child_annotated(**PROTECTED), SUBNET),
     Situation("A dependent has the policy orphan", "DeletionBlocked", child_annotated(delete_policy="orphan"), SUBNET),
     Situation("A dependent was adopted", "DeletionBlocked", child_was_adopted, SUBNET),
+    Situation(
+        "A Component has the pruned object again", "DeletionPaused", back_in_source, options={"kinds": ["Backup"]}
+    ),
     Situation("A server outside the deletion uses it", "InUse", used_by_server, must_name="CloudServer default/shop"),
     Situation("The spec drops a protected address", "DetachBlocked", protected_address, "ElasticIP default/shop"),
 ]

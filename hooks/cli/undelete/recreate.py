@@ -25,6 +25,7 @@ from hooks.cli.undelete.pause_deletion import HOLD_ANNOTATIONS, annotations_befo
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON, path_of
 
@@ -124,6 +125,7 @@ async def _create(objects: ObjectClient, old: ObjectView, **query: str) -> Objec
     metadata = {name: data[name] for name in ("name", "namespace", "labels", "finalizers") if name in data}
     metadata["annotations"] = {**old.annotations, names.SUSPEND: "true"}
     metadata["annotations"].pop(names.ALLOW_DELETE, None)  # the consent was for the deletion that is cancelled
+    metadata["annotations"].pop(BACK_IN_SOURCE, None)  # it would pause the next deletion
     content = {"apiVersion": API_VERSION, "kind": old.key.kind, "metadata": metadata, "spec": old.raw.get("spec")}
     path, query = objects.path(old.key._replace(name="")), {"fieldManager": FIELD_MANAGER, **query}
     response = await objects.cluster.send("POST", path, query=query, content=content, media=JSON)

@@ -1,6 +1,7 @@
 """Examines an object of the Aruba operator: what it waits for, or what the cloud has refused."""
 
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
+from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.read.remembered import objects_in_old_message
 from hooks.aruba.model.annotations import DELETE_POLICY, UNDELETE
 from hooks.aruba.model.catalog import Catalog
@@ -116,6 +117,8 @@ def _next_steps(obj: ObjectView, deleter: ObjectView) -> Message:
         return Message("", obj.advise_resume())
     if obj.is_outdated:
         return not_processed(obj)
+    if obj.reason == PAUSED and not deleter.key.is_component:
+        return Message()  # the operator's message has the command, and the manifest is back already
     if obj.deleting and not obj.deletion_sent:
         return _cancel_deletion(obj, deleter)
     if dig(obj.raw, "status", "nextAttemptTime") and obj.reason not in IN_PROGRESS_REASONS:

@@ -505,6 +505,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     deleting_case(
         DELETE, "database", database_of_protected_server, "DBaaSDatabase", "DBaaSGrant", kinds=DATABASE_KINDS
     ),
+    deleting_case(DELETE, "back in source", adopting.back_in_source, "BlockStorage", kinds=BACKUP_KINDS),
     deleting_case(remedies.DELETE_PROTECTED, "child", adopting.child_annotated(**PROTECTED), *NETWORK_KINDS),
     deleting_case(remedies.DELETE_PROTECTED, "object", adopting.deleted_with(**PROTECTED), "VPC"),
     deleting_case(remedies.DELETE_PROTECTED, "Namespace", protected_by_namespace, "BlockStorage"),
@@ -530,6 +531,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(
         remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUP_KINDS
     ),
+    CloudCase(remedies.UNDELETE, "back in source", adopting.back_in_source, is_ready, kinds=BACKUP_KINDS),
     CloudCase(remedies.DELETE_OBJECT, "moved", adopting.renamed_from("shop", "shop"), is_gone),
     # no_consent: the volume does not allow a VolumeRestore of this name.
     CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORE_KINDS),

@@ -7,6 +7,7 @@ that claim the same resource. `act.delete` deletes a resource or a child only if
 from collections.abc import Iterator
 
 from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect, ask_consent, wait_for
+from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
@@ -37,7 +38,8 @@ _LASTING_CLAIMS = (ClaimBasis.UNRESOLVED_MOVE, ClaimBasis.REVERTED_MOVE, ClaimBa
 
 def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
     """Returns nothing if the deletion may continue."""
-    return tuple(dict.fromkeys(objection for guard in GUARDS for objection in guard(ctx, facts)))
+    guards = (*GUARDS, check_back_in_source)
+    return tuple(dict.fromkeys(objection for guard in guards for objection in guard(ctx, facts)))
 
 
 def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:

@@ -19,6 +19,8 @@ class ObjectionEffect(IntEnum):
 
     ORPHAN = auto()
     """The object is released, and its resource is kept."""
+    PAUSE = auto()
+    """The deletion is no longer wanted, so its other obstacles are not reported."""
     BLOCK = auto()
     """The deletion waits until a person acts, or until the cause ends."""
     DELAY = auto()

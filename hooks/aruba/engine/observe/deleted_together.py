@@ -57,6 +57,30 @@ def is_in_cascade(ctx: Context) -> bool:
     return any(owner.verified and _has_passed_guards(owner.object) and _checks_cloud(owner) for owner in ctx.ancestors)
 
 
+def _deleting_chain(ctx: Context) -> list[OtherObject]:
+    """Returns the owners that are being deleted, outermost first, followed by the object itself."""
+    owners = [owner.object for owner in ctx.ancestors if owner.verified and owner.object.deleting]
+    return [*owners, ctx.as_object]
+
+
+def outermost_deleting(ctx: Context) -> OtherObject:
+    """Returns the object that `undelete` must be given, because an owner would delete this object again."""
+    return _deleting_chain(ctx)[0]
+
+
+def pausing_object(ctx: Context) -> OtherObject | None:
+    """Returns the outermost of this object and its owners that a Component has in its source again.
+
+    `allow-delete` on that object, or on one between it and this object, ends the pause.
+    """
+    chain = _deleting_chain(ctx)
+    for position, other in enumerate(chain):
+        if other.is_back_in_source:
+            is_allowed = any(inner.allows_deletion for inner in chain[position:])
+            return None if is_allowed else other
+    return None
+
+
 def _checks_cloud(owner: Ancestor) -> bool:
     """Whether the owner's guards include the cloud. They do not if it keeps its resource, or has `allow-delete`."""
     origin = Origin.ADOPTED if owner.object.status.get("origin") == ADOPTED else Origin.CREATED

@@ -13,6 +13,7 @@ from datetime import datetime
 from hooks.aruba.engine.observe.claimants import CandidateCache
 from hooks.aruba.engine.observe.deleted_together import (
     awaited_owner,
+    pausing_object,
 )
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState, deletion_requested_at
 from hooks.aruba.engine.observe.deletion_tree import ObjectLister, read_tree
@@ -73,7 +74,8 @@ async def _read_dependents(
         return DeletionState(dependents)
     if orphans:  # the way out of every deadlock: users do not stop it
         dependents = Dependents(children=dependents.children)
-    cascades = bool(dependents.children) and not has_cascade_started(ctx.previous.raw) and not orphans
+    is_under_way = has_cascade_started(ctx.previous.raw) and pausing_object(ctx) is None
+    cascades = bool(dependents.children) and not is_under_way and not orphans
     found = await read_tree(ctx, observation, facts._replace(deletes_children=cascades), dependents, lister)
     if isinstance(found, KubeFailure):
         return DeletionState(Dependents(failure=found))

@@ -257,6 +257,12 @@ def _build_descendant(
         has_resource=bool(previous.resource_id or attempt.at) and not (previous.deletion_sent or other.handed_over),
         keeps_resource=is_kept(other, policies),
         managed_elsewhere=bool(manager),
-        stuck=other.reason in ("Ambiguous", "TenantNotAllowed") or (other.deleting and other.reason == "CloudFailed"),
+        stuck=_is_stuck(other),
         outside_users=users,
     )
+
+
+def _is_stuck(other: OtherObject) -> bool:
+    is_paused = other.is_back_in_source and not other.allows_deletion
+    has_failed = other.deleting and other.reason == "CloudFailed"
+    return is_paused or has_failed or other.reason in ("Ambiguous", "TenantNotAllowed")

@@ -123,9 +123,11 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
 
     Each change of a dependent starts another pass. After the timeout, the call is no longer trusted.
     """
+    if ctx.goal is not Goal.DELETE:
+        return None
     may_be_blocked = ctx.policy_failure or ctx.policies.protected or ctx.tenant_violations
-    needs_read = may_be_blocked or ctx.overdue or ctx.reconcile_requested
-    if ctx.goal is not Goal.DELETE or ctx.previous.deletion_sent or needs_read:
+    needs_read = may_be_blocked or ctx.overdue or ctx.reconcile_requested or ctx.as_object.is_back_in_source
+    if ctx.previous.deletion_sent or needs_read:
         return None
     cached = _cached_dependents(ctx, related)
     under_way = cached.children and has_cascade_started(ctx.previous.raw) and not cached.need_writes()

@@ -8,14 +8,14 @@ from hooks.aruba.model.naming import unused_name
 from hooks.common.advice import Advice, Message, ObjectName, Subject
 
 
-def advise_deletion(ctx: Context, target: OtherObject) -> Advice:
+def advise_deletion(ctx: Context, target: OtherObject, result: str = "") -> Advice:
     """Returns how to allow a deletion, with all that it destroys besides the resource."""
     kind = target.kind
     consequence = ", together with the objects below it" if ctx.catalog.children(kind) else ""
     has_backups = any(holder.risk and not holder.increments for holder in kind.held_by)
     if has_backups or any(user.source for user in ctx.catalog.users(kind)):
         consequence += ", at the risk of losing its backups"
-    return remedies.DELETE_ON_PURPOSE.advise(target.subject, consequence=consequence)
+    return remedies.DELETE_ON_PURPOSE.advise(target.subject, consequence=consequence + result)
 
 
 def advise_take_over(new: Subject, old: ObjectName) -> Advice:

@@ -17,6 +17,7 @@ from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, raw_at
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import parse_time
 
 
@@ -235,6 +236,11 @@ class OtherObject:
     def allows_deletion(self) -> bool:
         """Whether its annotation allow-delete names it, so that its data may be destroyed on purpose."""
         return self.annotation(ALLOW_DELETE).strip() == self.name
+
+    @property
+    def is_back_in_source(self) -> bool:
+        """Whether it is being deleted, although the Component that pruned it has its manifest again."""
+        return self.deleting and self.annotation(BACK_IN_SOURCE) == "true"
 
     def refers_to(self, field: str, namespace: str | None, name: str | None) -> bool:
         """Whether this field of its spec refers to the object of that name."""

@@ -7,13 +7,13 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
 from hooks.aruba.model.phases import GROUP
 from hooks.common.kube_types.objects import Raw, dict_at
-from hooks.common.kube_types.tool_keys import TOOL_KEYS
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE, TOOL_KEYS
 from hooks.common.webhook_api.controller import finalizer_name
 
 MAX_ANNOTATION_LENGTH = 512
 """Maximum characters of an annotation. A longer value is invalid anyway, or only its presence matters."""
 MAX_NAME_LENGTH = 253
-_ANNOTATIONS = TOOL_KEYS.union(ALL_ANNOTATIONS)
+_ANNOTATIONS = TOOL_KEYS | {*ALL_ANNOTATIONS, BACK_IN_SOURCE}
 _LABELS = TOOL_KEYS | {SCHEDULE_LABEL}
 META_FIELDS = ("name", "namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp")
 

@@ -5,6 +5,7 @@ from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.deletion_guards import DELAYED
 from hooks.aruba.engine.decide.objections import ObjectionEffect
+from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deleted_together import awaited_owner
 from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at
@@ -165,7 +166,7 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
     if assessment.situation.resource is ResourceState.FAILED and assessment.previous.delete_accepted:
         return _report_cloud_failure(assessment)
-    objections = (BLOCKED, DELAYED, WAITING_FOR_OWNER, WAITING_FOR_SOURCE)
+    objections = (BLOCKED, DELAYED, PAUSED, WAITING_FOR_OWNER, WAITING_FOR_SOURCE)
     objection_ended = assessment.previous.condition("Ready").get("reason") in objections
     if assessment.previous.delete_accepted or (_has_started(assessment) and not objection_ended):
         return report_unchanged(assessment)
@@ -235,6 +236,9 @@ def _report_objections(assessment: Assessment) -> PassReport:
     first, causes = assessment.objections[0], Message.join(objection.message for objection in assessment.objections)
     if first.effect is ObjectionEffect.ORPHAN:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, f"{ORPHANED_PREFIX}{first.text}", "Deleting", after=0.05)
+    if first.effect is ObjectionEffect.PAUSE:
+        report = _report(assessment, Reason.SHALL_SYNCHRONIZE, "", first.reason, after=status_retry_delay(assessment))
+        return report.with_message(causes)._replace(stalled=True)
     if first.effect is ObjectionEffect.DELAY:
         until = max(objection.until or assessment.now for objection in assessment.objections)
         text = f"The deletion is delayed until {format_time(until)}, because {causes.cause}. No action is needed"

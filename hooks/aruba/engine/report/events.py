@@ -156,6 +156,7 @@ WARNING_REASONS = frozenset(
         "ChangeRefused",
         "DeleteRefused",
         "DeletionBlocked",
+        "DeletionPaused",
         "DetachBlocked",
         "ResizeBlocked",
         "CredentialsUnavailable",
