@@ -221,33 +221,6 @@ async def test_kubectl_replace_of_the_old_object_does_not_give_it_the_resource_b
         assert len(await system.resources("BlockStorage")) == 1
 
 
-async def test_a_reverted_rename_keeps_the_data():
-    async with running_with_volume() as system:
-        since = await last_call_number(system)
-        await system.apply(renamed(VOLUME, "files", moved_from="shop"))
-        await system.delete("BlockStorage", "shop")
-        await until_all_ready(system)
-        await system.apply(VOLUME)
-        await system.delete("BlockStorage", "files")
-        assert "moved-from=files" in await until_reason_message(system, "BlockStorage", "DeletionBlocked", name="files")
-        await system.annotate("BlockStorage", "shop", moved_from="files")
-        await until_all_ready(system)
-        assert await system.writes(since) == []
-
-
-async def test_a_reverted_rename_also_keeps_a_resource_without_data():
-    async with running_system(kinds=["VPC"]) as system:
-        project, vpc, *_ = network()
-        await apply_and_wait(system, project, vpc)
-        await system.apply(renamed(vpc, "front", moved_from="shop"))
-        await system.delete("VPC", "shop")
-        await until_all_ready(system)
-        await system.apply(vpc)
-        await system.delete("VPC", "front")
-        assert "moved-from=front" in await until_reason_message(system, "VPC", "DeletionBlocked", name="front")
-        assert await system.calls(method="DELETE") == []
-
-
 @pytest.mark.parametrize("annotations", [ORPHAN, PROTECTED], ids=["orphan", "protected"])
 async def test_deleting_an_orphaning_or_protected_object_before_its_rename_keeps_its_children(annotations):
     async with running_system() as system:
@@ -357,22 +330,6 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
         assert "does not allow the move" in message
 
 
-async def test_a_rename_that_is_reverted_before_the_old_object_is_deleted_keeps_the_data():
-    async with running_with_volume() as system:
-        since = await last_call_number(system)
-        await system.apply(renamed(VOLUME, "files", moved_from="shop"))
-        await until_reason_message(system, "BlockStorage", "Available", name="files")
-        await system.delete("BlockStorage", "files")
-        assert "still exists" in await until_reason_message(system, "BlockStorage", "DeletionBlocked", name="files")
-        await system.annotate("BlockStorage", "files", **ORPHAN)
-        await system.until_gone("BlockStorage", "files", within=600)
-        await asyncio.sleep(60)
-        assert "arubacloud.com/handed-over-" in await until_reason_message(system, "BlockStorage", "Moved")
-        await system.annotate("BlockStorage", "shop", handed_over=None)  # as the message advises
-        await until_all_ready(system)
-        assert await system.writes(since) == []
-
-
 async def test_moved_from_in_another_namespace_does_not_redirect_a_reference():
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, renamed(VOLUME, "unrelated", namespace="team"))
@@ -431,15 +388,3 @@ async def test_a_protected_child_that_still_uses_the_old_name_blocks_the_deletio
         await system.delete("Project", "store")
         await system.until_reason("Project", "store", "DeletionBlocked")
         assert "BlockStorage default/shop" in (await system.status("Project", "store"))["message"]
-
-
-async def test_a_rename_is_undone_as_advised_while_the_old_object_exists():
-    async with running_with_volume() as system:
-        await system.apply(renamed(VOLUME, "disk", moved_from="shop"))
-        await system.until_reason("BlockStorage", "shop", "Moved")
-        await system.annotate("BlockStorage", "shop", moved_from="disk")
-        await kinds.until_message(system, "BlockStorage", "To take it back, this object must be created again")
-        await system.delete_and_wait("BlockStorage", "shop")
-        await system.apply(renamed(VOLUME, "shop", moved_from="disk"))
-        await system.until_reason("BlockStorage", "shop", "Available")
-        assert len(await system.resources("BlockStorage")) == 1

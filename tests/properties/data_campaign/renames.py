@@ -11,6 +11,7 @@ from tests.properties.data_campaign.repository import (
     DATA_KINDS,
     DATABASE_LOGIN_KINDS,
     NAMED_IN_SPEC,
+    PREFIX,
     Change,
     Entry,
     identity,
@@ -46,7 +47,7 @@ async def move_and_back(harness: DataHarness) -> None:
 
 
 async def _revert_rename(harness: DataHarness, entry: Entry, name: str) -> None:
-    """Restores the old name without `moved-from`, as `git revert` does, and then adds the annotation as advised."""
+    """Restores the old name without `moved-from`, as `git revert` does, and later adds the annotation to Git."""
     await prune_old_objects(harness)
     before, since, renamed = harness.git.manifests(), harness.observer.call_count(), entry.name
     entry.name, entry.former_name = name, None
@@ -117,7 +118,8 @@ async def forget_annotation(harness: DataHarness) -> None:
     async with harness.cluster.with_faults(seconds=12.0):
         await _commit(harness, git.changes_since(before))
     await harness.wait_and_check()
-    if not by_id and _is_replaceable(harness, subject) and harness.sometimes(0.4):
+    is_given_back = old[subject]["metadata"].get("annotations", {}).get(f"{PREFIX}moved-from") == subject.name
+    if not by_id and _is_replaceable(harness, subject) and harness.sometimes(0.4) and not is_given_back:
         harness.observer.check_no_writes(since)
         harness.observer.allow_deletion(subject)
         harness.observer.expect_creation(subject)

@@ -15,7 +15,7 @@ from hooks.aruba.engine.act.delete import (
 )
 from hooks.aruba.engine.act.delete_leftovers import delete_leftovers
 from hooks.aruba.engine.act.delete_replaced import delete_replaced
-from hooks.aruba.engine.act.hand_over import hand_over
+from hooks.aruba.engine.act.hand_over import hand_back, hand_over
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.act.resize import end_resize, resize
 from hooks.aruba.engine.act.stale_calls import check_before_reply, check_before_write
@@ -93,6 +93,7 @@ _KUBERNETES_WRITES = MappingProxyType(
         Step.DELETE_CHILDREN: delete_children,
         Step.ORPHAN: set_orphan_policy,
         Step.HAND_OVER: hand_over,
+        Step.HAND_BACK: hand_back,
         Step.RELEASE: release,
     }
 )

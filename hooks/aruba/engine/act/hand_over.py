@@ -29,6 +29,7 @@ from hooks.aruba.model.annotations import (
     CREATED_ID,
     HANDED_OVER,
     ITEMS_REQUESTED,
+    MOVED_FROM,
     OVERWRITTEN_BY,
     OWNER_LABEL,
     OWNER_TAG,
@@ -41,6 +42,7 @@ from hooks.aruba.model.annotations import (
     USED_BY,
     ResourceLocation,
     create_attempt,
+    mark_intent,
     recorded_value,
     resource_name,
     restore_mark,
@@ -48,6 +50,7 @@ from hooks.aruba.model.annotations import (
     user_label,
 )
 from hooks.aruba.model.live import Live
+from hooks.aruba.model.moves import MOVE_LABEL, MOVED
 from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import mark_all_replaced
@@ -69,6 +72,14 @@ async def mark_predecessor(
     return await patch_other(old, {HANDED_OVER: f"{meta.path} {old.uid}", USED_BY: None}, {}, kube, deadline)
 
 
+async def hand_back(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
+    """Starts a rename in the opposite direction. Without the label, the annotation counts as new (`returns_from`)."""
+    other = assessment.returning_object
+    assert other is not None, "`assess` chooses this step only for a reverted rename"
+    annotations = {MOVED_FROM: assessment.parent.metadata.name}
+    return await patch_other(other, annotations, {MOVE_LABEL: None}, ports.kube, deadline) or Done()
+
+
 def inherited_tag(old: OtherObject) -> str:
     """Returns the tag under which the resource counts as created; empty if the old object had adopted it."""
     return "" if old.status.get("origin") == ADOPTED else tag_of(old.meta)
@@ -80,6 +91,9 @@ def inherited_annotations(assessment: Assessment, old: OtherObject, live: Live) 
     records: dict[str, str | None] = {
         name: f"{value} {meta.uid}" for name in _INHERITED_ANNOTATIONS if (value := old.recorded_value(name))
     }
+    if assessment.move.takes_back:  # its records from before the rename are outdated, as is that of its create
+        outdated: dict[str, str | None] = dict.fromkeys((HANDED_OVER, *_INHERITED_ANNOTATIONS))
+        records = outdated | mark_intent(meta, assessment.tenant) | records
     if overwriters := old.annotation(OVERWRITTEN_BY):
         records[OVERWRITTEN_BY] = overwriters
     name_is_known = collection.by_name or collection.cloud_names or RESOURCE_NAME in meta.annotations
@@ -132,7 +146,7 @@ def _is_successor_ready(assessment: Assessment, successor: OtherObject) -> bool:
     Kubernetes would otherwise delete that Secret together with the old object.
     """
     ready = condition_of(successor.status, "Ready")
-    settled = successor.phase == Phase.ACTIVE and ready.get("reason") != "WaitingForSecret"
+    settled = successor.phase == Phase.ACTIVE and ready.get("reason") not in ("WaitingForSecret", MOVED)
     deleted_at = assessment.parent.metadata.deletionTimestamp or assessment.now
     has_taken_over = bool(successor.id or successor.status.get("replaces"))
     return has_taken_over and (settled or assessment.now - deleted_at > SUCCESSOR_TIMEOUT)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from hooks.aruba.engine.decide.deletion_guards import find_objections
 from hooks.aruba.engine.decide.objections import Objection, strongest
 from hooks.aruba.engine.decide.resize import ResizeRequest, decide_resize, find_request
+from hooks.aruba.engine.decide.reverted_renames import find_returning_object
 from hooks.aruba.engine.decide.step import Situation, Step, classify_situation, decide, find_violations
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState
 from hooks.aruba.engine.observe.dependents import Dependents
@@ -13,6 +14,7 @@ from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.ownership import Owner
 from hooks.aruba.engine.read.context import Context
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.live import Live
@@ -39,6 +41,8 @@ class Assessment(Context):
     """The reasons why the deletion must not destroy anything now: the first of those with the strongest effect."""
     all_objections: tuple[Objection, ...] = ()
     resize: ResizeRequest | None = None
+    returning_object: OtherObject | None = None
+    """The object that gets the resource back, because a rename was reverted."""
 
     @property
     def conflict_owner(self) -> Owner:
@@ -99,6 +103,9 @@ def assess(
     step = decide_resize(decide(situation), ctx, situation, diff, resize)
     if step is Step.DONE and facts is not None and (facts.leftovers.removable or facts.leftovers.failure):
         step = Step.DELETE_LEFTOVERS
+    returning_object = find_returning_object(ctx, facts)
+    if returning_object is not None:
+        step = Step.HAND_BACK
     return Assessment(
         **vars(ctx),
         observation=observation,
@@ -112,4 +119,5 @@ def assess(
         objections=objections,
         all_objections=all_objections,
         resize=resize,
+        returning_object=returning_object,
     )

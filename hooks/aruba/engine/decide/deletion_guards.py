@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect, ask_consent, wait_for
 from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
-from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner, prune_duration
+from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
 from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, has_cascade_started
 from hooks.aruba.engine.observe.shared_advice import (
@@ -99,7 +99,7 @@ def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterato
 
 def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Delays a deletion below a kept owner, because it may be the start of a prune that will reach the owner too."""
-    until = deletion_requested_at(ctx) + prune_duration(ctx)
+    until = deletion_requested_at(ctx) + ctx.settings.prune_duration
     for owner in ctx.ancestors:
         if owner.keeps_resource and ctx.now < until and _owner_policies_apply(ctx, facts):
             text = f"{owner.object} keeps its contents if it is deleted too"

@@ -71,6 +71,8 @@ class Step(Enum):
     """Set `delete-policy: orphan` on the object, because an owner keeps its contents."""
     HAND_OVER = auto()
     """Leave the resource to the object that has taken it over."""
+    HAND_BACK = auto()
+    """Set `moved-from` on the object that has this one's former name. `assess` chooses this step."""
     RELEASE = auto()
     """Let Metacontroller remove its finalizer."""
     BLOCKED = auto()
@@ -264,7 +266,7 @@ def restrict_step(step: Step, ctx: Context) -> Step:
     if ctx.policies.suspended:
         return Step.SUSPEND
     adopts_by_name = step is Step.ADOPT and not ctx.annotated_id
-    forbidden = step in CLOUD_CHANGING_STEPS or step is Step.ORPHAN or adopts_by_name
+    forbidden = step in CLOUD_CHANGING_STEPS or step in (Step.ORPHAN, Step.HAND_BACK) or adopts_by_name
     return Step.DRY_RUN if ctx.policies.observing and forbidden else step
 
 

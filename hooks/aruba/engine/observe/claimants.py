@@ -46,7 +46,7 @@ class ClaimBasis(Enum):
     PREDECESSOR = auto()
     """It has handed the resource over and still exists, as when the commit with the rename is reverted."""
     REVERTED_MOVE = auto()
-    """It is a new object with the target's former name. If the cloud chooses the names, no other basis shows that."""
+    """It is a new object with the target's former name. Without a cloud name, no other basis shows that."""
     ID = auto()
     NAME = auto()
 
@@ -57,6 +57,8 @@ class ResourceClaim(NamedTuple):
     target: OtherObject
     claimant: OtherObject
     basis: ClaimBasis
+    has_predecessor: bool = False
+    """Whether the claimant's annotation moved-from names an object that exists."""
 
     @property
     def reverts_rename(self) -> bool:
@@ -113,12 +115,13 @@ async def find_claims(
     for target in (target for target in targets if candidates.claimants and target.movable_id):
         names = {*_cloud_names(target), *([name] if target.uid == ctx.parent.metadata.uid else [])}
         for other in (other for other in candidates.claimants if other.uid != target.uid):
-            basis = _claim_basis(target, other, names, other.moved_from in candidates.names)
+            has_predecessor = other.moved_from in candidates.names
+            basis = _claim_basis(target, other, names, has_predecessor)
             allowed = basis is not None and await _may_claim(ctx, target, other, kube, deadline)
             if isinstance(allowed, KubeFailure):
                 return allowed
             if basis is not None and allowed:
-                claims.append(ResourceClaim(target, other, basis))
+                claims.append(ResourceClaim(target, other, basis, has_predecessor))
     return claims
 
 
@@ -131,10 +134,17 @@ def _claim_basis(target: OtherObject, other: OtherObject, names: set[str], old_e
         # An object that is older than the target names an earlier object of the same name.
         return ClaimBasis.LATE_MOVE if _creation_time(target) <= _creation_time(other) else None
     has_former_name = target.moved_from == other.key and _creation_time(target) <= _creation_time(other)
-    if has_former_name and target.deleting and target.id and target.kind.collection.cloud_names:
+    if has_former_name and target.deleting and target.id and _shows_no_name(other):
         return ClaimBasis.REVERTED_MOVE
     # Only a rename takes over a resource that is being replaced.
     return None if other.id or not target.id else _basis_without_move(target, other, names, old_exists)
+
+
+def _shows_no_name(other: OtherObject) -> bool:
+    """Whether the manifest does not say which resource it means, as for a database backup, a grant or a restore."""
+    if other.kind.collection.cloud_names:
+        return True
+    return not other.id and (other.kind.invocation is not None or not _cloud_names(other))
 
 
 def _basis_without_move(

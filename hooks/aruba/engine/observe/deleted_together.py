@@ -8,7 +8,6 @@ outside user ends when the deletion of that user, or of one of its owners, has p
 """
 
 from collections.abc import Awaitable, Callable, Sequence
-from datetime import timedelta
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -24,9 +23,6 @@ from hooks.aruba.model.annotations import OWNER_LABEL
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
-
-PRUNE_FACTOR = 6
-"""Multiplies the deletion delay to give the time that a tool may need to delete the objects of one commit."""
 
 
 class UserFate(Enum):
@@ -46,10 +42,6 @@ class AwaitedSource(NamedTuple):
     source: OtherObject | None
     """None if a person has ended that wait by keeping the resource of the source. The copy must not be lost then."""
     user: OtherObject | None = None
-
-
-def prune_duration(ctx: Context) -> timedelta:
-    return PRUNE_FACTOR * ctx.settings.deletion_delay
 
 
 def is_in_cascade(ctx: Context) -> bool:
@@ -111,7 +103,7 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
 def _is_deleted_together(ctx: Context, other: Ancestor) -> bool:
     """A Namespace deletes all its objects, so that counts also if the other deletion has been waiting for long."""
     requested = ctx.parent.metadata.deletionTimestamp or ctx.now
-    recent = other.deleted_at is not None and abs(requested - other.deleted_at) <= prune_duration(ctx)
+    recent = other.deleted_at is not None and abs(requested - other.deleted_at) <= ctx.settings.prune_duration
     return recent or other.namespace_deleting
 
 

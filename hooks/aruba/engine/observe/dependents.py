@@ -131,7 +131,9 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
         return None
     cached = _cached_dependents(ctx, related)
     under_way = cached.children and has_cascade_started(ctx.previous.raw) and not cached.need_writes()
-    return cached if (cached.outside_users and not cached.copies) or under_way else None
+    may_hand_back = ctx.as_object.moved_from is not None  # the users then remain, and only the claims show that
+    only_waits = cached.outside_users and not (cached.copies or may_hand_back)
+    return cached if only_waits or under_way else None
 
 
 def _cached_dependents(ctx: Context, related: Related) -> Dependents:

@@ -310,6 +310,7 @@ def build_context(
     visible = _visible_objects(kind, parent, call.related, live)
     references = resolve_references(kind, catalog, parent, visible, live.installation)
     references = _keep_stopped(kind, references, previous)
+    references = _wait_for_hand_back(references, live.move, parent, settings, now)
     history = history_of(previous, meta, now, forced or references.awaits_new_resource)
     mark = mark_of(previous, origin, attempt, now, settings.create_window)
     if policies.observing and history is History.NEW and mark is CreateMark.MISSING:
@@ -381,6 +382,19 @@ def _keep_stopped(kind: Kind, references: ResolvedRefs, previous: PreviousStatus
         return references
     field, stopped = kind.resize.stopped
     return references._replace(spec=spec.model_copy(update={field: value_at(spec, field) or stopped}))
+
+
+def _wait_for_hand_back(
+    references: ResolvedRefs, move: Move, parent: Parent, settings: EngineSettings, now: datetime
+) -> ResolvedRefs:
+    """Delays the create while a rename may just have been reverted. For other kinds, the taken name prevents it."""
+    if move.renamed is None:
+        return references
+    is_recent = now < (parent.metadata.creationTimestamp or now) + settings.prune_duration
+    if not (is_recent or move.renamed.deleting):
+        return references
+    wait = f"{move.renamed} had this name before, and gives its resource back if it is deleted now"
+    return references._replace(waits=(*references.waits, wait))
 
 
 def decide_goal(

@@ -22,6 +22,7 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.engine.read.status import Origin, PreviousStatus
 from hooks.aruba.model.annotations import (
+    HANDED_OVER,
     INSTALLATION,
     MOVED_FROM,
     OWNER_LABEL,
@@ -101,6 +102,8 @@ def ownership_patch(
 
 
 def _move_label(parent: Parent) -> dict[str, str | None]:
+    if recorded_value(parent.metadata, HANDED_OVER) is not None:
+        return {}  # see `OtherObject.returns_from`
     old_name = moved_from(parent.metadata) if MOVED_FROM in parent.metadata.annotations else None
     digest = move_digest(old_name) if old_name else None
     return {} if parent.metadata.labels.get(MOVE_LABEL) == digest else {MOVE_LABEL: digest}

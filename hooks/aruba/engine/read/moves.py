@@ -34,6 +34,10 @@ class Move(NamedTuple):
     """Whether this object has given its resource away, so that it neither changes nor deletes it."""
     successor: OtherObject | None = None
     """The object that has the resource now, or is about to record it."""
+    takes_back: bool = False
+    """Whether the predecessor has the resource from this object, which has not been deleted since."""
+    renamed: OtherObject | None = None
+    """The object that had the name of this new one before a rename. Only for kinds that the cloud names itself."""
 
     @property
     def offered_id(self) -> str:
@@ -51,12 +55,23 @@ async def read_move(
 ) -> Move | KubeFailure:
     """Reads the predecessor or the successor. An object that takes no part in a rename needs no request."""
     meta = parent.metadata
+    if HANDED_OVER in meta.annotations and (returning := await _read_return(kind, parent, kube, deadline)):
+        return returning
     if recorded_value(meta, HANDED_OVER) is not None or condition_of(parent.status, "Ready").get("reason") == MOVED:
         return await _read_successor(kind, parent, kube, deadline)
     if HANDED_OVER in meta.annotations and not read_status(parent).resource_id:  # restored before its prune
         move = await _read_successor(kind, parent, kube, deadline)
         if isinstance(move, KubeFailure) or move.handed_over:
             return move
+    if kind.collection.cloud_names and MOVED_FROM not in meta.annotations:
+        return await _read_renamed(kind, parent, kube, deadline)
+    return await _read_predecessor(kind, parent, settings, kube, deadline)
+
+
+async def _read_predecessor(
+    kind: Kind, parent: Parent, settings: EngineSettings, kube: KubePort, deadline: Deadline
+) -> Move | KubeFailure:
+    meta = parent.metadata
     old_name = moved_from(meta) if MOVED_FROM in meta.annotations and not meta.deleting else None
     if old_name is None or (previous := read_status(parent)).text_of("resourceID") or previous.was_active:
         return Move()
@@ -73,6 +88,37 @@ async def read_move(
     new_name = ReferencedName(meta.namespace or "", meta.name)
     consented = await _has_consented(predecessor, new_name, settings, kube, deadline)
     return consented if isinstance(consented, KubeFailure) else Move(predecessor, consented)
+
+
+async def _read_return(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> Move | KubeFailure | None:
+    """Returns the move with which the old object of a rename takes its resource back, if it asks for that."""
+    meta = parent.metadata
+    own = wrap_object(kind, {"metadata": meta.model_dump(mode="json"), "status": parent.status})
+    if meta.deleting or own.returns_from is None:
+        return None
+    raw = await kube.get_object(kind.names.plural, *own.returns_from, deadline)
+    if raw is None or isinstance(raw, KubeFailure):
+        return raw
+    holder = wrap_object(kind, raw)
+    has_same_resource = bool(own.id) and holder.id == own.id and holder.still_in_effect is None
+    has_passed_it_on = holder.recorded_value(HANDED_OVER) not in (None, meta.path)
+    return Move(holder, consented=True, takes_back=True) if has_same_resource and not has_passed_it_on else None
+
+
+async def _read_renamed(kind: Kind, parent: Parent, kube: KubePort, deadline: Deadline) -> Move | KubeFailure:
+    """Finds the object that was renamed from the name of this one, until this one asks the cloud for a resource."""
+    meta = parent.metadata
+    if meta.deleting or read_status(parent).resource_id or create_attempt(meta).at is not None:
+        return Move()
+    name = ReferencedName(meta.namespace or "", meta.name)
+    listed = await kube.list_objects(kind.names.plural, f"{MOVE_LABEL}={move_digest(name)}", deadline)
+    if isinstance(listed, KubeFailure):
+        return listed
+    for other in (wrap_object(kind, raw) for raw in listed):
+        has_resource = bool(other.id) and not (other.handed_over or other.allows_deletion)
+        if has_resource and other.namespace == name.namespace and other.moved_from == name:
+            return Move(renamed=other)
+    return Move()
 
 
 async def _has_consented(
@@ -111,7 +157,7 @@ async def _read_successor(kind: Kind, parent: Parent, kube: KubePort, deadline: 
 
 
 def _has_unrelated_resource(other: OtherObject, resource_id: str) -> bool:
-    return bool(other.id and resource_id) and not other.has_replaced(resource_id)
+    return bool(other.id and resource_id) and other.id != resource_id and not other.has_replaced(resource_id)
 
 
 async def follow_rename(

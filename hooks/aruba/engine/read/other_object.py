@@ -9,7 +9,7 @@ from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import ReferencedName, long_form
-from hooks.aruba.model.moves import MOVED, parse_name
+from hooks.aruba.model.moves import MOVE_LABEL, MOVED, move_digest, parse_name
 from hooks.aruba.model.phases import GROUP, Phase, Reason
 from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.aruba.model.states import StateClass, States, classify_state
@@ -205,6 +205,19 @@ class OtherObject:
     def handed_over(self) -> bool:
         """Whether it has given its resource to another object."""
         return self.recorded_value(HANDED_OVER) is not None
+
+    @property
+    def returns_from(self) -> ReferencedName | None:
+        """The object to which it has given its resource, if its annotation moved-from now asks for it again.
+
+        An annotation from before the hand-over belongs to an earlier rename, and would pass the resource back and forth
+        for ever. The label tells the two apart, because the operator does not update it after a hand-over.
+        """
+        name = self.moved_from
+        if name is None or name.namespace != self.namespace or self.recorded_value(HANDED_OVER) != str(name):
+            return None
+        label = (self.metadata.get("labels") or {}).get(MOVE_LABEL)
+        return None if label == move_digest(name) else name
 
     @property
     def replaced(self) -> tuple[Replaced, ...]:

@@ -28,6 +28,9 @@ from hooks.aruba.model.phases import DEFAULT_PHASE_TIMEOUT
 from hooks.aruba.model.wire import DEFAULT_LISTING_AGE
 from hooks.common.kube_types.object_meta import ObjectMeta
 
+PRUNE_FACTOR = 6
+"""Multiplies the deletion delay to give `EngineSettings.prune_duration`."""
+
 
 class EngineSettings(NamedTuple):
     """The settings of the installation that the engine needs; the defaults are those of the operator's settings."""
@@ -56,6 +59,11 @@ class EngineSettings(NamedTuple):
     """How long a deletion waits for the other changes of the same commit."""
     is_adoption_narrowed: bool = False
     """The setting is `any`, and only the privileged kind has made `adoption` stricter."""
+
+    @property
+    def prune_duration(self) -> timedelta:
+        """The time that a tool may need to apply and delete the objects of one commit."""
+        return PRUNE_FACTOR * self.deletion_delay
 
     @property
     def restricts_tenants(self) -> bool:

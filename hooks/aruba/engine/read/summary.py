@@ -5,6 +5,7 @@ from typing import Any
 from hooks.aruba.model.annotations import ALL_ANNOTATIONS, SCHEDULE_LABEL, go_finalizer
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH
+from hooks.aruba.model.moves import MOVE_LABEL
 from hooks.aruba.model.phases import GROUP
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE, TOOL_KEYS
@@ -14,7 +15,7 @@ MAX_ANNOTATION_LENGTH = 512
 """Maximum characters of an annotation. A longer value is invalid anyway, or only its presence matters."""
 MAX_NAME_LENGTH = 253
 _ANNOTATIONS = TOOL_KEYS | {*ALL_ANNOTATIONS, BACK_IN_SOURCE}
-_LABELS = TOOL_KEYS | {SCHEDULE_LABEL}
+_LABELS = TOOL_KEYS | {SCHEDULE_LABEL, MOVE_LABEL}
 META_FIELDS = ("name", "namespace", "uid", "resourceVersion", "generation", "creationTimestamp", "deletionTimestamp")
 
 

@@ -36,6 +36,9 @@ def report_waiting_for_references(assessment: Assessment) -> PassReport:
     recent = since is not None and assessment.now - since < MESSAGE_HOLD_TIME and not assessment.edited
     reported = assessment.previous.message.objects if recent else ()
     message = assessment.references.describe_wait(assessment.references.waits, reported)
+    if (renamed := assessment.move.renamed) is not None and not message.objects:
+        text = f"Waiting: {'; '.join(assessment.references.waits)}. No action is needed"
+        message = Message(text, objects=(renamed.object_name,))
     field = assessment.kind.source
     source = next(iter(assessment.references.for_field(field.name)), None) if field else None
     if source is not None and source.deleting:

@@ -72,6 +72,11 @@ def report_deleting(step: Step, assessment: Assessment, outcome: Outcome) -> Pas
     return _report_children(assessment) if step is Step.DELETE_CHILDREN else _report_waiting(assessment)
 
 
+def report_hand_back(assessment: Assessment) -> PassReport:
+    text = f"The rename was reverted, so {assessment.returning_object} gets the resource back. No action is needed"
+    return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting", after=requeue.USUAL_FIRST_POLL)
+
+
 def _or_keep(assessment: Assessment, report: PassReport) -> PassReport:
     """Adds the way out of every deletion, after other advice that keeps the data."""
     return report._replace(advice=(*report.advice, remedies.KEEP_RESOURCE.advise(assessment.subject)))

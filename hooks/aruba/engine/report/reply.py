@@ -30,7 +30,7 @@ from hooks.aruba.engine.report.creating import (
     report_outcome_unknown,
     report_waiting_for_references,
 )
-from hooks.aruba.engine.report.deleting import report_deleting
+from hooks.aruba.engine.report.deleting import report_deleting, report_hand_back
 from hooks.aruba.engine.report.errors import (
     report_blocked,
     report_kubernetes_refusal,
@@ -60,7 +60,12 @@ METADATA_PATCHED = RetryLater(30, "the ownership metadata was updated; the next 
 _BLOCKING_STATES = (DependentState.PROTECTED, DependentState.IN_USE)
 """States in which a deletion has no timeout: a policy forbids it, or another object uses the resource."""
 _PASSIVE_STEP_REPORTERS = MappingProxyType(
-    {Step.HAND_OVER: report_moved, Step.SUSPEND: report_suspended, Step.DRY_RUN: report_dry_run}
+    {
+        Step.HAND_OVER: report_moved,
+        Step.HAND_BACK: report_hand_back,
+        Step.SUSPEND: report_suspended,
+        Step.DRY_RUN: report_dry_run,
+    }
 )
 
 

@@ -93,6 +93,7 @@ def describe_step(assessment: Assessment) -> str:
         return f"Would first delete {children or 'its children'}"
     others = {
         Step.ORPHAN: "Would release this object and keep the resource, because of an owner's delete policy",
+        Step.HAND_BACK: f"Would give the resource back to {assessment.returning_object}",
         Step.DELETE_LEFTOVERS: "Would delete what the cloud has left of the resource",
     }
     return others.get(step, "Would look for the result of an earlier create request")

@@ -1,0 +1,116 @@
+"""When a renamed object that is being deleted gives its resource back to its former name."""
+
+import pytest
+
+from hooks.aruba.engine.act.hand_over import hand_back
+from hooks.aruba.engine.decide.step import Step, restrict_step
+from hooks.aruba.engine.read.moves import read_move
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.model.annotations import MOVED_FROM
+from hooks.aruba.model.long_form import ReferencedName
+from hooks.aruba.model.moves import MOVE_LABEL, move_digest
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
+from hooks.common.webhook_api.requests import Parent
+from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, time_ago
+from tests.unit.aruba.engine.deletions import (
+    ALLOWED,
+    OBSERVED,
+    ORPHANED,
+    PROTECTED,
+    DeletionPass,
+    PreparedKube,
+    deleted,
+    obj,
+)
+
+RENAMED = {"moved-from": "old", "resource-name": "old"}
+HANDED_OVER = {"handed-over": "default/kms old-uid"}
+
+
+def new_object(annotations=None, kind="KMS", **more):
+    """Returns an object with the former name that has no resource."""
+    return obj(kind, annotations, name="old", resourceID="", **more)
+
+
+def left_over(annotations=None):
+    """Returns the old object, which has not been pruned since the rename."""
+    return obj("KMS", HANDED_OVER | (annotations or {}), name="old", resourceID="kms-id")
+
+
+async def hands_back(*objects):
+    return (await DeletionPass(*objects).assess()).decided_step is Step.HAND_BACK
+
+
+async def move_of(subject, *others):
+    kube = PreparedKube((subject, *others))
+    return await read_move(CATALOG[subject["kind"]], Parent.model_validate(subject), EngineSettings(), kube, DEADLINE)
+
+
+@pytest.mark.parametrize("policy", [{}, ORPHANED, PROTECTED], ids=str)
+async def test_a_new_object_with_the_former_name_gets_the_annotation(policy):
+    deletion = DeletionPass(deleted("KMS", RENAMED | policy), new_object())
+    await deletion.run(hand_back)
+    assert deletion.kube.writes == [("annotate", "old-uid", {MOVED_FROM: "kms"})]
+
+
+@pytest.mark.parametrize("kind", ["DBaaSBackup", "DBaaSGrant", "DBaaSRestore"])
+async def test_the_former_name_is_enough_if_the_manifest_has_no_cloud_name(kind):
+    assert await hands_back(deleted(kind, {"moved-from": "old"}), new_object(kind=kind))
+
+
+@pytest.mark.parametrize(
+    "others",
+    [
+        [new_object({"resource-name": "another"})],
+        [new_object({"create-pending": f"{time_ago(1)} old-uid"})],
+        [new_object({"moved-from": "kms"})],
+        [new_object({"moved-from": "third"}), obj("KMS", name="third")],
+    ],
+    ids=["wants another resource", "has sent a create", "has the annotation", "is renamed from another object"],
+)
+async def test_no_other_object_with_the_former_name_gets_the_annotation(others):
+    assert not await hands_back(deleted("KMS", RENAMED), *others)
+
+
+async def test_nothing_is_given_to_another_namespace():
+    renamed = deleted("KMS", RENAMED | {"moved-from": "team/old", "moved-to": "team/old"})
+    assert not await hands_back(renamed, new_object(namespace="team"))
+
+
+async def test_nothing_is_given_back_by_an_object_that_is_wanted_again_or_deleted_on_purpose():
+    assert not await hands_back(deleted("KMS", RENAMED | ALLOWED), new_object())
+    restored = deleted("KMS", RENAMED)
+    restored["metadata"]["annotations"][BACK_IN_SOURCE] = "true"
+    assert not await hands_back(restored, new_object())
+
+
+async def test_an_observed_object_only_reports_the_step():
+    ctx = await DeletionPass(deleted("KMS", RENAMED | OBSERVED)).context()
+    assert restrict_step(Step.HAND_BACK, ctx) is Step.DRY_RUN
+
+
+async def test_an_old_object_that_is_left_over_gets_only_a_resource_that_need_not_be_kept():
+    assert await hands_back(deleted("KMS", RENAMED), left_over())
+    assert not await hands_back(deleted("KMS", RENAMED), left_over({"moved-from": "kms"}))
+    assert not await hands_back(deleted("KMS", RENAMED | PROTECTED), left_over())
+    assert not await hands_back(deleted("KMS", RENAMED | ORPHANED), left_over())
+
+
+async def test_only_an_annotation_from_after_the_hand_over_takes_the_resource_back():
+    old = left_over({"moved-from": "kms"})
+    assert (await move_of(old, obj("KMS", RENAMED))).takes_back
+    old["metadata"]["labels"][MOVE_LABEL] = move_digest(ReferencedName("default", "kms"))
+    assert (await move_of(old, obj("KMS", RENAMED))).handed_over
+
+
+async def test_the_old_object_does_not_take_another_resource_or_one_that_a_third_object_has():
+    old = left_over({"moved-from": "kms"})
+    assert (await move_of(old, obj("KMS", RENAMED, resourceID="another-id"))).handed_over
+    assert (await move_of(old, obj("KMS", {"handed-over": "default/third kms-uid"}))).handed_over
+
+
+async def test_an_interrupted_return_continues_and_the_other_object_waits_for_it():
+    old = left_over({"moved-from": "kms"})
+    marked = deleted("KMS", RENAMED | {"handed-over": "default/old kms-uid"})
+    assert (await move_of(old, marked)).takes_back
+    assert (await move_of(marked, old)).successor.name == "old"
