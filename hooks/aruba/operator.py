@@ -126,6 +126,7 @@ def engine_settings(settings: Settings) -> EngineSettings:
     return EngineSettings(
         phase_timeout=settings.phase_timeout,
         deletion_delay=settings.deletion_delay,
+        confirms_blocked_prunes=settings.blocked_prune_policy == "confirm",
         create_window=settings.create_window,
         act_within=min(EngineSettings().act_within, settings.create_window / 5),
         listing_age=settings.listing_age,

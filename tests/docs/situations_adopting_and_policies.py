@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from hooks.aruba.model.annotations import owner_tag
-from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
+from hooks.common.kube_types.tool_keys import ARGO_TRACKING_ID, BACK_IN_SOURCE
 from tests.docs.situation import Setup, Situation, Subject
 from tests.docs.situations_creating import create_foreign_vpc
 from tests.support import kinds
@@ -354,16 +354,29 @@ async def protected_address(system: System) -> str:
     return "CloudServer"
 
 
-async def back_in_source(system: System) -> str:
-    """A Component has pruned a volume that has a backup in the cloud, and has its manifest again."""
+async def volume_with_orphaned_backup(system: System) -> None:
     await kinds.create_subject(system, "Backup")
     await system.annotate("Backup", "shop", delete_policy="orphan")
     await system.delete_and_wait("Backup", "shop")
+
+
+async def pruned_while_in_use(system: System) -> str:
+    """Argo CD has pruned a volume that has a snapshot."""
+    await kinds.create_subject(system, "Snapshot")
+    await system.patch("BlockStorage", "shop", {"metadata": {"annotations": {ARGO_TRACKING_ID: "shop:"}}})
+    await system.delete("BlockStorage", "shop")
+    return "BlockStorage"
+
+
+async def back_in_source(system: System) -> str:
+    """A Component has pruned a volume that has a backup in the cloud, and has its manifest again."""
+    await volume_with_orphaned_backup(system)
     await system.delete("BlockStorage", "shop")
     await system.patch("BlockStorage", "shop", {"metadata": {"annotations": {BACK_IN_SOURCE: "true"}}})
     return "BlockStorage"
 
 
+CONFIRMS_PRUNES = {"kinds": ("Snapshot",), "environ": {"ARUBA_BLOCKED_PRUNE_POLICY": "confirm"}}
 SUBNET = "Subnet default/shop"
 BLOCKED_DELETIONS = [
     Situation("The deletion has just been requested", "DeletionDelayed", deleted_with()),
@@ -378,6 +391,7 @@ BLOCKED_DELETIONS = [
     Situation(
         "A Component has the pruned object again", "DeletionPaused", back_in_source, options={"kinds": ["Backup"]}
     ),
+    Situation("A prune has had to wait", "DeletionBlocked", pruned_while_in_use, options=CONFIRMS_PRUNES),
     Situation("A server outside the deletion uses it", "InUse", used_by_server, must_name="CloudServer default/shop"),
     Situation("The spec drops a protected address", "DetachBlocked", protected_address, "ElasticIP default/shop"),
 ]

@@ -214,6 +214,12 @@ async def copy_of_deleted_volume(system):
     return "Backup", "shop"
 
 
+async def deleted_volume_with_backup(system):
+    await adopting.volume_with_orphaned_backup(system)
+    await system.delete("BlockStorage", "shop")
+    return "BlockStorage"
+
+
 async def rule_without_tags(system):
     rule = await kinds.create_prerequisites(system, "SecurityRule")
     await create_foreign_resource(system, "SecurityRule", tags=[])
@@ -532,6 +538,8 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         remedies.UNDELETE_APPLIED, "source of a copy", copy_of_deleted_volume, volume_is_back, kinds=BACKUP_KINDS
     ),
     CloudCase(remedies.UNDELETE, "back in source", adopting.back_in_source, is_ready, kinds=BACKUP_KINDS),
+    CloudCase(remedies.UNDELETE_APPLIED, "backups", deleted_volume_with_backup, is_ready, kinds=BACKUP_KINDS),
+    CloudCase(remedies.UNDELETE_APPLIED, "setting", adopting.pruned_while_in_use, is_ready, **adopting.CONFIRMS_PRUNES),
     CloudCase(remedies.DELETE_OBJECT, "moved", adopting.renamed_from("shop", "shop"), is_gone),
     # no_consent: the volume does not allow a VolumeRestore of this name.
     CloudCase(remedies.DELETE_OBJECT, "restore", creating.no_consent, is_gone, kinds=RESTORE_KINDS),

@@ -6,7 +6,8 @@ import asyncio
 
 import pytest
 
-from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
+from hooks.common.kube_types.tool_keys import ARGO_TRACKING_ID, BACK_IN_SOURCE
+from tests.docs.situations_adopting_and_policies import volume_with_orphaned_backup
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.cloud_commands import run_command
@@ -78,3 +79,41 @@ async def test_a_cascade_that_is_under_way_stops_before_the_data(then):
         else:
             await system.annotate("Project", "shop", allow_delete="shop")
             await until_all_deleted(system, within=600)
+
+
+# Other tools
+
+CONFIRM = {"ARUBA_BLOCKED_PRUNE_POLICY": "confirm"}
+
+
+async def prune_volume(system: System) -> None:
+    await system.patch(*VOLUME, {"metadata": {"annotations": {ARGO_TRACKING_ID: "shop:"}}})
+    await system.delete(*VOLUME)
+
+
+@pytest.mark.parametrize("environ", [{}, CONFIRM], ids=["resume", "confirm"])
+async def test_the_setting_decides_whether_a_pruned_volume_is_deleted_when_its_last_backup_ends(environ):
+    async with running_system(kinds=["Backup"], environ=environ) as system:
+        await volume_with_orphaned_backup(system)
+        await prune_volume(system)
+        await system.until_reason(*VOLUME, "BackupsExist")
+        assert "Reverting the commit does not cancel" in (await system.status(*VOLUME))["message"]
+        assert (await advice_of(system, "BlockStorage"))[0] == "undelete-applied"
+        [backup] = await system.resources("Backup")
+        await system.admin("DELETE", f"resources/{backup['id']}")
+        if environ:
+            await system.until_reason(*VOLUME, "DeletionBlocked", within=120)
+            await assert_nothing_is_deleted(system)
+            await system.annotate(*VOLUME, allow_delete="shop")
+        await until_objects_are_gone(system, VOLUME, within=120)
+
+
+@pytest.mark.parametrize("pause", [10, 31])
+async def test_with_the_setting_a_volume_is_deleted_with_its_server_only_in_the_same_commit(pause):
+    async with running_system(kinds=["CloudServer"], environ=CONFIRM) as system:
+        await kinds.create_subject(system, "CloudServer")
+        await prune_volume(system)
+        await asyncio.sleep(pause)
+        await system.delete_and_wait("CloudServer", "shop")
+        await asyncio.sleep(60)
+        assert (await system.get(*VOLUME) is None) == (pause < 30)

@@ -6,8 +6,8 @@ that claim the same resource. `act.delete` deletes a resource or a child only if
 
 from collections.abc import Iterator
 
-from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect, ask_consent, wait_for
-from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source
+from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect, ask_consent, wait_for
+from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source, check_blocked_prune
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
 from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
@@ -32,13 +32,12 @@ from hooks.aruba.model.marks import To
 from hooks.common.advice import Advice
 from hooks.common.text import MAX_LISTED, list_first
 
-DELAYED = "DeletionDelayed"
 _LASTING_CLAIMS = (ClaimBasis.UNRESOLVED_MOVE, ClaimBasis.REVERTED_MOVE, ClaimBasis.ID, ClaimBasis.NAME)
 
 
 def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
     """Returns nothing if the deletion may continue."""
-    guards = (*GUARDS, check_back_in_source)
+    guards = (*GUARDS, check_back_in_source, check_blocked_prune)
     return tuple(dict.fromkeys(objection for guard in guards for objection in guard(ctx, facts)))
 
 

@@ -13,6 +13,8 @@ from hooks.aruba.model.failure import Failure
 from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.text import MAX_LISTED
 
+DELAYED = "DeletionDelayed"
+
 
 class ObjectionEffect(IntEnum):
     """What an objection does to the deletion. If there are several, the lowest value decides."""

@@ -46,7 +46,7 @@ class AwaitedSource(NamedTuple):
 
 def is_in_cascade(ctx: Context) -> bool:
     """Whether an owner has checked its whole tree, and has begun to delete it."""
-    return any(owner.verified and _has_passed_guards(owner.object) and _checks_cloud(owner) for owner in ctx.ancestors)
+    return any(owner.verified and has_passed_guards(owner.object) and _checks_cloud(owner) for owner in ctx.ancestors)
 
 
 def _deleting_chain(ctx: Context) -> list[OtherObject]:
@@ -92,7 +92,7 @@ def awaited_owner(ctx: Context) -> Ancestor | None:
         is_child = ctx.relatives._replace(target=owner.object, grants=owner.grants).is_child(inner)
         if not (owner.verified and label == owner.object.uid and is_child):
             break  # this owner does not find the object among its descendants
-        if _has_passed_guards(owner.object):
+        if has_passed_guards(owner.object):
             break
         if _is_deleted_together(ctx, owner):
             found = owner
@@ -107,7 +107,7 @@ def _is_deleted_together(ctx: Context, other: Ancestor) -> bool:
     return recent or other.namespace_deleting
 
 
-def _has_passed_guards(other: OtherObject) -> bool:
+def has_passed_guards(other: OtherObject) -> bool:
     """Whether the deletion is under way. A timeout replaces the reason, but only a wait for a person is `Stalled`."""
     slow = other.reason == "Timeout" and not other.stalled
     return other.deleting and (has_cascade_started(other.status) or slow or read_status(as_parent(other)).deletion_sent)
@@ -137,7 +137,7 @@ class UserForecast:
             return UserFate.REMAINS
         if user.deleting and user.stalled:
             return UserFate.WAITS
-        leaves = any(map(_has_passed_guards, deleting)) or await self._is_free_to_begin(deleting[0])
+        leaves = any(map(has_passed_guards, deleting)) or await self._is_free_to_begin(deleting[0])
         if isinstance(leaves, KubeFailure):
             return leaves
         return UserFate.LEAVES if leaves else UserFate.WAITS
@@ -147,7 +147,7 @@ class UserForecast:
         if not sources or sources[0].orphans:
             return AwaitedSource(None) if self._ctx.previous.remembered.awaits_source else None
         source = next((item.object for item in sources if _is_deleted_together(self._ctx, item)), None)
-        if source is None or _has_passed_guards(source):
+        if source is None or has_passed_guards(source):
             return None
         if not source.deleting or source.reason != "InUse":
             return AwaitedSource(source)

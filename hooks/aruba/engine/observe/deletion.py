@@ -76,10 +76,19 @@ async def _read_dependents(
         dependents = Dependents(children=dependents.children)
     is_under_way = has_cascade_started(ctx.previous.raw) and pausing_object(ctx) is None
     cascades = bool(dependents.children) and not is_under_way and not orphans
-    found = await read_tree(ctx, observation, facts._replace(deletes_children=cascades), dependents, lister)
+    remaining = tuple(user for user in dependents.outside_users if _keeps_referring(user, ctx.as_object))
+    facts = facts._replace(deletes_children=cascades, remaining_users=remaining)
+    found = await read_tree(ctx, observation, facts, dependents, lister)
     if isinstance(found, KubeFailure):
         return DeletionState(Dependents(failure=found))
     return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, lister))
+
+
+def _keeps_referring(user: OtherObject, used: OtherObject) -> bool:
+    """Whether the user will go on using the object. One whose spec has dropped it only waits for the detachment."""
+    names = (used.key, used.moved_from or used.key)
+    fields = user.kind.uses(str(used.kind))
+    return not user.deleting and any(user.refers_to(field.name, *name) for field in fields for name in names)
 
 
 async def _drop_foreign_children(ctx: Context, found: Dependents, kube: KubePort, deadline: Deadline) -> Dependents:

@@ -75,6 +75,8 @@ class DeletionFacts(NamedTuple):
     leftovers: Leftovers = Leftovers()
     awaited_source: AwaitedSource | None = None
     scheduled: ScheduledCopyFacts | None = None
+    remaining_users: tuple[OtherObject, ...] = ()
+    """The objects whose specs name this one, and which are not being deleted."""
 
     @property
     def remaining_copies(self) -> int:

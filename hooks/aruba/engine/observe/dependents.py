@@ -125,7 +125,7 @@ def awaited_dependents(ctx: Context, related: Related) -> Dependents | None:
     """
     if ctx.goal is not Goal.DELETE:
         return None
-    may_be_blocked = ctx.policy_failure or ctx.policies.protected or ctx.tenant_violations
+    may_be_blocked = ctx.policy_failure or ctx.policies.protected or ctx.tenant_violations or ctx.confirms_blocked_prune
     needs_read = may_be_blocked or ctx.overdue or ctx.reconcile_requested or ctx.as_object.is_back_in_source
     if ctx.previous.deletion_sent or needs_read:
         return None

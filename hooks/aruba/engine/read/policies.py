@@ -57,6 +57,8 @@ class EngineSettings(NamedTuple):
     """Also records the Normal Events that only repeat the status."""
     deletion_delay: timedelta = timedelta(seconds=5)
     """How long a deletion waits for the other changes of the same commit."""
+    confirms_blocked_prunes: bool = False
+    """Data whose prune has had to stop is deleted only with `allow-delete`."""
     is_adoption_narrowed: bool = False
     """The setting is `any`, and only the privileged kind has made `adoption` stricter."""
 

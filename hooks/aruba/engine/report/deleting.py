@@ -3,11 +3,10 @@
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.deletion_guards import DELAYED
-from hooks.aruba.engine.decide.objections import ObjectionEffect
+from hooks.aruba.engine.decide.objections import DELAYED, ObjectionEffect
 from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
-from hooks.aruba.engine.observe.deleted_together import awaited_owner
+from hooks.aruba.engine.observe.deleted_together import awaited_owner, outermost_deleting
 from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at
 from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, DependentState
 from hooks.aruba.engine.observe.invocation import RUNNING
@@ -32,6 +31,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
 from hooks.common.advice import Message, Tool
+from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import retry_kubernetes
@@ -150,11 +150,40 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
 
 
 def _warn_of_data_loss(assessment: Assessment, report: PassReport) -> PassReport:
-    """Warns the users of a tool. They may have reverted the prune, which does not cancel the deletion."""
-    if not assessment.kind.may_contain_data or assessment.subject.applier.tool is Tool.HAND:
+    """Says what happens to pruned data when its last user is gone. A Component pauses the deletion after a revert."""
+    if not _is_pruned_data(assessment):
         return report
-    text = f"{report.message}. This {assessment.kind} is then deleted with its data, even if its manifest is back"
-    return report._replace(message=text, advice=(remedies.advise_undelete(assessment.subject),))
+    text = f"{report.message}. This {assessment.kind} is then deleted with its data"
+    if assessment.subject.applier.tool is not Tool.COMPONENT:
+        text += ", even if its manifest is back"
+    return _or_undelete(assessment, report._replace(message=text))
+
+
+def with_revert_warning(assessment: Assessment, report: PassReport) -> PassReport:
+    """Warns the users of a tool, who may expect that reverting the prune cancels a deletion that still waits."""
+    waits = report.stalled or report.ready_reason in (WAITING_FOR_OWNER, WAITING_FOR_SOURCE, "Suspended")
+    can_cancel = report.reason is Reason.SHALL_SYNCHRONIZE and not assessment.previous.deletion_sent
+    if not (waits and can_cancel and _is_pruned_data(assessment)) or report.ready_reason == PAUSED:
+        return report
+    facts = assessment.deletion_facts
+    if assessment.managed_by or (facts is not None and facts.claims):
+        return report  # another object or installation is meant to have the resource
+    text = f"{report.message}. Reverting the commit does not cancel the deletion"
+    return _or_undelete(assessment, report._replace(message=text))
+
+
+def _is_pruned_data(assessment: Assessment) -> bool:
+    deletes_data = assessment.goal is Goal.DELETE and assessment.kind.may_contain_data
+    return deletes_data and assessment.subject.applier.tool is not Tool.HAND
+
+
+def _or_undelete(assessment: Assessment, report: PassReport) -> PassReport:
+    """Puts `undelete` before the other advice, unless the object cannot be created again in its Namespace."""
+    _, namespace = assessment.namespaces_used[0]
+    if raw_at(namespace, "metadata.deletionTimestamp"):
+        return report
+    undelete = remedies.advise_undelete(outermost_deleting(assessment).subject)
+    return report._replace(advice=(undelete, *report.advice))
 
 
 def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:

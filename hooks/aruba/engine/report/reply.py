@@ -30,7 +30,7 @@ from hooks.aruba.engine.report.creating import (
     report_outcome_unknown,
     report_waiting_for_references,
 )
-from hooks.aruba.engine.report.deleting import report_deleting, report_hand_back
+from hooks.aruba.engine.report.deleting import report_deleting, report_hand_back, with_revert_warning
 from hooks.aruba.engine.report.errors import (
     report_blocked,
     report_kubernetes_refusal,
@@ -80,7 +80,8 @@ def build_reply(
     if isinstance(result, RetryLater):
         return result
     result = with_replacement_note(assessment, with_resize_note(assessment, result))
-    result = _apply_timeout(step, assessment, _with_retry_time(with_secret_readiness(result, secret), ended))
+    result = _with_retry_time(with_secret_readiness(result, secret), ended)
+    result = _apply_timeout(step, assessment, with_revert_warning(assessment, result))
     result = _sanitize_messages(_with_invalid_policies(assessment, result))
     status = with_connection_status(_build_status(step, assessment, outcome, result, ended), secret)
     status = with_remembered(assessment, result, status, ended)

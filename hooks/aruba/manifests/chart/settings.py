@@ -24,6 +24,7 @@ _ENUMS = MappingProxyType(
         "drift-policy": ["correct", "report"],
         "suspend": ["false", "true", False, True],
         "deletion-protection": ["false", "true", False, True],
+        "blocked-prune-policy": ["resume", "confirm"],
         "events": ["all", "changes"],
         "log-level": ["trace", "debug", "info", "warn", "error"],
     }
