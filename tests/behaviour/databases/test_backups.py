@@ -43,7 +43,7 @@ async def create_foreign_backup(system: System, database_name: str) -> None:
     )
 
 
-async def test_reverting_the_rename_of_a_backup_does_not_delete_it() -> None:
+async def test_a_late_prune_after_the_revert_of_a_rename_does_not_delete_the_backup() -> None:
     async with running_system() as system:
         await create_dbaas(system, database())
         await system.apply_until_active(backup("first"))
@@ -51,7 +51,7 @@ async def test_reverting_the_rename_of_a_backup_does_not_delete_it() -> None:
         await system.apply_until_active(cloud_object(BACKUP, "shop", backup()["spec"], moved_from="first"))
         await system.delete(BACKUP, "first")
         await system.until_gone(BACKUP, "first")
-        await system.apply(backup("first"))
+        await system.apply_until_active(backup("first"))  # it has stopped waiting, and has made a new backup
         await system.delete(BACKUP, "shop")
         await asyncio.sleep(300)
         assert "exists again, but does not get its data" in await until_reason_message(

@@ -4,8 +4,10 @@ import pytest
 
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import Step
+from hooks.aruba.engine.observe.dependents import awaited_dependents
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.model.phases import API_VERSION
 from hooks.common.kube_types.tool_keys import ARGO_TRACKING_ID, BACK_IN_SOURCE, COMPONENT_OWNER
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
@@ -126,3 +128,16 @@ async def test_a_user_stops_a_prune_only_if_it_remains_after_the_whole_commit():
     assert await decision(pruned("BlockStorage"), leaving, **CONFIRM) is Step.WAIT
     server["spec"]["bootVolumeReference"]["name"] = "another"
     assert await decision(pruned("BlockStorage"), server, **CONFIRM) is Step.WAIT
+
+
+async def test_a_deletion_that_waits_for_a_user_skips_the_guards_only_if_no_revert_can_matter():
+    server = refer(obj("CloudServer"), "bootVolumeReference", "blockstorage")
+    related = {f"CloudServer.{API_VERSION}": {"default/cloudserver": server}}
+
+    async def skips_guards(volume, **changes):
+        return awaited_dependents(await DeletionPass(volume, **changes).context(), related) is not None
+
+    assert await skips_guards(pruned("BlockStorage"))
+    assert not await skips_guards(pruned("BlockStorage"), **CONFIRM)
+    assert not await skips_guards(restored(deleted("BlockStorage")))
+    assert not await skips_guards(deleted("BlockStorage", {"moved-from": "old"}))

@@ -4,14 +4,16 @@ import pytest
 
 from hooks.aruba.engine.act.hand_over import hand_back
 from hooks.aruba.engine.decide.step import Step, restrict_step
+from hooks.aruba.engine.read.context import build_context
+from hooks.aruba.engine.read.live_state import LiveState
 from hooks.aruba.engine.read.moves import read_move
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.long_form import ReferencedName
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
-from hooks.common.webhook_api.requests import Parent
-from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, time_ago
+from hooks.common.webhook_api.requests import Parent, SyncCall
+from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, NOW, time_ago
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
     OBSERVED,
@@ -114,3 +116,15 @@ async def test_an_interrupted_return_continues_and_the_other_object_waits_for_it
     marked = deleted("KMS", RENAMED | {"handed-over": "default/old kms-uid"})
     assert (await move_of(old, marked)).takes_back
     assert (await move_of(marked, old)).successor.name == "old"
+
+
+@pytest.mark.parametrize(("age", "deleted_ago", "waits"), [(10, None, True), (60, None, False), (60, 1, True)])
+async def test_a_new_database_backup_waits_while_the_renamed_one_may_be_given_back(age, deleted_ago, waits):
+    new = new_object(kind="DBaaSBackup")
+    new["metadata"]["creationTimestamp"] = time_ago(age)
+    renamed = obj("DBaaSBackup", {"moved-from": "old"}, deleted_ago=deleted_ago)
+    renamed["metadata"]["labels"][MOVE_LABEL] = move_digest(ReferencedName("default", "old"))
+    call = SyncCall(parent=Parent.model_validate(new), related={}, finalizing=False)
+    live = LiveState(move=await move_of(new, renamed))
+    ctx = build_context(CATALOG["DBaaSBackup"], CATALOG, call, EngineSettings(), NOW, live)
+    assert any("had this name before" in wait for wait in ctx.references.waits) == waits
