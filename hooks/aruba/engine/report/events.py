@@ -10,7 +10,6 @@ from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, describe_change, without_times
-from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase
 from hooks.common.kube_types.conditions import conditions_by_type
@@ -107,7 +106,7 @@ def _deletion_events(step: Step, assessment: Assessment, outcome: Done) -> Itera
     elif step is Step.ORPHAN:
         yield PassEvent(True, "Orphaned", f"{ORPHANED_PREFIX}{assessment.objections[0].text}")
     elif step is Step.HAND_BACK:
-        text = f"The rename was reverted: set {MOVED_FROM} on {assessment.returning_object}"
+        text = f"The rename was reverted, so {assessment.returning_object} gets the resource back"
         yield PassEvent(False, "RenameReverted", text)
     elif step is Step.DELETE_REPLACED and outcome.live is not None:
         yield PassEvent(False, "Replaced", f"Sent the request to delete the replaced resource {outcome.live.id}")
