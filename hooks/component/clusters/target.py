@@ -56,6 +56,13 @@ class _ClusterFields(ApiModel):
     kubeConfig: KubeConfig | None = None  # noqa: N815
 
 
+def check_service_account(name: str | None) -> Fault | None:
+    """Refuses a name that no ServiceAccount can have."""
+    if name and not OBJECT_NAME.fullmatch(name):
+        return refused(f"spec.serviceAccountName is {format_value(name)}: set it to the name of a ServiceAccount")
+    return None
+
+
 class ClusterResolver(NamedTuple):
     own_client: ClusterClient
     kube: OwnCluster
@@ -70,9 +77,8 @@ class ClusterResolver(NamedTuple):
         except ValidationError:
             return refused(component.fault)
         account = spec.serviceAccountName or self.options().default_service_account
-        if account and not OBJECT_NAME.fullmatch(account):
-            quoted = format_value(account)
-            return refused(f"spec.serviceAccountName is {quoted}: set it to the name of a ServiceAccount")
+        if fault := check_service_account(account):
+            return fault
         user = f"system:serviceaccount:{component.namespace}:{account}"
         local = self.own_client.impersonating(user) if account else self.own_client
         if spec.kubeConfig is None:

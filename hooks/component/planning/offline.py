@@ -14,24 +14,28 @@ from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
-from hooks.component.controllers.desired.rendering import build_job
+from hooks.component.clusters.target import check_service_account
+from hooks.component.controllers.desired.rendering import build_job, wants_tests
 from hooks.component.engine.decide.operation import next_operation
 from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE, read_hooks, read_objects, split_hooks
+from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.manifest import Manifest, read_manifest
-from hooks.component.engine.read.validation import read_defaults
+from hooks.component.engine.read.validation import check_argo_hooks, read_defaults
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.descriptions import default_kinds
-from hooks.component.model.faults import Fault, FaultCause, invalid
+from hooks.component.model.faults import Fault, FaultCause, invalid, refused
+from hooks.component.model.helm import SUCCEEDED, TEST, annotation_values, annotations_of
+from hooks.component.model.names import HOOK_DELETE_POLICY
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Artifact, ComponentStatus
+from hooks.component.model.status import Artifact, ComponentStatus, Key
 from hooks.component.planning.offline_cluster import OfflineCluster
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
@@ -41,7 +45,8 @@ from hooks.component.render.renderer import Renderer
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted
 from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.blueprints import BlueprintFiles, read_all_files
-from hooks.component.sources.secrets import ReferencedData, read_secrets
+from hooks.component.sources.http import check_repository
+from hooks.component.sources.secrets import ReferencedData, check_provider, read_secrets
 from hooks.component.sources.source import source_status
 from hooks.component.sources.unpacker import Unpacker
 
@@ -64,6 +69,8 @@ class Preview(NamedTuple):
     """By wave, and then in the order of the manifests."""
     notes: list[str]
     """Why the objects may be different in a cluster."""
+    shared: frozenset[Key] = frozenset()
+    """The objects that another Component may render too: a chart's CRDs, and Helm hooks that do not stay."""
 
 
 def intended_kind(group: str, kind: str) -> str | None:
@@ -111,9 +118,9 @@ class OfflineComponent(NamedTuple):
         if rules and (error := (await renderer.pool.run(health_check_job((rules, []), ""))).fault):
             return invalid(error)
         digest = self.component["status"]["processingDigest"]
-        defaults = read_defaults(
-            self.spec, self.component["metadata"]["namespace"], digest, advisor=Advisor(self.component)
-        )
+        namespace = self.component["metadata"]["namespace"]
+        advisor = Advisor(self.component)
+        defaults = read_defaults(self.spec, namespace, digest, annotations_of(self.component), advisor)
         if isinstance(defaults, Fault):
             return defaults
         manifests = [obj for raw in result.objects if isinstance(obj := read_manifest(raw, 0), Manifest)]
@@ -124,9 +131,17 @@ class OfflineComponent(NamedTuple):
             return dependents
         operation = next_operation(ComponentStatus.model_validate(self.component["status"]))
         pre, post = operation.hook_event("pre"), operation.hook_event("post")
-        hooks = read_hooks(parts, () if self.spec.skipHooks else (pre, post, *DELETE_EVENTS), defaults, resources)
+        events = [pre, post, *DELETE_EVENTS]
+        if wants_tests(self.component):
+            events.append(TEST)
+        hooks = read_hooks(parts, () if self.spec.skipHooks else events, defaults, resources)
         if isinstance(hooks, Fault):
             return hooks
+        hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
+        if fault := check_argo_hooks((), dependents, result.crds is not None, advisor):
+            return fault
+        if fault := check_status_size(self.component, (), (*dependents, *hook_objects.values())):
+            return fault
         advice = "is unknown, and is assumed to be namespaced: add its CRD with -f"
         notes = [
             f"{obj.kind} in {obj.api_version} {advice}"
@@ -135,7 +150,10 @@ class OfflineComponent(NamedTuple):
         ]
         if ("seed",) in result.queries:
             notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
-        return Preview([_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, post)], notes)
+        objects = [_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, post)]
+        chart_crds = {obj.key for obj in dependents if obj.is_chart_crd}
+        kept_hooks = {hook.key for event in (pre, post) for hook in hooks.get(event, ()) if _stays(hook)}
+        return Preview(objects, notes, frozenset(chart_crds | (hook_objects.keys() - kept_hooks)))
 
     async def render(self, renderer: Renderer) -> RenderResult:
         """Returns the objects before validation. The digest does not cover the files: use a new Renderer for others."""
@@ -191,6 +209,21 @@ async def load_offline(manifests: Sequence[Manifest], files: Files | None, facts
     return OfflineComponent(raw, spec, source, secrets, cluster, facts)
 
 
+def check_spec(raw: Raw) -> Fault | None:
+    """Returns what a pass refuses in the spec of a Component before it reads the source or a Secret."""
+    component = read_component(raw | {"status": {}})
+    assert isinstance(component, Component), "an empty status is readable"
+    spec = component.spec
+    if spec is None or component.fault:
+        return refused(component.fault)
+    if fault := check_service_account(spec.serviceAccountName):
+        return fault
+    if fault := check_provider(spec):
+        return fault
+    repository = spec.sourceRef.httpRepository
+    return check_repository(repository) if repository else None
+
+
 def _find_component(manifests: Sequence[Manifest], now: datetime) -> tuple[Raw, ComponentSpec]:
     found = [obj for obj in manifests if (obj.group, obj.kind) == (COMPONENT.group, COMPONENT.kind)]
     if len(found) != 1:
@@ -198,13 +231,11 @@ def _find_component(manifests: Sequence[Manifest], now: datetime) -> tuple[Raw, 
         raise BadInput(f"-f has {count} objects of the kind Component in {COMPONENT.api_version}: specify exactly one")
     raw = found[0].body(found[0].namespace or "default") | {"status": {}}
     raw["metadata"] |= {"uid": str(UUID(int=0)), "generation": 1, "creationTimestamp": format_time(now)}
-    component = read_component(raw)
-    assert isinstance(component, Component), "an empty status is readable"
-    if component.spec is None or component.fault:
-        raise BadInput(f"{found[0]}: {component.fault}")
+    if fault := check_spec(raw):
+        raise BadInput(f"{found[0]}: {fault.text}")
     if unknown := sorted(raw["spec"].keys() - ComponentSpec.model_fields.keys()):
         raise BadInput(f"{found[0]}: the field spec.{unknown[0]} is unknown: correct or remove it")
-    return raw, component.spec
+    return raw, ComponentSpec.model_validate(raw["spec"])
 
 
 async def _blueprint_files(spec: ComponentSpec, namespace: str, cluster: OfflineCluster) -> Files:
@@ -227,6 +258,11 @@ async def _blueprint_files(spec: ComponentSpec, namespace: str, cluster: Offline
         absent = isinstance(files, Fault) and files.cause is FaultCause.MISSING
         raise BadInput(files.text + " (this command reads Secrets only from -f)" * absent)
     return files.files
+
+
+def _stays(hook: Dependent) -> bool:
+    """Says whether the object of a Helm hook still exists after the hook has succeeded."""
+    return hook.purge_order is None and SUCCEEDED not in annotation_values(hook.body, HOOK_DELETE_POLICY)
 
 
 def _tidy_manifest(body: Raw) -> Raw:

@@ -70,6 +70,15 @@ def _digest_header(repository: HttpRepository) -> str:
     return repository.digestHeader or "ETag"
 
 
+def check_repository(repository: HttpRepository) -> Fault | None:
+    """Refuses a URL or a header name with which no request can be sent."""
+    if not is_url(repository.url):
+        return refused(f"{FIELD}.url is not a valid URL: write it as https://host/path")
+    if not all(name.isascii() for name in (repository.digestHeader, repository.revisionHeader) if name):
+        return refused(f"{FIELD}.digestHeader or revisionHeader is not a valid header name: use only ASCII characters")
+    return None
+
+
 async def _request_version(
     repository: HttpRepository, client: AsyncClient, allowed: AllowedUrls
 ) -> SourceStatus | FailingSource | Fault | Throttled:
@@ -77,12 +86,10 @@ async def _request_version(
 
     Its URL is that of the spec: the target of a redirect is often signed, and then another one at each request.
     """
-    if not is_url(repository.url):
-        return refused(f"{FIELD}.url is not a valid URL: write it as https://host/path")
+    if refusal := check_repository(repository):
+        return refusal
     header = _digest_header(repository)
     headers = {"digest": header, "revision": repository.revisionHeader or header}
-    if not all(name.isascii() for name in headers.values()):
-        return refused(f"{FIELD}.digestHeader or revisionHeader is not a valid header name: use only ASCII characters")
     try:
         request = send_request(client, "HEAD", repository.url, header, allowed)
         async with asyncio.timeout(HEAD_TIMEOUT), request as responses:

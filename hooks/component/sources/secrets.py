@@ -42,12 +42,19 @@ class ObjectGetter(Protocol):
     ) -> Raw | KubeFailure | None: ...
 
 
+def check_provider(spec: ComponentSpec) -> Fault | None:
+    """Refuses a decryption provider that the operator does not have."""
+    if spec.decryption and spec.decryption.provider not in (None, "", "sops"):
+        return refused(f"spec.decryption.provider is {spec.decryption.provider!r}, which is unknown: set it to sops")
+    return None
+
+
 async def read_secrets(
     namespace: str, spec: ComponentSpec, client: ObjectGetter, deadline: Deadline
 ) -> ReferencedData | Fault | KubeFailure:
     """Reads each object once from the API server, in the Namespace of the Component."""
-    if spec.decryption and spec.decryption.provider not in (None, "", "sops"):
-        return refused(f"spec.decryption.provider is {spec.decryption.provider!r}, which is unknown: set it to sops")
+    if fault := check_provider(spec):
+        return fault
     data: dict[KindAndName, Mapping[str, str]] = {}
     for field, (kind, name) in _references(spec):
         if (kind, name) in data:
