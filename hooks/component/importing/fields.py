@@ -1,12 +1,13 @@
 """What each field in the spec of a Kustomization or a HelmRelease becomes.
 
-The translation and the reference both follow this table, and a test compares it with Flux's CRDs.
+The translation, the reference and the messages about unknown fields of a Component follow this table. A test compares
+it with Flux's CRDs.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from hooks.component.importing import conversions as to
@@ -17,6 +18,10 @@ _TARGET = "target.{group,version,kind,name,namespace,labelSelector,annotationSel
 _PATCHES = f"patches.{{patch,{_TARGET}}}"
 _IMAGES = "images.{name,newName,newTag,digest}"
 _REFERENCE = "{apiVersion,kind,name,namespace}"
+_CHART_ADVICE = (
+    "Name a HelmChart in spec.sourceRef.fluxHelmChart, or an OCIRepository in spec.sourceRef.fluxOciRepository. "
+    "For a chart in Git, use spec.sourceRef.fluxGitRepository and spec.path"
+)
 _INNERMOST_BRACES = re.compile(r"\{([^{}]*)\}")
 
 
@@ -33,6 +38,8 @@ class FluxField(NamedTuple):
     """The values with which a Component behaves the same, so that no note is needed."""
     blocks: bool = False
     """Without these fields, the Component would have other objects, or would put them elsewhere."""
+    advice: str = ""
+    """What to tell somebody who writes these fields in a Component, if naming the fields in `becomes` is not enough."""
 
     @property
     def names(self) -> list[str]:
@@ -72,22 +79,40 @@ OF_BOTH = (
 )
 
 OF_KUSTOMIZATION = (
-    FluxField(f"sourceRef.{_REFERENCE} path", "sourceRef path", to.folder, "An ExternalArtifact becomes its source"),
+    FluxField(
+        f"sourceRef.{_REFERENCE} path",
+        "sourceRef path",
+        to.folder,
+        "An ExternalArtifact becomes its source",
+        advice="Name the source in the field for its kind, such as spec.sourceRef.fluxGitRepository.name",
+    ),
     _copied("interval", "requeueInterval", "reapplyInterval"),
     _copied("retryInterval", "retryInterval"),
     _copied("timeout", "timeout"),
-    FluxField("prune deletionPolicy", "deletePolicy", to.pruning, "`Orphan` if either keeps objects"),
+    FluxField(
+        "prune deletionPolicy",
+        "deletePolicy",
+        to.pruning,
+        "`Orphan` if either keeps objects",
+        advice="A Component prunes by default, so remove the field. To keep objects, set spec.deletePolicy to Orphan",
+    ),
     _copied("targetNamespace", "postBuild.targetNamespace"),
     _copied("components", "postBuild.components"),
     _copied(_PATCHES, "postBuild.patches"),
     _copied(_IMAGES, "postBuild.images"),
     _copied("postBuild.substitute", "postBuild.substitute"),
-    FluxField("postBuild.substituteStrategy", "postBuild.substitute", to.substitution_strategy),
+    FluxField(
+        "postBuild.substituteStrategy",
+        "postBuild.substitute",
+        to.substitution_strategy,
+        advice="Variables are substituted if spec.postBuild defines at least one, so remove the field",
+    ),
     FluxField(
         "postBuild.substituteFrom.{kind,name,optional}",
         "postBuild.substituteFrom",
         to.data_references("postBuild.substituteFrom"),
         "No entry is optional",
+        advice="No entry is optional, so remove the field",
     ),
     FluxField("decryption.{provider,secretRef.name}", "decryption", to.decryption),
     FluxField(f"ignore.{{paths,{_TARGET}}}", "ignoreFields", to.ignored_fields("ignore")),
@@ -106,9 +131,15 @@ OF_HELM_RELEASE = (
         "sourceRef path",
         to.chart_template,
         "The HelmChart is written too",
+        advice=_CHART_ADVICE,
     ),
-    FluxField(f"chartRef.{_REFERENCE}", "sourceRef path", to.chart_reference),
-    FluxField("releaseName targetNamespace storageNamespace", "name namespace", to.release),
+    FluxField(f"chartRef.{_REFERENCE}", "sourceRef path", to.chart_reference, advice=_CHART_ADVICE),
+    FluxField(
+        "releaseName targetNamespace storageNamespace",
+        "name namespace",
+        to.release,
+        advice="Use spec.name for the name of the release, and spec.namespace for its Namespace",
+    ),
     _copied("interval", "requeueInterval"),
     FluxField("timeout upgrade.timeout", "timeout", to.release_timeout),
     _copied("values", "values"),
@@ -117,6 +148,7 @@ OF_HELM_RELEASE = (
         "valuesFrom",
         to.data_references("valuesFrom"),
         "No entry is optional",
+        advice="An entry has kind, name, key and targetPath, and no entry is optional",
     ),
     FluxField(f"postRenderers.{{kustomize.{{{_PATCHES},{_IMAGES}}}}}", "postBuild", to.post_renderers),
     FluxField("driftDetection.mode", "reapplyInterval", to.drift_mode, "Edits are always undone, by default hourly"),
@@ -167,3 +199,37 @@ OF_HELM_RELEASE = (
 )
 
 FIELDS = {KUSTOMIZATION: (*OF_BOTH, *OF_KUSTOMIZATION), HELM_RELEASE: (*OF_BOTH, *OF_HELM_RELEASE)}
+
+
+def explain_flux_field(path: str) -> str:
+    """Returns the end of a message about an unknown field of a Component, which names the equivalent of Flux's field.
+
+    `path` is such as `spec.prune` or `spec.valuesFrom[0].valuesKey`. The text is empty if Flux has no such field.
+    """
+    if not path.startswith("spec."):
+        return ""
+    field = re.sub(r"\[\d+\]", "", path.removeprefix("spec."))
+    by_kind = {kind.kind: advice for kind, rows in FIELDS.items() if (advice := _advise(field, rows))}
+    if len(set(by_kind.values())) > 1:
+        sentences = [f"For a {kind}, {advice[0].lower()}{advice[1:]}" for kind, advice in by_kind.items()]
+    else:
+        sentences = list(set(by_kind.values()))
+    return ". ".join([": it is a field of Flux", *sentences]) if sentences else ""
+
+
+def _advise(field: str, rows: Sequence[FluxField]) -> str:
+    """Returns the advice of the field's own row. For a field such as `install`, it names what its parts become."""
+    own = next((row for row in rows if field in row.names or field in row.paths), None)
+    if own and own.becomes:
+        return own.advice or f"Use {_name_fields(own.becomes.split())}"
+    parts = [own] if own else [row for row in rows if any(path.startswith(f"{field}.") for path in row.paths)]
+    if targets := dict.fromkeys(target for row in parts for target in row.becomes.split()):
+        return f"Remove it. Some of its parts correspond to {_name_fields(targets)}"
+    if not parts:
+        return ""
+    return parts[0].remark if parts[0].blocks else f"Remove it. {parts[0].remark}"
+
+
+def _name_fields(fields: Iterable[str]) -> str:
+    *others, last = (f"spec.{field}" for field in fields)
+    return f"{', '.join(others)} and {last}" if others else last
