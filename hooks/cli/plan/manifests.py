@@ -68,10 +68,10 @@ def describe_refusal(refusal: RefusedManifest) -> str:
 def _check_spec(catalog: Catalog, item: Raw) -> list[str]:
     try:
         model = BackupScheduleSpec if item["kind"] == SCHEDULE.kind else catalog[item["kind"]].spec
-        model.model_validate(item.get("spec") or {})
+        model.model_validate(item.get("spec", {}))
     except ValidationError as error:
         first = error.errors(include_url=False)[0]
-        return [f"spec.{'.'.join(map(str, first['loc']))}: {first['msg']}"]
+        return [f"{'.'.join(map(str, ('spec', *first['loc'])))}: {first['msg']}"]
     return []
 
 
@@ -92,7 +92,16 @@ def _identify_manifest(catalog: Catalog, item: Raw, file: str, namespace: str) -
     except (ValueError, TypeError):
         rule = "use lowercase letters, digits and hyphens"
         raise CannotPlan(f"{file}: {kind} {namespace}/{meta['name']} is not a valid name: {rule}") from None
-    return {**item, "metadata": {**meta, "namespace": namespace}}
+    return _without_empty_fields({**item, "metadata": {**meta, "namespace": namespace}})
+
+
+def _without_empty_fields(item: Raw) -> Raw:
+    """Reads a line such as `spec:` or `annotations:` as the API server does. YAML makes null of it."""
+    meta = {name: value for name, value in item["metadata"].items() if value is not None}
+    for part in ("labels", "annotations"):
+        if isinstance(meta.get(part), dict):
+            meta[part] = {name: "" if value is None else value for name, value in meta[part].items()}
+    return {name: value for name, value in item.items() if value is not None} | {"metadata": meta}
 
 
 def _find_unknown_fields(value: Any, schema: Any, path: str = "") -> Iterator[str]:

@@ -68,7 +68,8 @@ class SchedulePlanner:
             path = path_name(manifest)
             schedule = read_schedule(_as_applied(manifest, live.get(path)), self._catalog)
             if isinstance(schedule, str):
-                self.outcomes.append(FinalStatus(SCHEDULE.kind, path, Phase.FAILED, False, Message(schedule)))
+                refusal = FinalStatus(SCHEDULE.kind, path, Phase.FAILED, False, Message(schedule), is_invalid=True)
+                self.outcomes.append(refusal)
                 continue
             self.actions.extend(_describe_change(schedule, live.get(path), now))
             await self._plan_retention(schedule, now)
