@@ -5,14 +5,19 @@ A test that needs other settings calls `running_components` itself.
 
 import asyncio
 import inspect
+import json
 from collections.abc import Iterator
 from contextlib import AsyncExitStack
+from pathlib import Path
 
 import pytest
 
+from hooks.__main__ import main
+from hooks.cli import check
 from tests.support.component.app import AppUser
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.runs import RunRecorder
+from tests.support.rendering import InProcessWorker
 from tests.support.time import virtual_loop
 
 
@@ -57,3 +62,24 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
         pyfuncitem.obj(**{name: arguments[name] for name in inspect.signature(pyfuncitem.obj).parameters})
     )
     return True
+
+
+@pytest.fixture
+def run_check(tmp_path, monkeypatch, capsys):
+    """Writes files and runs `check`. Returns the errors and what is not checked, each as `FILE:LINE: MESSAGE`."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(check, "WorkerProcess", InProcessWorker)  # renders templates without a subprocess
+
+    def run_check(files: dict[str, str], *arguments: str) -> tuple[list[str], list[str]]:
+        for name, text in files.items():
+            Path(name).parent.mkdir(parents=True, exist_ok=True)
+            Path(name).write_text(text)
+        code = main(["check", *arguments, "-o", "json"])
+        report = json.loads(capsys.readouterr().out)
+        assert code == bool(report["errors"])
+        return tuple(
+            [f"{item['file']}:{item['line']}: {item['message']}" for item in report[part]]
+            for part in ("errors", "notChecked")
+        )
+
+    return run_check

@@ -10,13 +10,11 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli import check
 from hooks.cli.check import schemas
 from hooks.cli.deploy.packing import pack_files
 from hooks.component.render.fault import BadInput
 from tests.support.component.user import crd_manifest
 from tests.support.pages import REPO_ROOT
-from tests.support.rendering import InProcessWorker
 from tests.support.sops import age_key, encrypted
 from tools import kubernetes_fields
 
@@ -37,27 +35,6 @@ spec:
   projectReference: {name: shop}
 """
 PROJECT = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {}}"
-
-
-@pytest.fixture
-def run_check(tmp_path, monkeypatch, capsys):
-    """Writes files and runs `check`. Returns the errors and what is not checked, each as `FILE:LINE: MESSAGE`."""
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(check, "WorkerProcess", InProcessWorker)  # renders templates without a subprocess
-
-    def run_check(files: dict[str, str], *arguments: str) -> tuple[list[str], list[str]]:
-        for name, text in files.items():
-            Path(name).parent.mkdir(parents=True, exist_ok=True)
-            Path(name).write_text(text)
-        code = main(["check", *arguments, "-o", "json"])
-        report = json.loads(capsys.readouterr().out)
-        assert code == bool(report["errors"])
-        return tuple(
-            [f"{item['file']}:{item['line']}: {item['message']}" for item in report[part]]
-            for part in ("errors", "notChecked")
-        )
-
-    return run_check
 
 
 def test_null_fields_and_go_specific_regular_expressions_in_crds_are_no_errors(run_check):
@@ -240,7 +217,7 @@ def test_errors_are_printed_as_text_or_as_github_annotations(run_check, capsys):
     assert capsys.readouterr().out.endswith("\nObjects: 1, Components: 0, errors: 1, not checked: 0\n")
 
 
-@pytest.mark.parametrize(("folder", "text"), [(".", "has no Component and no cloud object"), ("a", "is not a folder")])
+@pytest.mark.parametrize(("folder", "text"), [(".", "has no Component and no cloud object"), ("a", "does not exist")])
 def test_a_folder_with_nothing_to_check_is_no_success(tmp_path, capsys, folder, text):
     assert main(["check", str(tmp_path / folder)]) == 2  # the exit code of a usage error
     assert text in capsys.readouterr().err

@@ -2,6 +2,7 @@
 
 `rendering` renders the Components of a checkout, `schemas` validates each object, and `relations` runs the plan
 of the cloud and the other checks between objects. `locations` then finds the line of each finding.
+For single files, the whole repository is checked, and `selection` keeps what concerns them.
 """
 
 from __future__ import annotations
@@ -9,21 +10,24 @@ from __future__ import annotations
 import asyncio
 import os
 from argparse import Namespace
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import aclosing
 from pathlib import Path
 from secrets import token_bytes
+from typing import NamedTuple
 
 from hooks.cli.check import relations
+from hooks.cli.check.absent import postpone_absences
 from hooks.cli.check.encrypted import PLACEHOLDER
 from hooks.cli.check.locations import Locator, Place
 from hooks.cli.check.output import FORMATS, CheckReport, LocatedFinding
 from hooks.cli.check.rendering import RepositoryReader
 from hooks.cli.check.schemas import SchemaCheck
+from hooks.cli.check.selection import FileSelection
 from hooks.cli.plan.rendered import is_cloud_object
 from hooks.cli.shared.checkout.discovery import is_component
-from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity
-from hooks.cli.shared.checkout.folder import open_checkout
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity, unchecked
+from hooks.cli.shared.checkout.folder import Checkout, find_repositories, open_checkout
 from hooks.cli.shared.checkout.roots import with_namespace
 from hooks.cli.shared.formatting import print_stderr, report_failure
 from hooks.cli.shared.inputs import read_named_files
@@ -36,6 +40,17 @@ from hooks.component.planning.offline import ClusterFacts
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
+
+
+class _FolderResult(NamedTuple):
+    checkout: Checkout
+    objects: list[CheckedObject]
+    origins: list[FileOrigin]
+    findings: list[CheckFinding]
+    locator: Locator
+
+    def select(self, files: Sequence[str]) -> FileSelection:
+        return FileSelection(files, self.checkout.files, self.origins, self.objects, self.locator)
 
 
 def run(args: Namespace) -> int:
@@ -51,55 +66,114 @@ def run(args: Namespace) -> int:
     return int(bool(report.of(Severity.ERROR)))
 
 
-async def _check_all(args: Namespace) -> CheckReport:
+def _read_given(args: Namespace) -> list[CheckedObject]:
+    """Returns the objects of `-f`. Most can be incomplete stand-ins, but a render reads all of a ConfigMap."""
     documents = read_objects(read_named_files(args.filename, lambda note: print_stderr("check", note)))
     given, faults = with_namespace((raw for _, raw in documents), FileOrigin(""), args.namespace)
+    schemas = SchemaCheck()
+    faults += (fault for obj in given if obj.key[:2] == ("", "ConfigMap") for fault in schemas.check(obj))
     if faults:
         raise InvalidFileError(*(f"-f: {fault.text}" for fault in faults))
+    return [schemas.as_stored(obj) for obj in given]
+
+
+async def _check_all(args: Namespace) -> CheckReport:
+    given = _read_given(args)
+    folders = [path for path in args.paths if path.is_dir()]
+    files = [_resolve_file(path) for path in args.paths if not path.is_dir()]
     async with aclosing(WorkerPool([WorkerProcess()])) as pool:
-        reports = [await _check_folder(folder, given, pool, args) for folder in args.folders]
+        reports = []
+        for folder in folders:
+            result = await _check_folder(folder, args.files, given, pool, args)
+            reports.append(_report(result))
+            files = _without_used(files, result)
+        for top, named in _group_by_repository(files, args.files).items():
+            result = await _check_folder(top, top, given, pool, args)
+            reports.append(_report_files(result, named))
     findings = [finding for report in reports for finding in report.findings]
     return CheckReport(findings, sum(report.objects for report in reports), sum(item.components for item in reports))
 
 
-async def _check_folder(path: Path, given: Sequence[CheckedObject], pool: WorkerPool, args: Namespace) -> CheckReport:
-    checkout = open_checkout(path, args.files)
+def _resolve_file(path: Path) -> Path:
+    if not (path.exists() or path.is_symlink()):
+        raise InvalidFileError(f"{path} does not exist: pass a folder with manifests, or files")
+    return path.parent.resolve() / path.name
+
+
+def _group_by_repository(files: Sequence[Path], given_top: Path | None) -> dict[Path, list[str]]:
+    """Returns the top folder of each repository, and the paths of the files in it."""
+    tops = dict.fromkeys(files, given_top.resolve()) if given_top else find_repositories(files)
+    groups: dict[Path, list[str]] = {}
+    for file, top in tops.items():
+        if not file.is_relative_to(top):
+            raise InvalidFileError(f"{file} is not inside {given_top}: correct --files")
+        groups.setdefault(top, []).append(file.relative_to(top).as_posix())
+    return groups
+
+
+async def _check_folder(
+    path: Path, top: Path | None, given: Sequence[CheckedObject], pool: WorkerPool, args: Namespace
+) -> _FolderResult:
+    checkout = open_checkout(path, top)
     schemas = SchemaCheck()
     served = [*args.api_versions, *schemas.own_kinds]
     facts = ClusterFacts(args.kube_version, served, 1, token_bytes(32), SystemClock().now())
-    reader = RepositoryReader(checkout, given, args.namespace, facts, pool)
-    await reader.read(schemas)
-    findings = [*reader.findings, *await _check_objects(reader.objects, given, schemas, checkout.folder, args)]
+    reader = RepositoryReader(checkout, given, args.namespace, facts, pool, schemas)
+    await reader.read()
+    between_objects = await _check_objects(reader, given, schemas, checkout.folder, args)
+    findings = [*reader.findings, *(between_objects if reader.is_complete else postpone_absences(between_objects))]
     findings = [item._replace(severity=Severity.UNCHECKED) if PLACEHOLDER in item.text else item for item in findings]
-    components = sum(is_component(obj.raw) for obj in reader.objects)
     has_errors = any(finding.severity is Severity.ERROR for finding in findings)
-    if not (components or has_errors or any(is_cloud_object(obj.raw) for obj in reader.objects)):
+    if not (has_errors or any(is_component(obj.raw) or is_cloud_object(obj.raw) for obj in reader.objects)):
         raise InvalidFileError(f"{path} has no Component and no cloud object: pass the folder with their manifests")
-    return CheckReport(list(_locate(findings, Locator(checkout.files), checkout.top)), len(reader.objects), components)
+    return _FolderResult(checkout, reader.objects, reader.origins, findings, Locator(checkout.files))
 
 
 async def _check_objects(
-    objects: Sequence[CheckedObject],
-    given: Sequence[CheckedObject],
-    schemas: SchemaCheck,
-    folder: str,
-    args: Namespace,
+    reader: RepositoryReader, given: Sequence[CheckedObject], schemas: SchemaCheck, folder: str, args: Namespace
 ) -> list[CheckFinding]:
+    objects = reader.objects
+    everything = [*given, *reader.unmanaged, *objects]
     schemas.add_crds(obj.raw for obj in (*given, *objects) if obj.key[:2] == CRD)
     checked = [(obj, list(schemas.check(obj))) for obj in objects]
     valid = [obj for obj, findings in checked if not findings]
-    invalid = {obj.key for obj, findings in checked if findings}
+    unusable = {obj.key for obj, findings in checked if findings} | {obj.key for obj in reader.unmanaged}
     return [
         *(finding for _, findings in checked for finding in findings),
         *relations.check_duplicates(objects),
-        *relations.check_dependencies(valid, [*given, *objects]),
-        *relations.check_pod_inputs(valid, [*given, *objects]),
-        *(() if args.allow_unlisted else relations.check_catalog(objects)),
-        *await relations.check_cloud(valid, given, invalid, folder),
+        *relations.check_dependencies(valid, everything),
+        *relations.check_pod_inputs(valid, everything),
+        *relations.check_chart_sources(valid, everything),
+        *relations.check_policies(valid),
+        *(() if args.allow_unlisted else relations.check_catalog(valid)),
+        *await relations.check_cloud(valid, given, unusable, folder),
     ]
 
 
-def _locate(findings: Sequence[CheckFinding], locator: Locator, top: Path) -> Iterator[LocatedFinding]:
-    for finding in findings:
-        places = [Place(os.path.relpath(top / file), line) for file, line in locator.locate(finding)]
-        yield LocatedFinding(finding, places)
+def _without_used(files: Sequence[Path], result: _FolderResult) -> list[Path]:
+    """Returns the files that the check of a folder has not covered."""
+    top = result.checkout.top
+    names = [file.relative_to(top).as_posix() for file in files if file.is_relative_to(top)]
+    used = {top / name for name in result.select(names).used} if names else set()
+    return [file for file in files if file not in used]
+
+
+def _report_files(result: _FolderResult, files: Sequence[str]) -> CheckReport:
+    selection = result.select(files)
+    findings = [item for item in result.findings if selection.has_finding(item, result.locator.locate(item))]
+    explained = {item.subject.path for item in findings if isinstance(item.subject, FileOrigin)}
+    text = "it is no manifest, and no Component that could be read uses it"
+    findings += [unchecked(text, FileOrigin(file)) for file in files if file not in selection.used | explained]
+    objects = list(filter(selection.has_object, result.objects))
+    return _report(result._replace(objects=objects, findings=findings))
+
+
+def _report(result: _FolderResult) -> CheckReport:
+    located = []
+    for finding in result.findings:
+        places = result.locator.locate(finding)
+        if finding.other:
+            places.append(result.locator.locate_object(finding.other))
+        relative = [Place(os.path.relpath(result.checkout.top / file), line) for file, line in places]
+        located.append(LocatedFinding(finding, relative))
+    return CheckReport(located, len(result.objects), sum(is_component(obj.raw) for obj in result.objects))

@@ -12,21 +12,33 @@ from collections.abc import Iterator, Mapping
 from functools import cache
 from typing import Any, NamedTuple
 
+from hooks.aruba.model.annotations import RESOURCE_NAME
 from hooks.cli.shared.checkout.discovery import is_component, path_of_component
 from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin
 from hooks.cli.shared.inputs import KUSTOMIZATIONS
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import CHART_FILE
+from hooks.component.model.names import APPLY_ORDER, DELETE_ORDER
 from hooks.component.render.files import is_inside
 
 _SUFFIXES = (".yaml", ".yml", ".json", ".tpl")
 _FILE_IN_TEXT = re.compile(r"([\w./@+-]+\.\w+)(?:, document \d+)?(?:(?:, (?:near )?line |:)(\d+))?")
-_FIELD_IN_TEXT = re.compile(r"\b(?:spec|metadata)(?:\.\w+|\[\d+\])+|\b[\w.-]+\.com/[\w-]+")
+_FIELD_IN_TEXT = re.compile(r"\b(?:spec|metadata)(?:\.\w+|\[\d+\])+|\b[\w.-]+\.(?:com|io|sh)/[\w-]+")
 _VALUE_IN_TEXT = re.compile(r"at '((?:/[\w-]+)+)'|additional propert\w+ '([\w-]+)'")
 """How Helm names a value that `values.schema.json` refuses."""
-_OBJECT_IN_TEXT = re.compile(r"([A-Z]\w+) (?:([\w-]+)/)?([\w.-]+)(?:: | is )")
+_OBJECT_IN_TEXT = re.compile(r"([A-Z]\w+) (?:([\w-]+)/)?([\w.-]+)(?:: | is | cannot )")
 """How the faults of a render begin."""
+_KEY_IN_TEXT = re.compile(r"""(\b[\w.]+) has [^:]* for "([^"]+)"|'([^']+)' in (spec\.\w+)""")
+"""How a message names one key of a map."""
+_FIELDS_BY_PHRASE = {
+    "[NameFits]": (RESOURCE_NAME, "metadata.name"),
+    "is a duplicate object": ("metadata.name",),
+    " in apiVersion ": ("apiVersion",),
+    "would be applied before": (APPLY_ORDER,),
+    "would be deleted after": (DELETE_ORDER,),
+}
+"""The fields that a message is about without naming them. The first that the object has is shown."""
 _REFERENCE_IN_TEXT = re.compile(r"\b[A-Z]\w+ [a-z0-9-]+/([a-z0-9.-]*[a-z0-9])")
 _VALUE = re.compile(r"\.Values((?:\.\w+)+)")
 
@@ -46,24 +58,40 @@ class _Document(NamedTuple):
     def find_keys(self, path: str) -> tuple[int, bool]:
         """Returns the offset of the deepest key of a path that the text has, and whether that is the last one."""
         offset, occurrence = 0, 0
-        for step, index in re.findall(r"([^.\[\]]+)|\[(\d+)\]", path):
-            if index:
-                occurrence = int(index)
+        for step in re.finditer(r"([^.\[\]]+)|\[(\d+)\]", path):
+            if step[2]:
+                occurrence = int(step[2])
                 continue
-            pattern = re.compile(rf"""(?<![\w./-])["']?{re.escape(step)}["']?\s*:""")
-            if not (found := list(pattern.finditer(self.text, offset))):
+            rest = path[step.start() :]
+            if rest != step[1] and (found := self._find_key(rest, offset)):  # the key of a label or a file has dots
+                return found[0], True
+            if not (found := self._find_key(step[1], offset)):
                 return offset, False
-            offset, occurrence = found[min(occurrence, len(found) - 1)].start(), 0
+            offset, occurrence = found[min(occurrence, len(found) - 1)], 0
         return offset, True
+
+    def _find_key(self, key: str, offset: int) -> list[int]:
+        pattern = re.compile(rf"""(?<![\w./-])["']?{re.escape(key)}["']?\s*:""")
+        return [found.start() for found in pattern.finditer(self.text, offset)]
 
     def find(self, field: str) -> int:
         """Returns the offset of a field, of an annotation or a value, or else of the kind."""
-        if field.split(".", 1)[0] in ("spec", "metadata") or self.find_keys(field)[1]:
-            offset = self.find_keys(field)[0]
-        else:
+        offset, is_complete = self.find_keys(field)
+        if field and is_complete:
+            return offset
+        if field.split(".", 1)[0] not in ("spec", "metadata"):
             found = list(re.finditer(rf"(?<![\w-]){re.escape(field)}(?![\w-])", self.text))
             offset = found[-1].start() if field and found else 0
         return offset or self.find_keys("kind")[0]
+
+    def field_in(self, message: str) -> str:
+        """Returns the field, the annotation or the name of another object that a message is about."""
+        meant = (field for phrase, fields in _FIELDS_BY_PHRASE.items() if phrase in message for field in fields)
+        if field := next((field for field in meant if self.find_keys(field)[1]), ""):
+            return field
+        if key := _KEY_IN_TEXT.search(message):
+            return f"{key[1]}.{key[2]}" if key[1] else f"{key[4]}.{key[3]}"
+        return next(iter(_FIELD_IN_TEXT.findall(message) or _REFERENCE_IN_TEXT.findall(message)), "")
 
 
 class Locator:
@@ -75,20 +103,23 @@ class Locator:
         """Returns the place of the mistake, and then that of the template or the Component that it affects."""
         subject, text = finding.subject, finding.text
         named = [] if finding.field else [*self._named_places(text)][-1:]
-        field = finding.field or next(iter(_FIELD_IN_TEXT.findall(text) or _REFERENCE_IN_TEXT.findall(text)), "")
         if not isinstance(subject, CheckedObject):
-            return named or [self._place_in_text(subject, text, field)]
+            return named or [self._place_in_text(subject, text, finding.field)]
         if (document := self._find_document(subject)) is None:
             return [self._main_file(subject.origin.path)]
-        own = document.place_of(offset := document.find(field))
+        own = document.place_of(offset := document.find(finding.field or document.field_in(text)))
         if is_component(subject.raw) and not finding.field:
-            causes = named or [*self._places_in_source(subject, text, field)][:1]
+            causes = named or [*self._places_in_source(subject, text)][:1]
             return [*causes, document.place_of(document.find("spec.path"))] if causes else [own]
         used = None if finding.is_about_name else _VALUE.search(document.text[offset:].partition("\n")[0])
         value = used and subject.origin.component and self._find_value(used[1][1:], subject.origin.component)
         return [value, own] if value else [own]
 
-    def _places_in_source(self, component: CheckedObject, text: str, field: str) -> Iterator[Place]:
+    def locate_object(self, obj: CheckedObject) -> Place:
+        document = self._find_document(obj)
+        return document.place_of(document.find("metadata.name")) if document else self._main_file(obj.origin.path)
+
+    def _places_in_source(self, component: CheckedObject, text: str) -> Iterator[Place]:
         """Yields the value, the object or the chart that the fault of a render is about."""
         folder = path_of_component(component.raw)
         steps = (part.strip("/").replace("/", ".") for parts in _VALUE_IN_TEXT.findall(text) for part in parts if part)
@@ -97,7 +128,7 @@ class Locator:
         if found := _OBJECT_IN_TEXT.match(text):
             raw = {"apiVersion": "", "kind": found[1], "metadata": {"namespace": found[2] or "", "name": found[3]}}
             if document := self._find_document(CheckedObject(raw, FileOrigin(folder))):
-                yield document.place_of(document.find(field))
+                yield document.place_of(document.find(document.field_in(text)))
         if "chart.metadata" in text:
             yield self._main_file(folder)
 
@@ -111,7 +142,7 @@ class Locator:
         words = set(re.findall(r"[\w.-]+", text))
         documents = self._documents(origin.path) if origin.path in self._files else []
         best = max(documents, key=lambda doc: len(words & set(re.findall(r"[\w.-]+", doc.text))), default=None)
-        return best.place_of(best.find(field)) if best else self._main_file(origin.path)
+        return best.place_of(best.find(field or best.field_in(text))) if best else self._main_file(origin.path)
 
     def _main_file(self, path: str) -> Place:
         candidates = (posixpath.join(path, name) for name in (CHART_FILE, *KUSTOMIZATIONS))
@@ -147,7 +178,7 @@ class Locator:
         files = (
             [path]
             if path in self._files
-            else [name for name in self._files if is_inside(path, name) and name.endswith(_SUFFIXES)]
+            else [name for name in self._files if is_inside(path, name) and name.lower().endswith(_SUFFIXES)]
         )
         texts = ((file, normalize_text(self._files[file])) for file in files)
         return [_Document(Place(file, line), part) for file, text in texts for line, part in split_documents(text)]

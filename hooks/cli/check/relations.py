@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Self
 
+from hooks.aruba.engine.read.policies import find_invalid_values
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID, SUSPEND
 from hooks.aruba.model.failure import Cause, Failure
@@ -14,7 +15,7 @@ from hooks.aruba.model.wire import Listing
 from hooks.aruba.planning import FinalStatus
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.settings import Settings
-from hooks.cli.check.absent import report_absent
+from hooks.cli.check.absent import absence_error, report_absent
 from hooks.cli.plan.cloud import CloudPlan, simulate_manifests
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.rendered import RenderedObjects, is_cloud_object
@@ -23,13 +24,13 @@ from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, File
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, find_cycle, unmet_reason
 from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import CRD
-from hooks.component.model.names import HOOK, MOVED
+from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.status import Key
+from hooks.component.sources import flux
 
 _NEEDS_EXISTING = (RESOURCE_ID, ADOPTION_POLICY, MOVED_FROM, MODE, SUSPEND)
 """With these annotations, the result depends on what the cloud or the cluster has already."""
@@ -38,17 +39,22 @@ _RETRY = re.compile(r"^Create failed: |\.? The operator retries at \S+")
 
 
 def check_duplicates(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
-    """An object has one owner. Components share CRDs and the objects of hooks, and can hand an object over."""
+    """Reports the objects with two owners. A Component may have a Namespace or a CRD that the files define too."""
     first: dict[tuple[Key, object], CheckedObject] = {}
-    for obj in (obj for obj in objects if obj.key[:2] != CRD and not annotations_of(obj.raw).keys() & {HOOK, MOVED}):
+    for obj in objects:
         owner = obj.origin.component
+        if obj.is_shared or (owner is None and obj.key[:2] in (NAMESPACE, CRD)):
+            continue
         cluster = owner and dig(owner.raw, "spec", "kubeConfig", "secretRef", "name")
         other = first.setdefault((obj.key, owner and cluster and (owner.key.namespace, cluster)), obj)
-        is_namespace_of_files = obj.key.kind == "Namespace" and not (owner and other.origin.component)
-        if other is not obj and not is_namespace_of_files:
+        if other is obj or (owner and owner is other.origin.component):  # a Helm hook can precede its object
+            continue
+        if owner is other:
+            yield error("a Component cannot apply itself: move its manifest out of spec.path", other, "spec.path")
+        else:
             place = other.origin.component.key if other.origin.component else other.origin.path or "."
             advice = "rename one of them. If they are for different clusters, check their folders separately"
-            yield error(f"it is also defined by {place}: {advice}", obj, "metadata.name")
+            yield error(f"it is also defined by {place}: {advice}", obj, "metadata.name")._replace(other=other)
 
 
 def check_dependencies(objects: Sequence[CheckedObject], everything: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
@@ -58,7 +64,7 @@ def check_dependencies(objects: Sequence[CheckedObject], everything: Sequence[Ch
     edges = {name: dependency_names(obj.raw) for name, obj in components.items()}
     for name, obj in components.items():
         for missing in (other for other in edges[name] if other not in known):
-            yield error(f"dependency {missing} {unmet_reason(obj.raw, None, None)}", obj, missing.name)
+            yield absence_error(f"dependency {missing} {unmet_reason(obj.raw, None, None)}", obj, missing.name)
         if cycle := find_cycle(name, edges):
             yield error(f"spec.dependencies form a cycle, {' -> '.join(map(str, cycle))}: remove one of them", obj)
 
@@ -71,6 +77,27 @@ def check_pod_inputs(objects: Sequence[CheckedObject], everything: Sequence[Chec
     for obj in objects:
         needed = (key for key, is_optional in config_sources(obj.raw).items() if not is_optional)
         yield from (report_absent(key, known, obj) for key in needed if key not in known)
+
+
+def check_chart_sources(
+    objects: Sequence[CheckedObject], everything: Sequence[CheckedObject]
+) -> Iterator[CheckFinding]:
+    """Reports the HelmCharts whose repository the files lack."""
+    known = {obj.key for obj in everything}
+    for chart in (obj for obj in objects if obj.key[:2] == (flux.GROUP, "HelmChart")):
+        reference = dict_at(chart.raw, "spec", "sourceRef")
+        source = chart.key._replace(kind=str(reference.get("kind")), name=str(reference.get("name")))
+        if reference and source not in known:
+            yield report_absent(source, known, chart)
+
+
+def check_policies(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
+    """Reports the invalid policies of cloud objects and Namespaces, for which the operator uses the safest value."""
+    for obj in (obj for obj in objects if is_cloud_object(obj.raw) or obj.key[:2] == NAMESPACE):
+        of_copies = dict_at(obj.raw, "spec", "template") if obj.key.kind == SCHEDULE.kind else {}
+        for holder in (obj.raw, of_copies):
+            annotations = {name: value or "" for name, value in annotations_of(holder).items()}
+            yield from (error(text, obj, name) for name, text in find_invalid_values(annotations, "the annotation"))
 
 
 def check_catalog(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
@@ -148,9 +175,7 @@ def _report(outcome: FinalStatus, obj: CheckedObject, blocked: Collection[tuple[
         return
     if not outcome.is_invalid and not named and annotations_of(obj.raw).keys() & set(_NEEDS_EXISTING):
         yield unchecked("it and the objects that refer to it need what exists already: run plan", obj)
-    else:
-        yield error(
-            _RETRY.sub("", outcome.message.cause) or f"it would stay {outcome.phase or 'Pending'}",
-            obj,
-            next(iter(missing), ""),
-        )
+        return
+    text = _RETRY.sub("", outcome.message.cause) or f"it would stay {outcome.phase or 'Pending'}"
+    is_absent = bool(missing) and not outcome.is_invalid
+    yield (absence_error if is_absent else error)(text, obj, next(iter(missing), ""))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
@@ -11,8 +12,10 @@ from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.shared.checkout.discovery import (
     find_contents,
     folders_of,
+    has_manifest_suffix,
     is_component,
     path_of_component,
+    visible_paths,
 )
 from hooks.cli.shared.checkout.findings import (
     CheckedObject,
@@ -28,13 +31,16 @@ from hooks.cli.shared.checkout.roots import as_manifests, read_roots
 from hooks.cli.shared.checkout.sources import OwnSources, source_of
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
+from hooks.component.engine.read.annotations import AnnotationReader
 from hooks.component.model.faults import Fault
+from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key
-from hooks.component.planning.offline import ClusterFacts, load_offline
+from hooks.component.planning.offline import ClusterFacts, check_spec, load_offline
 from hooks.component.render.fault import BadInput
+from hooks.component.render.files import is_inside
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from hooks.component.sources.blueprints import blueprint_of
@@ -51,29 +57,43 @@ class RepositoryReader:
         namespace: str,
         facts: ClusterFacts,
         pool: WorkerPool,
+        schemas: SchemaCheck,
     ) -> None:
         self._checkout = checkout
         self._files = checkout.files
         self._folders = folders_of(checkout.files)
         self._namespace = namespace
-        self._facts, self._pool = facts, pool
+        self._facts = facts
+        self._pool = pool
+        self._schemas = schemas
         self._known = {obj.key: obj.raw for obj in given}
         self._crds = [obj.raw for obj in given if obj.key[:2] == CRD]
         self.objects: list[CheckedObject] = []
+        self.unmanaged: list[CheckedObject] = []
+        """The manifests that no Component applies, such as the placeholders of moved objects."""
         self.findings: list[CheckFinding] = []
+        self.is_complete = True
+        """No error has hidden any objects."""
+        self.origins: list[FileOrigin] = []
+        """The files and folders of the checkout that were read or rendered, also without success."""
 
-    async def read(self, schemas: SchemaCheck) -> None:
-        roots = await read_roots(self._checkout, self._namespace, self._facts, self._pool)
-        waiting = self._add(*roots)
+    async def read(self) -> None:
+        objects, findings = await read_roots(self._checkout, self._namespace, self._facts, self._pool)
+        self.origins += (obj.origin for obj in objects)
+        self.origins += (finding.subject for finding in findings if isinstance(finding.subject, FileOrigin))
+        waiting = self._add(objects, findings)
         rendered: set[Key] = set()
         while waiting:  # one Component can provide the Secret or the Blueprint of another
             sources = OwnSources(self.objects, self._folders)
             ready = [component for component in waiting if not self._missing_inputs(component)]
             batch, waiting = ready or waiting, [item for item in waiting if ready and self._missing_inputs(item)]
-            for component in (item for item in batch if item.key not in rendered and schemas.is_valid(item)):
+            for component in (item for item in batch if item.key not in rendered):
                 rendered.add(component.key)
+                if sources.folders_of([component]):
+                    self.origins.append(FileOrigin(path_of_component(component.raw), component))
                 waiting += self._add(*await self._render_component(component, sources))
         self.findings += self._find_unmatched(find_contents(self._files, self._checkout.folder).charts)
+        self.findings += self._find_left_out()
 
     def _find_unmatched(self, charts: Iterable[str]) -> Iterator[CheckFinding]:
         """Yields the sources that the files lack, and the charts that no Component uses."""
@@ -82,9 +102,19 @@ class RepositoryReader:
             if (source := source_of(component)) and source not in self._known:
                 yield self._report_source(source, component)
         used = {path_of_component(obj.raw) for obj in components}
-        is_complete = not any(finding.severity is Severity.ERROR for finding in self.findings)
-        for chart in (chart for chart in charts if chart not in used and is_complete):
+        for chart in (chart for chart in charts if chart not in used and self.is_complete):
             yield unchecked("no Component that was found uses this chart", FileOrigin(chart))
+
+    def _find_left_out(self) -> Iterator[CheckFinding]:
+        """Yields the files that look like manifests, but that the operator does not read."""
+        for link in visible_paths(self._checkout.files.skipped, self._files, self._checkout.folder):
+            if has_manifest_suffix(link) or (self._checkout.top / link).is_dir():
+                yield unchecked("it is left out, because a source contains only regular files", FileOrigin(link))
+        flux_folders = [origin.path for origin in self.origins if _has_flux_syntax(origin.component)]
+        for path in find_contents(self._files, "").manifests if flux_folders else ():
+            if not path.endswith((".yaml", ".yml")) and any(is_inside(folder, path) for folder in flux_folders):
+                text = "with postBuild.syntax Flux, only files that end in .yaml or .yml are applied: rename it"
+                yield unchecked(text, FileOrigin(path))
 
     def _report_source(self, source: Key, component: CheckedObject) -> CheckFinding:
         namesakes = [str(key) for key in self._known if key._replace(namespace=source.namespace) == source]
@@ -96,40 +126,65 @@ class RepositoryReader:
 
     def _add(self, objects: list[CheckedObject], findings: list[CheckFinding]) -> list[CheckedObject]:
         """Returns the Components among the objects."""
-        self.objects += objects
+        managed: list[CheckedObject] = []
+        for obj in map(self._schemas.as_stored, objects):
+            (self.unmanaged if _is_unmanaged(obj.raw) else managed).append(obj)
+        self.objects += managed
         self.findings += findings
-        self._known |= {obj.key: obj.raw for obj in objects if "sops" not in obj.raw}
-        self._crds += (obj.raw for obj in objects if obj.key[:2] == CRD)
-        return [obj for obj in objects if is_component(obj.raw)]
-
-    def _inputs(self, component: CheckedObject) -> Iterator[Key]:
-        with suppress(ValueError):  # the schema reports it
-            spec, namespace = ComponentSpec.model_validate(component.raw.get("spec")), component.key.namespace
-            names = referenced_objects(spec.model_copy(update={"kubeConfig": None, "decryption": None}))
-            yield from (Key("", kind, namespace, name) for kind, name in sorted(names))
-            if blueprint := blueprint_of(namespace, spec.sourceRef):
-                yield Key(BLUEPRINT.group, BLUEPRINT.kind, *blueprint)
+        has_errors = any(finding.severity is Severity.ERROR for finding in findings)
+        if has_errors or any(map(self._schemas.has_misspelt_kind, managed)):
+            self.is_complete = False
+        self._known |= {obj.key: obj.raw for obj in managed if "sops" not in obj.raw}
+        self._crds += (obj.raw for obj in managed if obj.key[:2] == CRD)
+        return [obj for obj in managed if is_component(obj.raw)]
 
     def _missing_inputs(self, component: CheckedObject) -> list[Key]:
-        return [key for key in self._inputs(component) if key not in self._known]
+        return [key for key in inputs_of(component) if key not in self._known]
+
+    def _is_checked_later(self, component: CheckedObject) -> bool:
+        """Says whether the Component or one of its inputs breaks its schema, which is reported for all objects."""
+        keys = set(inputs_of(component))
+        inputs = [obj for obj in self.objects if obj.key in keys and "sops" not in obj.raw] if keys else []
+        return not all(map(self._schemas.is_valid, (component, *inputs)))
 
     async def _render_component(self, component: CheckedObject, sources: OwnSources) -> Loaded:
-        has_blueprint = dig(component.raw, "spec", "sourceRef", "blueprint")
+        if self._is_checked_later(component):
+            self.is_complete = self.is_complete and "sops" in component.raw
+            return [], []
+        if fault := check_spec(component.raw):
+            return [], [error(fault.text, component)]
+        spec = component.raw["spec"]
+        has_blueprint = "blueprint" in spec["sourceRef"]
         if missing := self._missing_inputs(component):
-            return [], [report_absent(missing[0], self._known, component, ", so it is not rendered")]
+            reason = report_absent(missing[0], self._known, component, ", so it is not rendered")
+            return await self._check_without_source(component, reason)
         if not has_blueprint and not sources.folders_of([component]):
             text = "it is not rendered, because its source is not this repository, or lacks the folder in spec.path"
-            return [], [unchecked(text, component)]
-        if not component.raw["spec"].get("decryption"):
-            return await self._preview(component, component.raw, None if has_blueprint else self._files)
+            return await self._check_without_source(component, unchecked(text, component))
+        if "decryption" not in spec:
+            return await self._preview(component, spec, None if has_blueprint else self._files)
         if has_blueprint:
-            return [], [unchecked("it is not rendered, because its Blueprint is encrypted", component)]
-        spec = {name: value for name, value in component.raw["spec"].items() if name != "decryption"}
-        objects, findings = await self._preview(component, component.raw | {"spec": spec}, MaskedFiles(self._files))
+            text = "it is not rendered, because its Blueprint is encrypted"
+            return await self._check_without_source(component, unchecked(text, component))
+        objects, findings = await self._preview(component, _without(spec, "decryption"), MaskedFiles(self._files))
         return objects, [*findings, unchecked("its encrypted values are not read", component, "spec.decryption")]
 
-    async def _preview(self, component: CheckedObject, raw: Raw, files: Mapping[str, bytes] | None) -> Loaded:
-        inputs = [raw, *(self._known[key] for key in self._inputs(component)), *self._crds]
+    async def _check_without_source(self, component: CheckedObject, reason: CheckFinding) -> Loaded:
+        """Renders an empty folder in place of the source, which still shows the mistakes in the Component itself."""
+        spec = _without(component.raw["spec"], "decryption", "valuesFiles")
+        post_build = _without(spec.get("postBuild", {}), "patches")
+        if post_build.get("syntax") == "Flux":
+            post_build = _without(post_build, "components")
+        if self._missing_inputs(component):
+            spec = _without(spec, "valuesFrom")
+            post_build = _without(post_build, "substituteFrom")
+        files = {posixpath.join(path_of_component(component.raw), ".keep"): b""}
+        _, findings = await self._preview(component, spec | {"postBuild": post_build}, files)
+        return [], [reason, *findings]
+
+    async def _preview(self, component: CheckedObject, spec: Raw, files: Mapping[str, bytes] | None) -> Loaded:
+        referenced = [self._known[key] for key in inputs_of(component) if key in self._known]
+        inputs = [component.raw | {"spec": spec}, *referenced, *self._crds]
         try:
             offline = await load_offline(as_manifests(inputs), files, self._facts)
         except BadInput as fault:
@@ -140,6 +195,37 @@ class RepositoryReader:
             # A template may fail on purpose until its lookup finds something.
             looks_up = any(query[0] in ("object", "list") for query in (await offline.render(renderer)).queries)
             report, cause = (unchecked, "its lookups find nothing here, and ") if looks_up else (error, "")
-            return [], [report(f"{cause}{text}", component) for text in result.details]
+            return [], [report(f"{cause}{text}", component) for text in _describe(result)]
         origin = FileOrigin(path_of_component(component.raw), component)
-        return [CheckedObject(raw, origin) for raw in result.objects], []
+        return [CheckedObject(raw, origin, Key.of(raw) in result.shared) for raw in result.objects], []
+
+
+def inputs_of(component: CheckedObject) -> Iterator[Key]:
+    """Yields the Secrets, ConfigMaps and the Blueprint that the render of a Component reads."""
+    with suppress(ValueError):  # the schema reports it
+        spec, namespace = ComponentSpec.model_validate(component.raw.get("spec")), component.key.namespace
+        names = referenced_objects(spec.model_copy(update={"kubeConfig": None, "decryption": None}))
+        yield from (Key("", kind, namespace, name) for kind, name in sorted(names))
+        if blueprint := blueprint_of(namespace, spec.sourceRef):
+            yield Key(BLUEPRINT.group, BLUEPRINT.kind, *blueprint)
+
+
+def _describe(fault: Fault) -> Sequence[str]:
+    """Returns a text for each problem. A single one gets the first sentence of its advice, without commands."""
+    if len(fault.details) > 1:
+        return fault.details
+    steps = (advice.action.partition(". ")[0] if advice.command else advice.action for advice in fault.advice)
+    return [". ".join((fault.text.removesuffix("."), *steps))]
+
+
+def _is_unmanaged(raw: Raw) -> bool:
+    annotations = {name: value or "" for name, value in annotations_of(raw).items()}
+    return AnnotationReader(annotations).is_unmanaged(raw)
+
+
+def _has_flux_syntax(component: CheckedObject | None) -> bool:
+    return component is not None and dig(component.raw, "spec", "postBuild", "syntax") == "Flux"
+
+
+def _without(fields: Raw, *names: str) -> Raw:
+    return {name: value for name, value in fields.items() if name not in names}

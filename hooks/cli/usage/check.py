@@ -8,14 +8,15 @@ from hooks.cli.usage.render import add_cluster_facts
 EXAMPLES = """
 %(prog)s .
 %(prog)s . -o github                  # annotations for a pull request
+%(prog)s envs/prod/shop.yaml          # only what concerns this file
 %(prog)s clusters/eu clusters/us      # each folder is one cluster
 %(prog)s envs/prod -f stand-ins.yaml  # with objects that exist elsewhere
 """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "folder with the manifests of one cluster (default: .)"
-    parser.add_argument("folders", nargs="*", type=Path, default=[Path()], metavar="FOLDER", help=help_text)
+    help_text = "folder with the manifests of one cluster, or a file of a repository (default: .)"
+    parser.add_argument("paths", nargs="*", type=Path, default=[Path()], metavar="PATH", help=help_text)
     help_text = "top folder of the repository (default: the nearest one that has the paths of the Components)"
     parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
     help_text = "file with objects that exist elsewhere, such as CRDs, Secrets or a Project; repeatable"

@@ -143,8 +143,8 @@ def read_policies(meta: ObjectMeta, namespace: Mapping[str, str], defaults: Mapp
         protected=values[PROTECTION] == "true",
         timeout=read_duration(timeout),
         invalid=(
-            *_invalid_values(meta.annotations, "the annotation"),
-            *_invalid_values(namespace, "the annotation of the Namespace,"),
+            *find_invalid_values(meta.annotations, "the annotation"),
+            *find_invalid_values(namespace, "the annotation of the Namespace,"),
         ),
     )
 
@@ -173,7 +173,8 @@ def _first_value(key: str, *sources: Mapping[str, str]) -> str:
     return ""
 
 
-def _invalid_values(annotations: Mapping[str, str], prefix: str) -> Iterator[tuple[str, str]]:
+def find_invalid_values(annotations: Mapping[str, str], prefix: str) -> Iterator[tuple[str, str]]:
+    """Yields each policy with an invalid value, and a clause that begins with `prefix` and describes it."""
     for key, values in ALLOWED_VALUES.items():
         if key in annotations and annotations[key] not in values:
             cause = f"{prefix} {key} has the invalid value {annotations[key][:40]!r}"

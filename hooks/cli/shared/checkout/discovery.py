@@ -33,14 +33,12 @@ class FolderContents(NamedTuple):
 
 
 def find_contents(files: Mapping[str, bytes], folder: str) -> FolderContents:
-    prefix = f"{folder}/" if folder else ""
-    wanted = sorted(set(files).intersection(*(not_ignored(files, name) for name in _IGNORE_FILES)))
-    paths = [path for path in wanted if path.startswith(prefix) and "/." not in f"/{path.removeprefix(prefix)}"]
+    paths = visible_paths(files, files, folder)
     charts = {posixpath.dirname(path) for path in paths if posixpath.basename(path) == CHART_FILE}
     paths = [path for path in paths if charts.isdisjoint(parents_of(path))]
     kustomizations = {posixpath.dirname(path): path for path in paths if posixpath.basename(path) in KUSTOMIZATIONS}
     included = {path for file in kustomizations.values() for path in _named_paths(file, files[file])}
-    candidates = (path for path in paths if path.endswith(SUFFIXES) and path not in included)
+    candidates = (path for path in paths if has_manifest_suffix(path) and path not in included)
     plain = (path for path in candidates if posixpath.dirname(path) not in kustomizations)
     return FolderContents(
         [path for path in plain if _is_manifest(normalize_text(files[path]))],
@@ -49,8 +47,24 @@ def find_contents(files: Mapping[str, bytes], folder: str) -> FolderContents:
     )
 
 
+def visible_paths(paths: Iterable[str], files: Mapping[str, bytes], folder: str) -> list[str]:
+    """Returns the paths in a folder that are not hidden, and that no ignore file at the top of `files` lists."""
+    prefix = f"{folder}/" if folder else ""
+    rules = {name: files[name] for name in _IGNORE_FILES if name in files}
+    candidates = set(paths)
+    listing = dict.fromkeys(candidates, b"") | rules
+    wanted = sorted(candidates.intersection(*(not_ignored(listing, name) for name in _IGNORE_FILES)))
+    return [path for path in wanted if path.startswith(prefix) and "/." not in f"/{path.removeprefix(prefix)}"]
+
+
+def has_manifest_suffix(path: str) -> bool:
+    """Accepts a suffix in capitals too, as the Component operator does."""
+    return path.lower().endswith(SUFFIXES)
+
+
 def _is_manifest(text: str) -> bool:
     """Other tools use `apiVersion` and `kind` too, but rarely with `metadata`. A damaged manifest of ours counts."""
+    text = re.sub("[\0\udcff\udcfe]", "", text)  # the parser says what is wrong with damaged UTF-16
     fields = {name.lower() for name in _FIELD.findall(text)}
     return len(fields) == 3 or bool(fields and _OWN_API.search(text))
 
@@ -60,6 +74,20 @@ def _named_paths(file: str, content: bytes) -> Iterator[str]:
     folder, text = posixpath.dirname(file), re.sub(r"(?m)(^|\s)#.*", "", normalize_text(content))
     paths = (resolve_path(folder, word) for word in _PATH.findall(text))
     return (path for path in paths if path is not None and path != folder)
+
+
+def included_paths(files: Mapping[str, bytes], folders: Iterable[str]) -> set[str]:
+    """Returns the folders, and the files and folders that their kustomizations include, also indirectly."""
+    found: set[str] = set()
+    waiting = list(folders)
+    while waiting:
+        if (folder := waiting.pop()) in found:
+            continue
+        found.add(folder)
+        for file in (posixpath.join(folder, name) for name in KUSTOMIZATIONS):
+            if file in files:
+                waiting += _named_paths(file, files[file])
+    return found
 
 
 def has_remote_base(files: Mapping[str, bytes], folder: str) -> bool:

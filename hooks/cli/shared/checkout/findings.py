@@ -21,6 +21,8 @@ class FileOrigin(NamedTuple):
 class CheckedObject(NamedTuple):
     raw: Raw
     origin: FileOrigin
+    is_shared: bool = False
+    """Other Components may render it too, for example because it is a CRD of a chart."""
 
     @property
     def key(self) -> Key:
@@ -40,6 +42,10 @@ class CheckFinding(NamedTuple):
     """A path such as `spec.ports[0].port`, or a value. Without it, the text decides which line is shown."""
     is_about_name: bool = False
     """The name of the field is wrong, so the origin of its value does not matter."""
+    other: CheckedObject | None = None
+    """A second object that is part of the mistake."""
+    is_about_absence: bool = False
+    """The subject needs an object that was not found, which another error may explain."""
 
 
 def error(text: str, subject: CheckedObject | FileOrigin, field: str = "") -> CheckFinding:

@@ -27,11 +27,15 @@ METADATA: Object = {"description": "Standard object's metadata."} | fields(
 
 
 def validate_name(resource: Resource, name: str) -> list[FieldError]:
+    return validate_object_name(resource.group, resource.kind, name)
+
+
+def validate_object_name(group: str, kind: str, name: str) -> list[FieldError]:
     if not name:
         return [field_error("metadata.name", "FieldValueRequired", "name or generateName is required")]
-    if resource.group == "rbac.authorization.k8s.io":  # names such as system:viewer are usual here
+    if group == "rbac.authorization.k8s.io":  # names such as system:viewer are usual here
         return [invalid_value("metadata.name", name, f"may not contain '{sign}'") for sign in "/%" if sign in name]
-    is_label = resource.qualified == "namespaces"
+    is_label = (group, kind) == ("", "Namespace")
     if len(name) > (63 if is_label else 253):
         return [invalid_value("metadata.name", name, f"must be no more than {63 if is_label else 253} characters")]
     if re.fullmatch(_LABEL if is_label else _SUBDOMAIN, name):
