@@ -84,7 +84,7 @@ def test_a_file_is_checked_with_its_repository_from_any_working_directory(run_ch
 
 def test_a_file_that_was_not_checked_is_named(run_check):
     errors, (note,) = run_check(REPOSITORY, "README.md")
-    assert (errors, note) == ([], "README.md:1: it is no manifest, and no Component that could be read uses it")
+    assert (errors, note) == ([], "README.md:1: it is not read as a manifest, and no Component that was found uses it")
 
 
 def test_a_render_that_fails_concerns_each_of_its_files(run_check):

@@ -162,7 +162,7 @@ def _report_files(result: _FolderResult, files: Sequence[str]) -> CheckReport:
     selection = result.select(files)
     findings = [item for item in result.findings if selection.has_finding(item, result.locator.locate(item))]
     explained = {item.subject.path for item in findings if isinstance(item.subject, FileOrigin)}
-    text = "it is no manifest, and no Component that could be read uses it"
+    text = "it is not read as a manifest, and no Component that was found uses it"
     findings += [unchecked(text, FileOrigin(file)) for file in files if file not in selection.used | explained]
     objects = list(filter(selection.has_object, result.objects))
     return _report(result._replace(objects=objects, findings=findings))
