@@ -48,6 +48,8 @@ options:
   defaultServiceAccount: ""
   # allow kubeconfigs in Components and their templates
   remoteClusters: true
+  # `confirm-data`: prune data only after a confirmation, unless a Component's annotation `prune` says otherwise
+  prune: "automatic"
   # resources to watch besides workloads, such as `[configmaps, ingresses.networking.k8s.io]`; Metacontroller
   # gets permission to watch them
   watched: []

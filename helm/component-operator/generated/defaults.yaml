@@ -76,6 +76,11 @@ items:
     always: true
   - section:
       - options
+    name: prune
+    default: automatic
+    always: true
+  - section:
+      - options
     name: watched
     default: []
     always: true

@@ -11,6 +11,7 @@ from hooks.cli.undelete.component_secrets import hand_over_secrets, release_secr
 from hooks.cli.undelete.component_status import read_saved, status_before_deletion
 from hooks.cli.undelete.requests import write
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import format_precise
 from hooks.component.model.names import SAP_OPERATOR_NAME, UNDELETE
 from hooks.component.model.resources import COMPONENT
@@ -94,8 +95,9 @@ async def _wait_for_source_deletion(objects: ObjectClient, old: ObjectView) -> N
 async def _create(objects: ObjectClient, old: ObjectView, *, dry_run: bool = False) -> None:
     """Creates the new Component, paused, unless the name is taken. The API server checks that last."""
     data, dropped = old.raw["metadata"], (*KUBERNETES_FINALIZERS, SAP_OPERATOR_NAME)
+    annotations = {name: value for name, value in old.annotations.items() if name != BACK_IN_SOURCE}
     metadata = {name: data[name] for name in ("name", "namespace", "labels") if name in data} | {
-        "annotations": {UNDELETE: "", **old.annotations},
+        "annotations": {UNDELETE: "", **annotations},
         "finalizers": [name for name in data.get("finalizers") or () if name not in dropped],
         "ownerReferences": [ref for ref in data.get("ownerReferences") or () if await _remains(objects, old, ref)],
     }

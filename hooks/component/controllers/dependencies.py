@@ -14,8 +14,10 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.engine.decide.dependencies import (
+    MAX_DEPENDENCIES,
     ComponentName,
     DependencyGraph,
+    check_dependency_names,
     dependency_names,
     find_cycle,
     has_failed,
@@ -30,7 +32,6 @@ from hooks.component.model.names import HAS_DEPENDERS
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact
 
-MAX_DEPENDENCIES = 100
 MAX_SINGLE_READS = 30
 """Indirect dependencies that a pass reads one by one. Beyond that, it lists all Components."""
 LISTING_TTL = 2.0
@@ -79,7 +80,7 @@ class DependencyChecker:
         self, component: Component, deadline: Deadline, subscribe: Subscribe | None = None
     ) -> LiveDependencies | Outcome | KubeFailure:
         """Returns the live dependencies, or an error if they can never be met."""
-        if fault := self._validate(component):
+        if fault := check_dependency_names(component.raw, self._options().cross_namespace_dependencies):
             return failed(fault)
         found = await self._get_all(self.allowed_names(component.raw), deadline)
         if isinstance(found, KubeFailure):
@@ -172,17 +173,6 @@ class DependencyChecker:
         listing = self._listing_for(component)
         recent = self._kube.monotonic() < listing.listed_at + DELETION_LISTING_TTL
         return recent and listing.graph.deleting.get(ComponentName.of(component)) == component["metadata"]["uid"]
-
-    def _validate(self, component: Component) -> str | None:
-        names = dependency_names(component.raw)
-        if len(names) > MAX_DEPENDENCIES:
-            return f"spec.dependencies has {len(names)} entries: use at most {MAX_DEPENDENCIES}"
-        for name in names:
-            if not name.valid:
-                return f"spec.dependencies has {str(name)[:80]!r}, which is not a valid Component name"
-            if name.namespace != component.namespace and not self._options().cross_namespace_dependencies:
-                return f"spec.dependencies has {name}, but the setting cross-namespace-dependencies is false: remove it"
-        return None
 
     async def _find_cycle(
         self, component: Component, level: LiveDependencies, deadline: Deadline

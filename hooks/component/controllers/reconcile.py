@@ -1,7 +1,8 @@
 """Reconciles one Component. Sync and finalize both call `reconcile_component`, and each call is one pass.
 
 1. Read the live Component, unless a throttle still runs (`backoff`). If it is being deleted, `deletion` takes over.
-2. Read the Components that it depends on (`dependencies`), and connect to its target cluster.
+2. Read the Components that it depends on (`dependencies`), and connect to its target cluster. If another Component
+   has taken over from this one, stop (`handover`).
 3. Fetch the source and the Secrets (`desired.inputs`).
 4. If a rollback is requested or in effect, apply the stored revision instead of steps 5 to 8 (`rollback`).
 5. If the inputs have changed, raise `status.revision` and requeue. Otherwise, wait for the dependencies.
@@ -33,6 +34,7 @@ from hooks.component.controllers.dependencies import LiveDependencies, Subscribe
 from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs, load_secrets
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_desired
+from hooks.component.controllers.handover import check_handed_over
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.history import record_revision, trim_history
@@ -45,9 +47,12 @@ from hooks.component.controllers.wakeups.watch_leases import (
     delete_watch_leases,
     ensure_watch_leases,
 )
+from hooks.component.engine.decide.handover import may_block_dependency
 from hooks.component.engine.decide.history import pending_rollback
+from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.digest import component_digest
+from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.report.outcome import (
     DELETED,
     REQUEUE_NOW,
@@ -68,7 +73,7 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK, UNDELETE
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import SourceStatus
+from hooks.component.model.status import Reason, SourceStatus
 from hooks.component.monitoring.recorder import Recorder
 from hooks.component.sources.registry import source_objects
 
@@ -197,6 +202,7 @@ async def apply_component(
         return failed(component.fault)
     if component.spec.suspend:
         return SUSPENDED
+    component = component._replace(default_prune=ports.options().prune)
     dependencies = await ports.steps.read_dependencies(component, deadline, subscribe)
     if not isinstance(dependencies, dict):
         return dependencies
@@ -204,14 +210,28 @@ async def apply_component(
     if not isinstance(target, TargetCluster):
         # A dependency may create the cluster, or the Secret with its kubeconfig.
         return check_dependencies(component, dependencies, None) or fault_result(target)
+    if is_dropped(component.raw):
+        check = partial(check_handed_over, component, target, ports, deadline)
+        if handed_over := await _run_in_cluster(component, target, ports, check):
+            return handed_over
+    return await _apply_source(component, dependencies, target, ports, deadline)
 
+
+async def _apply_source(
+    component: Component, dependencies: LiveDependencies, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Result:
+    assert component.spec is not None, "the caller has checked the spec"
     inputs = await fetch_inputs(component, target, ports, deadline)
     result = await _roll_back(component, inputs, target, ports, deadline) if wants_rollback(component) else None
     if not isinstance(inputs, Inputs):
         return result or fault_result(inputs)
 
     apply = partial(_render_and_apply, component, inputs, target, ports, deadline)
-    result = result or _check_preconditions(component, inputs, dependencies, ports)
+    if result is None and (waiting := _check_preconditions(component, inputs, dependencies, ports)):
+        result = waiting
+        if waiting.reason is Reason.RETRYING and may_block_dependency(component, dependencies):
+            offer = partial(_offer_dropped, component, waiting, inputs, target, ports, deadline)
+            result = await _run_in_cluster(component, target, ports, offer)
     result = result or await _run_in_cluster(component, target, ports, apply)
     assert result is not None, "only a rollback ends without one"
     if isinstance(result, Outcome) and (stale := inputs.source.stale):
@@ -252,6 +272,19 @@ async def _render_and_apply(
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
     result = result._replace(handled_rollback=component.annotations.get(ROLLBACK, ""))
     return await remediate(component, result, ports, deadline)
+
+
+async def _offer_dropped(
+    component: Component, waiting: Outcome, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Records which objects the manifests have dropped, because the awaited dependency may need to take them over."""
+    desired = await render_desired(component, inputs, target, ports, deadline)
+    if not isinstance(desired, Desired):  # the templates may need what the dependency creates
+        return waiting
+    now, inventory = ports.clock.now(), component.status.inventory
+    return waiting._replace(
+        inventory=tuple(item if item.key in desired.objects else mark_unneeded(item, now) for item in inventory)
+    )
 
 
 async def _roll_back(

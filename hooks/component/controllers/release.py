@@ -11,6 +11,7 @@ from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.chart_tests import handle_test_request
 from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.handover import OfferReader
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
@@ -33,8 +34,9 @@ from hooks.component.engine.report.outcome import (
     rollout_outcome,
 )
 from hooks.component.model.faults import Fault
-from hooks.component.model.helm import TEST
+from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.messages import explain, sentences
+from hooks.component.model.names import MOVED
 from hooks.component.model.status import HookResult, Key, Operation, OperationStage
 
 
@@ -54,11 +56,14 @@ async def roll_out(
     rollout = Rollout(target.client, ports.kube, deadline, attempt_id, listener, readiness, evaluate_readiness)
     rollout = rollout._replace(absent_cache=ports.absent_cache.setdefault(component.uid, set()))
     rollout = rollout._replace(sees_other_namespaces=ports.options().cross_namespace_dependencies)
+    offers = OfferReader(component, ports, deadline)
+    rollout = rollout._replace(read_offers=offers.read)
     admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports, deadline))
     if isinstance(admitted, Outcome | KubeFailure):
         return admitted
     component, desired = admitted
     outcome = await _run_operation(component, desired, rollout, ports)
+    await offers.wake_givers()
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome
     drift_keys = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
@@ -158,7 +163,7 @@ async def _check_conflicts(component: Component, desired: Desired, rollout: Roll
     plan = await rollout.apply_waves(component, desired.objects, dry=True)
     if isinstance(plan, KubeFailure):
         return plan
-    return rollout_outcome(plan)._replace(inventory=None) if plan.faults else None
+    return rollout_outcome(plan)._replace(inventory=None) if plan.faults or plan.retry_at else None
 
 
 def migrate_hook_records(component: Component, desired: Desired) -> Component:
@@ -252,7 +257,8 @@ class _StageRunner:
             if spec and spec.runTests and tests.hooks and (unfinished := await self._run_hooks(tests)):
                 return unfinished
             self.operation = self.operation.with_stage(OperationStage.DONE)
-        return rollout_outcome(plan)
+        outcome = rollout_outcome(plan)
+        return _with_placeholders(outcome, self._desired) if plan.done else outcome
 
     async def _apply_waves(self, until: int | None) -> Plan | KubeFailure:
         plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)
@@ -272,6 +278,17 @@ class _StageRunner:
         component = self.component
         hooks = self._desired.hooks.get(name, ())
         return HookEvent(name, self.operation.revision, hooks, component.uid, component.timeout)
+
+
+def _with_placeholders(outcome: Outcome, desired: Desired) -> Outcome:
+    """Names the placeholders, because a Ready Component would otherwise seem to apply them."""
+    unmanaged = (obj for obj in desired.objects.values() if obj.unmanaged)
+    moved = [str(obj.key) for obj in unmanaged if MOVED in annotations_of(obj.body)]
+    if not moved:
+        return outcome
+    return outcome.with_sentences(
+        after=f"Not applied, because the annotation {MOVED} marks a placeholder: {list_first(moved)}"
+    )
 
 
 def _are_waves_ready(plan: Plan) -> bool:

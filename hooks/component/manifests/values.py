@@ -47,6 +47,11 @@ OPTIONS = (
     ),
     _option("remote_clusters", BOOLEAN, "allow kubeconfigs in Components and their templates"),
     _option(
+        "prune",
+        one_of("automatic", "confirm-data"),
+        "`confirm-data`: prune data only after a confirmation, unless a Component's annotation `prune` says otherwise",
+    ),
+    _option(
         "watched",
         _NAME_LIST,
         "resources to watch besides workloads, such as `[configmaps, ingresses.networking.k8s.io]`; Metacontroller "

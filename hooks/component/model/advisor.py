@@ -36,6 +36,11 @@ class Advisor(NamedTuple):
     def _spec(self) -> Mapping[str, Any]:
         return self.component.get("spec") or {}
 
+    def has_same_files(self, other: Mapping[str, Any]) -> bool:
+        """Says whether another Component of this Namespace renders the same folder of the same source."""
+        other_spec = other.get("spec") or {}
+        return all(self._spec.get(field) == other_spec.get(field) for field in ("sourceRef", "path"))
+
     def for_component(self, remedy: Remedy, patch: object = None, **values: object) -> Message:
         """Returns advice that is about the Component itself."""
         return Message(advice=(remedy.advise(self._subject, patch=_compact(patch), **values),))

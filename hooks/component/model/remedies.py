@@ -2,7 +2,7 @@
 
 from hooks.common.advice import Remedy, Tool
 from hooks.common.kube_types.tool_keys import FLUX_KEPT_MANAGER
-from hooks.component.model.names import CLUSTER, CONFIRM, DELETE_POLICY, MOVED, RESTORED_PREFIX, ROLLBACK
+from hooks.component.model.names import CLUSTER, CONFIRM, DELETE_POLICY, DROPPED, MOVED, RESTORED_PREFIX, ROLLBACK
 
 _MERGE = "kubectl patch {object} --type=merge -p {patch}"
 _CONFIRMATION = {CONFIRM: "{tokens}"}
@@ -38,6 +38,12 @@ MOVE = Remedy(
     "Another Component owns an object",
     f"To move an object here, annotate it with {MOVED}=true in the source or spec.postBuild.patches of {{owner}}",
 )
+HAND_OVER = Remedy(
+    "hand-over",
+    "A Component was renamed",
+    "If this Component is the new name of {target}, and should take over its objects",
+    f"kubectl label {{object}} {DROPPED}=true",
+)
 
 # The source and the values
 
@@ -70,8 +76,25 @@ RESTORE_MANIFESTS = Remedy(
 )
 NAME_PREDECESSOR = Remedy(
     "name-predecessor",
-    "A new object waits for a dropped one",
+    "A new object may be a dropped one under another name",
     "If {new} is the new name of {old}, give its manifest the annotation {annotation}",
+)
+KEEP_RELEASE_NAME = Remedy(
+    "keep-release-name",
+    "A renamed Component gives its objects new names",
+    "If {new} is the new name of {old}, set its spec.name to {release}, so that it takes over those objects",
+)
+DELETE_SUCCESSOR = Remedy(
+    "delete-successor",
+    "A renamed object has got an empty resource",
+    "To delete that resource with its data, so that {target} is created again and takes over",
+    "kubectl delete {object}",
+    destroys_data=True,
+)
+REPEAT_RENAME = Remedy(
+    "repeat-rename",
+    "The same, and another object uses it",
+    "To rename {old}, go back to that name in the source, confirm the deletion of {new}, and then rename it again",
 )
 DELETE_PREDECESSOR = Remedy(
     "delete-predecessor",
@@ -247,6 +270,6 @@ MINIFY_KUBECONFIG = Remedy(
 
 MANIFEST_EDITS = (
     *(SET_UPDATE_POLICY, SET_ORDER, ADOPT, KEEP_OWN_NAMESPACE, CHANGE_WAVE),
-    *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS, NAME_PREDECESSOR),
+    *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS, NAME_PREDECESSOR, KEEP_RELEASE_NAME, REPEAT_RENAME),
 )
 """The advice that a rollback omits: a stored revision cannot be edited, and a patch would end the rollback instead."""

@@ -45,6 +45,9 @@ class Reason(StrEnum):
     DELETION_BLOCKED = "DeletionBlocked"
     DELETION_PROCESSING = "DeletionProcessing"
     UNDELETING = "Undeleting"
+    AWAITING_HANDOVER = "AwaitingHandover"
+    PARTLY_HANDED_OVER = "PartlyHandedOver"
+    HANDED_OVER = "HandedOver"
 
 
 class Phase(StrEnum):
@@ -221,6 +224,8 @@ class Item(ApiModel):
     """The object left the manifests although no values or files changed. If it holds data, pruning needs confirmation."""  # noqa: E501 - one text, shown whole by kubectl explain
     rolledBack: bool = False
     """A rollback restored or dropped the object. Pruning its data needs confirmation."""
+    received: bool = False
+    """Another Component has handed the object over. Pruning its data, or this Component, needs confirmation."""
     keptFor: str | None = None
     """The object is kept because of this other one."""
     formerNames: tuple[str, ...] = ()

@@ -397,6 +397,13 @@ async def object_of_another_component(problem: Problem) -> None:
     await problem.deploy(NEW)
 
 
+async def renamed_component(problem: Problem) -> None:
+    await problem.set_manifests(OLD, VOLUME)
+    await problem.user.apply(component("former", sourceRef={"blueprint": {"name": "app"}}))
+    await problem.user.until_state("Ready", "former")
+    await problem.deploy(NEW, VOLUME)
+
+
 async def unowned_object(problem: Problem) -> None:
     await problem.user.apply(OLD, config_map("data"))
     await problem.deploy(NEW, config_map("data", text="new"), adoptionPolicy="Never")
@@ -683,6 +690,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
             lambda problem: problem.user.apply(blueprint("other", config_map("a", moved="true"))),
             has_text("new"),
         ),
+        Row(remedies.HAND_OVER, renamed_component, solved=has_text("new")),
         Row(remedies.RENAME, unowned_object, publishes(config_map("b"))),
         Row(remedies.ADOPT, unowned_object, solved=has_text("new")),
         Row(remedies.ADOPT, object_of_a_deleted_component, solved=has_text("new")),

@@ -91,6 +91,7 @@ class Finalization:
                 read=answer("read hooks", self.stored_hooks), set_owner=answer("own hooks"), clear=answer("clear hooks")
             ),
             history=SimpleNamespace(clear=answer("clear history")),
+            wrap_readiness=lambda check: check,
         )
         leases = SimpleNamespace(component=self.component, client=self.cluster, search=answer("list Leases", {}))
         return await delete_component(self.component, ports, DEADLINE, leases)

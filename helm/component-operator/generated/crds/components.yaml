@@ -1008,6 +1008,10 @@ spec:
                       rolledBack:
                         description: A rollback restored or dropped the object. Pruning its data needs confirmation.
                         type: boolean
+                      received:
+                        description: Another Component has handed the object over. Pruning its data, or this Component,
+                          needs confirmation.
+                        type: boolean
                       keptFor:
                         description: The object is kept because of this other one.
                         type: string

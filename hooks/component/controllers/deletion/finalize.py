@@ -10,6 +10,7 @@ from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run, run_delete_hooks
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
+from hooks.component.controllers.handover import check_handed_over
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
 from hooks.component.controllers.stores.leases import LeaseStore
@@ -19,10 +20,12 @@ from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import is_settled
 from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.decide.records import mark_unneeded
+from hooks.component.engine.decide.reverts import is_paused
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.digest import component_digest
+from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.report.outcome import (
     DELETED,
     REQUEUE_NOW,
@@ -60,7 +63,7 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
                 hooks=_with_orphan_policy(component.hooks),
                 operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
             )
-    result = await _delete_inventory(component, propagation, ports, deadline)
+    result = await delete_inventory(component, propagation, ports, deadline)
     if result is not DELETED:
         return await _with_undelete_advice(result, component, ports, deadline)
     failure = await ports.hook_store.clear(component, deadline) if operation and operation.storedHooks else None
@@ -91,7 +94,8 @@ def _with_orphan_policy(records: Iterable[Item]) -> tuple[Item, ...]:
     return tuple(item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN}) for item in records)
 
 
-async def _delete_inventory(component: Component, propagation: Propagation, ports: Ports, deadline: Deadline) -> Result:
+async def delete_inventory(component: Component, propagation: Propagation, ports: Ports, deadline: Deadline) -> Result:
+    """Runs the delete hooks and deletes the objects, as far as this pass can. The stored Secrets and Leases remain."""
     operation = component.status.operation
     started = any(condition.reason == Reason.DELETION_PROCESSING for condition in component.status.conditions)
     started |= operation is not None and operation.type is OperationType.DELETE
@@ -162,11 +166,10 @@ async def _run_stages(
     """
     listener = ports.steps.new_listener(component, target)
     rollout = Rollout(target.client, ports.kube, deadline, component_digest(component.raw, {}), listener)
-    if maybe_orphan and (blocked := await _await_confirmation(component, rollout, ports)):
-        return blocked
+    rollout = rollout._replace(readiness=ports.wrap_readiness(rollout.readiness))
+    if stopped := await _check_deletion(component, maybe_orphan, target, rollout, ports):
+        return stopped
     operation = _delete_operation(component.status.operation)
-    if blocked := await _check_before_hooks(component, rollout):
-        return blocked
     if operation.stage is OperationStage.PRE_HOOKS:
         plan = await run_delete_hooks(component, operation, rollout, ports)
         if not isinstance(plan, Plan) or not plan.done:
@@ -187,6 +190,28 @@ async def _run_stages(
     # Stored first: the next pass removes the manifests of the hooks.
     done = operation.with_stage(OperationStage.DONE)
     return DELETED._replace(requeue_after=REQUEUE_NOW, inventory=(), hooks=plan.inventory, operation=done)
+
+
+async def _check_deletion(
+    component: Component, maybe_orphan: bool, target: TargetCluster, rollout: Rollout, ports: Ports
+) -> Result | None:
+    """Returns the result of a pass that may neither run a hook nor delete an object."""
+    if is_paused(component.raw):
+        plan = await rollout.pause_deletion(component)
+        if isinstance(plan, KubeFailure):
+            return plan
+        if not plan.done:
+            return deletion_outcome(plan)
+    if is_dropped(component.raw) and has_hooks_to_run(component):
+        handed_over = await check_handed_over(component, target, ports, rollout.deadline)
+        if isinstance(handed_over, KubeFailure):
+            return handed_over
+        if handed_over:
+            skipped = deletion_pending("no delete hook runs, because another Component has taken over", REQUEUE_NOW)
+            return skipped._replace(operation=handed_over.operation)
+    if maybe_orphan and (blocked := await _await_confirmation(component, rollout, ports)):
+        return blocked
+    return await _check_before_hooks(component, rollout)
 
 
 async def _check_before_hooks(component: Component, rollout: Rollout) -> Result | None:

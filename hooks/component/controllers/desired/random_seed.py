@@ -1,7 +1,8 @@
 """Derives the secret seed for a Component's random template functions, and verifies that it has not changed.
 
-The seed is derived from the operator's key and from a UID: the Component's own, or the one it had before a restore. The
-fingerprint is that UID plus a signature of the Component's name, so no other Component can use it to get the passwords.
+The seed is derived from the operator's key and from a UID: the Component's own, or the one it had before a restore or
+a rename. The fingerprint is that UID plus a signature of the Component's name, so no other Component can use it to get
+the passwords.
 """
 
 import hmac
@@ -30,8 +31,11 @@ NEW_KEY = "new-key"
 class RandomSeed:
     """The seed of one pass. `fingerprint` is set as soon as `read` has returned it."""
 
-    def __init__(self, component: Component, ports: Ports, deadline: Deadline) -> None:
+    def __init__(
+        self, component: Component, ports: Ports, deadline: Deadline, predecessor: Component | None = None
+    ) -> None:
         self._component = component
+        self._predecessor = predecessor
         self._ports = ports
         self._deadline = deadline
         self._secret = f"{ports.namespace}/{KEY_SECRET}"
@@ -39,6 +43,8 @@ class RandomSeed:
         self._from_backup = [token.removeprefix(RESTORED_PREFIX) for token in tokens]
         self.expected_fingerprint = component.status.keyFingerprint or next(iter(self._from_backup), None)
         """The fingerprint of the seed that made the current values, if it is known."""
+        if predecessor and predecessor.status.keyFingerprint:  # this Component has not applied a value of its own yet
+            self.expected_fingerprint = None
         self.fingerprint: str | None = None
         self.advice = Message()
         """What to do about the error that `read` has raised. Only the error's text passes through the templates."""
@@ -63,12 +69,15 @@ class RandomSeed:
             raise BadInput(f"the Secret {self._secret} needs {KEY_BYTES} random bytes in its key `key`: restore it")
         # A backup wins over a seed that the Component got before it was annotated.
         candidates = (*self._from_backup, self.expected_fingerprint)
-        verified = next((value for value in candidates if value and value == self._sign(key, _uid_of(value))), None)
+        verified = next(
+            (value for value in candidates if value and value == _sign(key, _uid_of(value), self._component)), None
+        )
         if must_match and not verified and self._ports.has_random_key():
             problem = "does not contain the random key that generated the passwords of this Component"
             raise self._lost_key(f"{problem} (fingerprint {self.expected_fingerprint})", confirmation)
+        verified = verified or self._inherited_fingerprint(key)
         uid = _uid_of(verified) if verified else self._component.uid
-        self.fingerprint = self._sign(key, uid)
+        self.fingerprint = _sign(key, uid, self._component)
         return hmac.digest(key, uid.encode(), "sha256")
 
     def _lost_key(self, problem: str, confirmation: Confirmation) -> BadInput:
@@ -76,10 +85,11 @@ class RandomSeed:
         self.advice = Message.join((restore, confirmation.advise(self._component, remedies.CONFIRM_NEW_VALUES)))
         return BadInput(f"the Secret {self._secret} {problem}")
 
-    def _sign(self, key: bytes, uid: str) -> str:
-        seed = hmac.digest(key, uid.encode(), "sha256")
-        name = f"fingerprint of {self._component.namespace}/{self._component.name}"
-        return f"{uid}.{hmac.digest(seed, name.encode(), 'sha256').hex()[:32]}"
+    def _inherited_fingerprint(self, key: bytes) -> str | None:
+        if self._predecessor is None:
+            return None
+        value = self._predecessor.status.keyFingerprint
+        return value if value and value == _sign(key, _uid_of(value), self._predecessor) else None
 
     async def _create_key(self) -> Raw | KubeFailure:
         """Creates the key. The first replica that needs it wins."""
@@ -91,6 +101,12 @@ class RandomSeed:
             await client.create(NAMESPACES, _manifest(NAMESPACES, name=namespace), self._deadline)
             result = await client.create(SECRET, secret, self._deadline)
         return KubeFailure(result.text) if isinstance(result, Stale) else result
+
+
+def _sign(key: bytes, uid: str, component: Component) -> str:
+    seed = hmac.digest(key, uid.encode(), "sha256")
+    name = f"fingerprint of {component.namespace}/{component.name}"
+    return f"{uid}.{hmac.digest(seed, name.encode(), 'sha256').hex()[:32]}"
 
 
 def _uid_of(fingerprint: str) -> str:

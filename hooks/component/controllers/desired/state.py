@@ -19,6 +19,7 @@ from hooks.component.controllers.desired.render_guards import (
     find_unknown_seed_objects,
 )
 from hooks.component.controllers.desired.rendering import Desired, probe_seed, render_and_validate
+from hooks.component.controllers.handover import read_predecessor
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.helm_release import (
     find_helm_passwords,
@@ -26,7 +27,7 @@ from hooks.component.controllers.takeover.helm_release import (
     takeover_operation,
 )
 from hooks.component.controllers.takeover.replaced import ReplacedReader
-from hooks.component.engine.decide.operation import last_operation
+from hooks.component.engine.decide.operation import continue_release, last_operation
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -70,6 +71,7 @@ async def render_desired(
         desired = await _render_first_operation(component, revision, render_seeded, inputs, target, ports, deadline)
     else:
         desired = await render(last if inputs.only_resumed else None, seed.read)
+    desired, seed = await _render_as_successor(component, desired, render, seed, ports, deadline)
     if isinstance(desired, Fault):
         return desired._replace(advice=(*desired.advice, *seed.advice.advice))
     if isinstance(desired, KubeFailure):
@@ -83,6 +85,27 @@ async def render_desired(
     if not isinstance(desired, Desired):
         return desired
     return await _guard_generated_values(component, desired, render, seed, target, ports, deadline)
+
+
+async def _render_as_successor(
+    component: Component,
+    desired: Desired | Fault | KubeFailure,
+    render: Render,
+    seed: RandomSeed,
+    ports: Ports,
+    deadline: Deadline,
+) -> tuple[Desired | Fault | KubeFailure, RandomSeed]:
+    """Renders again if the Component is the new name of another, so that it continues that release and its seed."""
+    if component.status.inventory or not isinstance(desired, Desired):
+        return desired, seed
+    is_chart = desired.rendered.crds is not None
+    if not is_chart and not uses_seed(desired.rendered):
+        return desired, seed
+    predecessor = await read_predecessor(component, desired.objects, ports, deadline)
+    if not isinstance(predecessor, Component):
+        return predecessor or desired, seed
+    inherited = RandomSeed(component, ports, deadline, predecessor)
+    return await render(continue_release(predecessor.status, desired.operation), inherited.read), inherited
 
 
 async def _guard_generated_values(

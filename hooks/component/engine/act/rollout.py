@@ -15,9 +15,11 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
+from hooks.component.engine.decide.handover import NO_OFFERS, Offers
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
 from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.decide.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.shared_crds import is_shared_with
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
@@ -52,6 +54,12 @@ REVERTED_MESSAGE = "is modified again after each write: exclude it from the webh
 
 ReadinessEvaluator = Callable[[Mapping[Key, Raw]], Awaitable[ReadinessCheck | Fault | KubeFailure]]
 """Returns the readiness check for these live objects."""
+ReadOffers = Callable[[Mapping[Key, Dependent], Mapping[Key, Raw], OwnerId], Awaitable[Offers | KubeFailure]]
+"""Returns what other Components offer of these dependents, given the live objects."""
+
+
+async def _read_no_offers(*_: object) -> Offers:
+    return NO_OFFERS
 
 
 class NewDependents(NamedTuple):
@@ -82,6 +90,7 @@ class Rollout(NamedTuple):
     """The objects that the previous pass recorded but did not find. It saves listings, and is cleared when used."""
     sees_other_namespaces: bool = False
     """Whether a message may say that a Component of another Namespace does not exist."""
+    read_offers: ReadOffers = _read_no_offers
 
     async def apply_waves(
         self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None, *, dry: bool = False
@@ -98,6 +107,10 @@ class Rollout(NamedTuple):
             return plan._replace(steps=()) if dry else plan
 
         return await self._converge(component, component.status.inventory, dependents, planner)
+
+    async def pause_deletion(self, component: Component) -> Plan | KubeFailure:
+        """Pauses the deletions of a Component's data. The plan is done if there is no data."""
+        return await self._converge(component, component.status.inventory, {}, plan_paused_deletion)
 
     async def run_hooks(self, component: Component, event: HookEvent) -> Plan | KubeFailure:
         """Runs the hooks of an event. The plan's inventory has the records of hooks."""
@@ -204,7 +217,7 @@ class Rollout(NamedTuple):
             advisor=component.advisor,
         )
         if for_hooks or not policies.rolls_back:
-            return snapshot, resources, RollbackManifests(dict(snapshot.dependents), {})
+            return snapshot, resources, RollbackManifests(with_reverted_renames(snapshot, inventory), {})
         adapted = await prepare_rollback(snapshot, inventory, resources, client, deadline)
         return adapted if isinstance(adapted, KubeFailure) else (snapshot, resources, adapted)
 
@@ -220,7 +233,10 @@ class Rollout(NamedTuple):
         readiness = await build_check(snapshot.live) if build_check else self.readiness
         if isinstance(readiness, Fault | KubeFailure):
             return readiness
-        snapshot = snapshot._replace(readiness=readiness, owned_pvcs=pvc_finder.found)
+        offers = await self.read_offers(snapshot.dependents, snapshot.live, snapshot.owner)
+        if isinstance(offers, KubeFailure):
+            return offers
+        snapshot = snapshot._replace(readiness=readiness, owned_pvcs=pvc_finder.found, offers=offers)
         planned: Plan | None = None
         while True:
             related = await related_reader.read(snapshot, planned)

@@ -1,4 +1,7 @@
-"""Tells child Components that their parent is rolled back, so that they apply the guards of a rollback too.
+"""Tells child Components with labels that their parent is rolled back, or has dropped them.
+
+A child of a parent that is rolled back applies the guards of a rollback too. A dropped child offers its objects to
+other Components (`handover`).
 
 A rollback can reach a child through its spec, its Blueprint, its Flux source or a Secret with values. So all children
 get a label before any other object is written, and lose it before the next upgrade writes anything. A child stores each
@@ -12,23 +15,43 @@ from hooks.component.engine.decide.protection import DeleteReason, Verdict, may_
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.handover import guards_data, is_dropped
 from hooks.component.model.kinds import COMPONENT_KIND
-from hooks.component.model.names import PARENT_ROLLBACK
+from hooks.component.model.names import DROPPED, PARENT_ROLLBACK
 from hooks.component.model.status import Item
 
 
 def label_children(records: Iterable[Item], snapshot: Snapshot) -> Iterator[Step]:
-    """Yields the steps that add or remove the label."""
+    """Yields the steps that add or remove the labels."""
     for item in records:
         live = snapshot.live.get(item.key) if item.key[:2] == COMPONENT_KIND else None
         if live and is_owned_by(live, snapshot.owner) and not is_deleting(live):
-            wanted = _needs_label(item, live, snapshot)
-            if wanted != (PARENT_ROLLBACK in live["metadata"]["labels"]):
-                patch = {"labels": {PARENT_ROLLBACK: "true" if wanted else None}}
-                yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch=patch)
+            wanted = {
+                PARENT_ROLLBACK: _needs_rollback_label(item, live, snapshot),
+                DROPPED: _needs_dropped_label(item, live, snapshot),
+            }
+            present = live["metadata"]["labels"]
+            changes = {
+                name: "true" if is_set else None for name, is_set in wanted.items() if is_set != (name in present)
+            }
+            if changes:
+                yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"labels": changes})
 
 
-def _needs_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
+def _needs_dropped_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
+    """A label that a user has set is kept until the manifests have the child again."""
+    if item.is_needed:
+        return False
+    if is_dropped(live):
+        return True
+    policies = snapshot.policies
+    is_guarded = policies.confirms_pruning or guards_data(live, policies.default_prune)
+    return (
+        is_guarded and not snapshot.deleting and may_delete(DeleteReason.PRUNE, item, live, policies) is not Verdict.NO
+    )
+
+
+def _needs_rollback_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
     """A child that is about to be orphaned gets none, because nothing would remove it."""
     if snapshot.deleting or not snapshot.policies.guards_children:
         return False

@@ -14,6 +14,7 @@ from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Artifact, State
 
+MAX_DEPENDENCIES = 100
 _name_digest = lru_cache(1024)(short_digest)
 
 
@@ -51,6 +52,19 @@ def dependency_names(component: Raw, cross_namespace: bool = True) -> list[Compo
     refs = (component.get("spec") or {}).get("dependencies") or ()
     names = (ComponentName(ref.get("namespace") or namespace, ref.get("name") or "") for ref in refs)
     return [name for name in dict.fromkeys(names) if cross_namespace or name.namespace == namespace]
+
+
+def check_dependency_names(component: Raw, cross_namespace: bool = True) -> str | None:
+    """Says why the dependencies can never be met."""
+    names = dependency_names(component)
+    if len(names) > MAX_DEPENDENCIES:
+        return f"spec.dependencies has {len(names)} entries: use at most {MAX_DEPENDENCIES}"
+    for name in names:
+        if not name.valid:
+            return f"spec.dependencies has {str(name)[:80]!r}, which is not a valid Component name"
+        if name.namespace != ComponentName.of(component).namespace and not cross_namespace:
+            return f"spec.dependencies has {name}, but the setting cross-namespace-dependencies is false: remove it"
+    return None
 
 
 def is_ready(component: Raw | None) -> bool:

@@ -248,7 +248,7 @@ class _HookPlanner:
         is_leftover = names.HOOK_RUN in annotations_of(live) and not has_own_finalizer(live)
         if hook.tracks_result and is_unrelated and hook.adoption is not AdoptionPolicy.ALWAYS:
             obstacle = "already exists and is not a hook"
-        elif not refuses_adoption(live, owner, hook.adoption):
+        elif not refuses_adoption(live, owner, hook.adoption) or self._snapshot.offers.allows(live):
             return None
         elif hook.tracks_result and is_leftover:
             obstacle = f"was left behind by {describe_owner(live, owner)}"

@@ -27,6 +27,12 @@ def next_operation(status: ComponentStatus) -> Operation:
     )
 
 
+def continue_release(predecessor: ComponentStatus, first: Operation) -> Operation:
+    """Returns the first operation of a renamed Component. It is an upgrade, so that no install hook runs again."""
+    following = next_operation(predecessor)
+    return first.model_copy(update={"type": following.type, "takeover": following.takeover})
+
+
 def expected_inputs(last: Operation, status: ComponentStatus) -> str:
     """Returns the digest of values and files with which the last operation continues; empty if any digest will do.
 

@@ -23,12 +23,13 @@ from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
+from hooks.component.engine.read.handover import has_handed_over_data, keeps_data_of_handover
 from hooks.component.engine.read.legacy_status import is_legacy_hook
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
-from hooks.component.model.names import HOOK, HOOK_RUN, PRUNE, UPDATE_POLICY
-from hooks.component.model.policies import DeletePolicy, PrunePolicy, UpdatePolicy, read_policy, to_kebab
+from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
+from hooks.component.model.names import HOOK, HOOK_RUN, UPDATE_POLICY
+from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import Item, Key, LeftResource, OperationStage
 
 
@@ -58,6 +59,8 @@ class DeletePolicies(NamedTuple):
     orphan: bool = False
     created: datetime | None = None
     confirms_pruning: bool = False
+    default_prune: str = ""
+    """The installation's setting, which also applies to child Components."""
     tokens: frozenset[str] = frozenset()
     keeps_history: bool = False
     rolls_back: bool = False
@@ -77,15 +80,15 @@ class DeletePolicies(NamedTuple):
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
     """Reads the policies from the raw Component, so that a fault elsewhere in the spec does not hide them."""
-    annotations, operation = component.annotations, component.status.operation
+    operation = component.status.operation
     own_rollback, follows_parent = bool(operation and operation.rollback), bool(operation and operation.parentRollback)
     finished = bool(operation and operation.stage is OperationStage.DONE)
     return DeletePolicies(
         kinds or default_kinds(),
         orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
         created=component.created,
-        confirms_pruning=to_kebab(annotations.get(PRUNE, "").strip())
-        not in ("", "default", to_kebab(PrunePolicy.AUTOMATIC)),
+        confirms_pruning=component.confirms_pruning,
+        default_prune=component.default_prune,
         tokens=frozenset(confirmed_tokens(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
         rolls_back=bool(operation and operation.rolls_back),
@@ -171,14 +174,20 @@ def _passes_data_rule(
     has_data = loses_data(live, policies.kinds, pvcs)
     if policies.rolls_back and reason is not DeleteReason.DELETE and policies.kinds[item.key[:2]].external:
         return False
-    if reason is DeleteReason.PRUNE and policies.confirms_pruning:
+    if reason is DeleteReason.PRUNE and item.key[:2] == COMPONENT_KIND:
+        if has_handed_over_data(live):
+            return True
+        if keeps_data_of_handover(live):
+            return False
+    confirms_pruning = policies.confirms_pruning or item.received
+    if reason is DeleteReason.PRUNE and confirms_pruning:
         return not has_data and item.key[:2] != STATEFUL_SET
     if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
         return True
     if reason is DeleteReason.PRUNE:
         return not (policies.rolls_back or item.vanished or item.rolledBack)
     # The annotation names the object that has it, but not the PVCs which that object owns.
-    return explicit and not (policies.confirms_pruning or policies.rolls_back or _deletes_pvcs(live, pvcs))
+    return explicit and not (confirms_pruning or policies.rolls_back or _deletes_pvcs(live, pvcs))
 
 
 def may_delete_hook(

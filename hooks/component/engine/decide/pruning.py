@@ -5,7 +5,9 @@ from datetime import datetime
 from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.text import list_first
+from hooks.component.engine.decide.handover import OFFER_TIME
 from hooks.component.engine.decide.left_resources import record_left_resources
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.order import delete_key
@@ -14,6 +16,7 @@ from hooks.component.engine.decide.protection import DeleteReason, Verdict, cons
 from hooks.component.engine.decide.removal import Removal, plan_removal
 from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
+from hooks.component.engine.decide.similar_objects import describe_similar
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import (
     describe_deletion,
@@ -22,8 +25,9 @@ from hooks.component.engine.observe.ownership import (
     is_foreign,
     is_owned_by,
 )
+from hooks.component.engine.read.workloads import claim_names
 from hooks.component.model import remedies
-from hooks.component.model.kinds import CRD, NAMESPACE, covers_kind
+from hooks.component.model.kinds import CRD, NAMESPACE, PVC, SECRET, SERVING_KINDS, covers_kind
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
@@ -38,6 +42,10 @@ class PrunePlanner(PlanBuilder):
         super().__init__(records, snapshot)
         self._settled_at: datetime | None = None
         self._unconfirmed: dict[Key, str] = {}
+        self._data_dropped_at: set[datetime] = set()
+        """When the manifests dropped the data that waits for a confirmation, and that another Component may take."""
+        self._offered: dict[Key, datetime] = {}
+        """The objects without data that were dropped at the same time, each with the end of its offer."""
         self._postponed = False
         self._removal = Removal()
         unneeded = (item for item in records.values() if item.since)
@@ -58,11 +66,7 @@ class PrunePlanner(PlanBuilder):
         left = record_left_resources(verdicts, self._removal.orphaned, self._snapshot)
         if left != self._snapshot.policies.left_resources and not self._snapshot.deleting:
             return self.build(store=True)._replace(left_resources=left)
-        for item in unneeded:
-            if verdicts.get(item.key) is Verdict.AFTER_CONSENT:
-                live = self._snapshot.live[item.key]
-                self._unconfirmed[item.key] = consent_token(live)
-                self.remarks += map(Message, self._consent_remarks(item, live))
+        self._note_unconfirmed([item for item in unneeded if verdicts.get(item.key) is Verdict.AFTER_CONSENT])
         ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
         for _, batch in groupby(ordered, key=lambda item: delete_key(item, self._managed_types)[:2]):
             for item in batch:
@@ -71,7 +75,27 @@ class PrunePlanner(PlanBuilder):
                 break
         plan = self.build(store=self._postponed)  # the next pass finds the success of the upgrade in the status
         plan = plan._replace(settled_at=self._settled_at)
+        if self._offered and not self._has_work:
+            plan = self._with_offer(plan)
         return self._with_consent_request(plan) if self._unconfirmed else plan
+
+    def _note_unconfirmed(self, waiting: list[Item]) -> None:
+        snapshot = self._snapshot
+        if not snapshot.deleting:
+            self.remarks += describe_similar(waiting, self._records, snapshot)
+        for item in waiting:
+            live = snapshot.live[item.key]
+            self._unconfirmed[item.key] = consent_token(live)
+            self.remarks += map(Message, self._consent_remarks(item, live))
+            if item.since and not snapshot.deleting and (snapshot.policies.confirms_pruning or item.received):
+                self._data_dropped_at.add(item.since)
+
+    def _with_offer(self, plan: Plan) -> Plan:
+        """Returns a plan that waits until the objects that were dropped together with data have been offered."""
+        seconds = OFFER_TIME.total_seconds()
+        names = list_first(list(map(str, self._offered)))
+        wait = Message(f"waiting {seconds:g} s before pruning {names}, in case another Component takes over")
+        return plan._replace(waits=(wait,), retry_at=max(self._offered.values()))
 
     def _keep_step(self, key: Key, cause: Key) -> Step:
         item = self._records[key].model_copy(update={"keptFor": self._removal.describe(cause)})
@@ -141,6 +165,12 @@ class PrunePlanner(PlanBuilder):
             self._postponed = True
         elif item.key in self._removal.held:
             pass
+        elif item.since in self._data_dropped_at and item.key[:2] == SECRET:
+            self.remarks.append(about(item.key, f"{item.key} is kept too, because the data may need its password"))
+        elif item.since in self._data_dropped_at and self._snapshot.now < item.since + OFFER_TIME:
+            self._offered[item.key] = item.since + OFFER_TIME
+        elif workload := self._find_mounting(item.key):
+            self._waits.append(about(item.key, f"{item.key} is deleted when {workload} no longer mounts it"))
         elif user := self._removal.awaited.get(item.key):
             name = self._removal.describe(user) if user in self._removal.hidden else f"{user} of another Component"
             self._waits.append(about(item.key, f"{item.key} is deleted after {name}"))
@@ -148,6 +178,19 @@ class PrunePlanner(PlanBuilder):
             self._waits.append(about(item.key, f"{item.key} is deleted after {inner}"))
         else:
             self._delete(item, Phase.DELETING, live)
+
+    def _find_mounting(self, key: Key) -> Key | None:
+        """Returns a workload in the manifests whose Pods mount this PVC.
+
+        Kubernetes would delay the deletion until the next restart of the Pods, and no revert could cancel it meanwhile.
+        """
+        if key[:2] != PVC:
+            return None
+        for other, dependent in self._snapshot.dependents.items():
+            is_running = other[:2] in SERVING_KINDS and dig(dependent.body, "spec", "replicas") != 0
+            if is_running and other.namespace == key.namespace and key.name in claim_names(dependent.body):
+                return other
+        return None
 
     def _unshare_patch(self, item: Item, live: Raw) -> Raw | None:
         """Returns the metadata patch that leaves a shared CRD to the other Components that use it."""

@@ -42,6 +42,8 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
         live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
         adopts = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
         item = records[key] = build_record(dependent, previous.get(key), adopts)
+        if key in snapshot.offers.givers and not item.received:
+            item = records[key] = item.model_copy(update={"received": True})
         seen = record_stateful_set(item.statefulSet, dependent, snapshot.live.get(key), snapshot.policies.rolls_back)
         rolled_back = item.rolledBack or _is_brought_back(previous.get(key), snapshot.live.get(key), snapshot.policies)
         names = _former_names(dependent, previous, snapshot.policies.kinds)
@@ -105,6 +107,7 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
         statefulSet=previous.statefulSet if previous else None,
         adopted=adopts or bool(previous and previous.adopted),
         rolledBack=bool(previous and previous.rolledBack),
+        received=bool(previous and previous.received),
         formerNames=previous.formerNames if previous else (),
     )
     return previous if previous == item else item

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.decide.handover import NO_OFFERS, Offers
 from hooks.component.engine.decide.protection import DeletePolicies
 from hooks.component.engine.decide.volume_growth import VolumeGrowth
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
@@ -99,6 +100,7 @@ class Snapshot(NamedTuple):
     settled: frozenset[Key] = frozenset()
     """The objects that no abandoned pass can create again."""
     advisor: Advisor = Advisor()
+    offers: Offers = NO_OFFERS
 
     def with_live(self, live: Mapping[Key, Raw]) -> "Snapshot":
         renamed = frozenset(find_successors(live, self.dependents, self.policies.kinds))
@@ -124,6 +126,8 @@ class Plan(NamedTuple):
     """The inventory must be stored before the next step."""
     settled_at: datetime | None = None
     """When the record of an object that is gone can be removed."""
+    retry_at: datetime | None = None
+    """The waits are for a hand-over, and this is when the next pass checks it."""
     unconfirmed: tuple[str, ...] = ()
     """The tokens with which a person can confirm the deletion of the first objects. Nothing else waits for that."""
     consent: Message = Message()

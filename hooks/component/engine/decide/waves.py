@@ -5,7 +5,7 @@ The rules protect two promises: no object exists that the stored inventory does 
 deleted (docs/background/component-inventory.md).
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 
 from hooks.common.advice import Message
@@ -15,6 +15,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.decide.children import label_children, with_rollback_label
 from hooks.component.engine.decide.drift import due_correction, is_controller, without_fields_of_controllers
 from hooks.component.engine.decide.early_pruning import with_early_pruning
+from hooks.component.engine.decide.handover import POLL_DELAY, find_takeable
 from hooks.component.engine.decide.ignored_fields import drops_stored_version
 from hooks.component.engine.decide.kept_fields import with_kept_fields
 from hooks.component.engine.decide.managed_fields import has_manual_instructions, is_managed_by_other_tool
@@ -33,6 +34,7 @@ from hooks.component.engine.decide.reapply import is_exempt_from_reapply, reappl
 from hooks.component.engine.decide.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.restarts import has_new_config
+from hooks.component.engine.decide.reverts import describe_needed_deletion, pause_reverted_deletions
 from hooks.component.engine.decide.shared_crds import is_shared_with, join_patch, uses_shared_crd, with_users
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.decide.volume_growth import carried_fields, handover_patch
@@ -43,6 +45,7 @@ from hooks.component.engine.observe.ownership import (
     OwnerId,
     describe_conflicts,
     describe_deletion,
+    describe_owner,
     has_own_finalizer,
     has_owner,
     is_deleting,
@@ -60,7 +63,6 @@ from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model import remedies
 from hooks.component.model.kinds import STATEFUL_SET, has_ttl
 from hooks.component.model.messages import about, explain, object_wait
-from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
@@ -70,6 +72,10 @@ _PURGE_PHASES = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLET
 
 def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     """Returns the next steps. An object is only created if the stored inventory already had a record that needs it."""
+    if pauses := tuple(pause_reverted_deletions(inventory, snapshot)):
+        return Plan(tuple(inventory), steps=pauses)
+    if awaited := _await_offers(inventory, snapshot):
+        return awaited
     recorded = {item.key for item in inventory if item.is_needed}
     new = [dependent for key, dependent in snapshot.dependents.items() if key not in recorded]
     if faults := _find_faults(new, snapshot):
@@ -78,7 +84,7 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     planner = _WavePlanner(records, snapshot)
     if new:
         return planner.build(store=True)
-    if labels := tuple(label_children(records.values(), snapshot)):
+    if labels := (*label_children(records.values(), snapshot), *_take_offered(records, snapshot)):
         return planner.build()._replace(steps=labels)
     if unfinished := planner.plan_next_wave():
         only_waits = unfinished.waits and not (unfinished.steps or unfinished.faults or unfinished.must_store)
@@ -91,13 +97,31 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     return pruner.plan_pruning()._replace(waves_ready=True)
 
 
+def _await_offers(inventory: Sequence[Item], snapshot: Snapshot) -> Plan | None:
+    """Returns a plan that waits for objects which their owner may give up when it sees the same commit."""
+    expected = sorted(snapshot.offers.expected)
+    if not expected:
+        return None
+    giver = describe_owner(snapshot.live[expected[0]], snapshot.owner)
+    wait = Message(f"waiting for {giver} to hand over {list_first(list(map(str, expected)))}")
+    return Plan(tuple(inventory), waits=(wait,), retry_at=snapshot.now + POLL_DELAY)
+
+
+def _take_offered(records: Mapping[Key, Item], snapshot: Snapshot) -> Iterator[Step]:
+    """Yields the steps that make this Component the owner of the offered objects, whatever their wave."""
+    for live in find_takeable(snapshot.offers.givers, snapshot.live, snapshot.offers):
+        item = records[Key.of(live)]
+        yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch=snapshot.owner.metadata)
+
+
 def _find_faults(new: Sequence[Dependent], snapshot: Snapshot) -> tuple[Message, ...]:
     """Returns what prevents every write: new objects that must not be adopted, or else volumes that cannot grow."""
     live, owner = snapshot.live, snapshot.owner
     existing = (obj for obj in new if obj.key in live and not uses_shared_crd(obj, live[obj.key], owner))
-    conflicts = (live[obj.key] for obj in existing if refuses_adoption(live[obj.key], owner, obj.adoption))
+    refused = (live[obj.key] for obj in existing if refuses_adoption(live[obj.key], owner, obj.adoption))
+    conflicts = (obj for obj in refused if not snapshot.offers.allows(obj))
     refusals = (about(key, growth.refusal) for key, growth in snapshot.related.growth.items() if growth.refusal)
-    return describe_conflicts(conflicts, owner, snapshot.advisor) or tuple(refusals)
+    return describe_conflicts(conflicts, owner, snapshot.advisor, snapshot.offers.former_names) or tuple(refusals)
 
 
 class _WavePlanner(PlanBuilder):
@@ -210,7 +234,7 @@ class _WavePlanner(PlanBuilder):
             self._remove_finalizer(item, live)
         elif is_deleting(live):
             self._update_record(key, status=Readiness.TERMINATING)
-            self._waits.append(describe_deletion(live, "it is created again"))
+            self._waits.append(describe_needed_deletion(live))
         elif growth := snapshot.related.growth.get(key):
             self._write(WriteAction.RESIZE, Phase.UPDATING, dependent, live)
             self._steps[-1] = self._steps[-1]._replace(growth=growth)
@@ -239,8 +263,7 @@ class _WavePlanner(PlanBuilder):
         if is_owned_by(live, owner):
             self._record_readiness(live)
         else:
-            patch = {"labels": {OWNER_ID: owner.label}, "annotations": {OWNER_ID: owner.text}}
-            self._patch_metadata(item.model_copy(update={"lastAppliedAt": self._snapshot.now}), live, patch)
+            self._patch_metadata(item.model_copy(update={"lastAppliedAt": self._snapshot.now}), live, owner.metadata)
 
     def _update(self, dependent: Dependent, item: Item, live: Raw) -> None:
         """Updates the object. If it is to be re-created, but holds data, the update in place is tried instead."""

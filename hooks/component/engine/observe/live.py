@@ -109,13 +109,18 @@ def _keys_to_get(
     """Yields the objects whose absence from the lists proves nothing: new ones, and those that lost their label.
 
     An unneeded object without our label is always kept, but a CRD can still have our finalizer. An
-    object that the operator has not written yet is not read again: its creation fails if it exists.
+    object that the operator has not written yet is not read again, unless it is being handed over: its creation fails
+    if it exists.
     """
     yield from (item.key for item in inventory if item.managedTypes and item.key not in dependents)
     recorded = {item.key: item for item in inventory if item.is_needed}
     for key in dependents:
         item = recorded.get(key)
-        if (item.phase is not Phase.COMPLETED and not item.is_unwritten) if item else key not in absent:
+        if item is None:
+            may_exist = key not in absent
+        else:
+            may_exist = item.phase is not Phase.COMPLETED and (item.received or not item.is_unwritten)
+        if may_exist:
             yield key
 
 

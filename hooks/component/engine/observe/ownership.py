@@ -1,8 +1,9 @@
 """Determines which Component owns an object, and whether another Component may adopt it."""
 
 from base64 import b32encode
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from hashlib import sha256
+from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.common.advice import Message
@@ -37,6 +38,11 @@ class OwnerId(NamedTuple):
     def namespace(self) -> str:
         """The Component's own Namespace."""
         return self.text.split("/")[1]
+
+    @property
+    def metadata(self) -> Raw:
+        """The label and the annotation that an object of this Component has."""
+        return {"labels": {OWNER_ID: self.label}, "annotations": {OWNER_ID: self.text}}
 
 
 class OwnedPvcs(NamedTuple):
@@ -104,23 +110,38 @@ def refuses_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> bool:
     return has_owner(live) or policy is AdoptionPolicy.NEVER
 
 
-def describe_conflicts(refused: Iterable[Raw], owner: OwnerId, advisor: Advisor) -> tuple[Message, ...]:
-    """Returns one message for each owner of the objects that may not be adopted."""
+def describe_conflicts(
+    refused: Iterable[Raw], owner: OwnerId, advisor: Advisor, former_names: Mapping[Key, Raw] = MappingProxyType({})
+) -> tuple[Message, ...]:
+    """Returns one message for each owner of the objects that may not be adopted.
+
+    `former_names` has the owner of an object if this Component may be its new name.
+    """
     by_owner: dict[tuple[str, bool], list[Key]] = {}
     for live in refused:
         holder = describe_owner(live, owner) if has_owner(live) else ""
         by_owner.setdefault((holder, is_of_other_cluster(live, owner)), []).append(Key.of(live))
-    return tuple(_conflict_message(keys, *holder, advisor) for holder, keys in by_owner.items())
+    return tuple(
+        _conflict_message(keys, *holder, former_names.get(keys[0]), advisor) for holder, keys in by_owner.items()
+    )
 
 
-def _conflict_message(keys: list[Key], other_owner: str, may_be_restored: bool, advisor: Advisor) -> Message:
+def _conflict_message(
+    keys: list[Key], other_owner: str, may_be_restored: bool, former_self: Raw | None, advisor: Advisor
+) -> Message:
     exist, are, its = ("exist", "are", "their") if keys[1:] else ("exists", "is", "its")
     subject, rename = f"{list_first(list(map(str, keys)))} already {exist}", advisor.for_component(remedies.RENAME)
     adopt = advisor.annotate_manifests(remedies.ADOPT, keys, ADOPTION_POLICY, "always" if other_owner else "if-unowned")
     if other_owner:
         move = advisor.for_component(remedies.MOVE, owner=other_owner)
         hint = " (after a restore, see docs/operate/restore-components.md)" if may_be_restored else ""
-        return explain(f"{subject} and {are} owned by {other_owner}{hint}", move, rename, adopt)
+        cause = f"{subject} and {are} owned by {other_owner}{hint}"
+        if former_self is None:
+            return explain(cause, move, rename, adopt)
+        hand_over = Advisor(former_self).for_component(remedies.HAND_OVER)
+        if advisor.has_same_files(former_self):  # a placeholder would remove the object from both Components
+            return explain(cause, hand_over, rename)
+        return explain(cause, hand_over, move, rename)
     return explain(f"{subject} without an owner, and {its} adoption policy is never", rename, adopt)
 
 
@@ -141,17 +162,22 @@ def describe_deletion(live: Raw, afterwards: str = "") -> ObjectWait:
 
 
 def _reported_cause(live: Raw) -> str:
+    """The object's own advice is left to `why`, which knows who deletes the object."""
+    return one_line(reported_message(live).cause, _MAX_CAUSE_LENGTH).removesuffix(".")
+
+
+def reported_message(live: Raw) -> Message:
     """Returns what the Ready condition of a custom object says, if it was written after the deletion began.
 
-    A deletion increments the generation. The object's own advice is left to `why`, which knows who deletes the object.
+    A deletion increments the generation.
     """
     status, generation = live.get("status"), live["metadata"].get("generation")
     if not (is_custom(Key.of(live)) and isinstance(status, dict) and generation):
-        return ""
+        return Message()
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     if ready.get("status") == "True" or ready.get("observedGeneration", status.get("observedGeneration")) != generation:
-        return ""
-    return one_line(read_message(status, str(ready.get("message") or "")).cause, _MAX_CAUSE_LENGTH).removesuffix(".")
+        return Message()
+    return read_message(status, str(ready.get("message") or ""))
 
 
 def _owner_value(live: Raw, part: str) -> Any:

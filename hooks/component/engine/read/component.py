@@ -15,7 +15,9 @@ from hooks.component.engine.read.legacy_status import infer_operation
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.engine.read.sap_status import convert_sap_status
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.names import PARENT_ROLLBACK, SAP_OPERATOR_NAME, TEST_AT
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.names import PARENT_ROLLBACK, PRUNE, SAP_OPERATOR_NAME, TEST_AT
+from hooks.component.model.policies import PrunePolicy, to_kebab
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
@@ -40,6 +42,8 @@ class Component(NamedTuple):
     """What is wrong with the spec. Nothing is applied then, but a deletion continues."""
     hooks: tuple[Item, ...] = ()
     """The records of Helm hooks. `status.inventory` has only the other records."""
+    default_prune: str = ""
+    """The installation's setting `prune`."""
 
     def with_inventory(self, inventory: tuple[Item, ...]) -> Component:
         return self._replace(status=self.status.model_copy(update={"inventory": inventory}))
@@ -71,6 +75,10 @@ class Component(NamedTuple):
     @property
     def parent_is_rolled_back(self) -> bool:
         return PARENT_ROLLBACK in (self.raw["metadata"].get("labels") or {})
+
+    @property
+    def confirms_pruning(self) -> bool:
+        return confirms_pruning(self.raw, self.default_prune)
 
     @property
     def is_rolled_back(self) -> bool:
@@ -133,6 +141,14 @@ class UnreadableComponent(NamedTuple):
 
     raw: Raw
     text: str
+
+
+def confirms_pruning(raw: Raw, default: str) -> bool:
+    """Says whether a Component prunes data only after a confirmation. With a misspelt policy, it does."""
+    policy = to_kebab(annotations_of(raw).get(PRUNE, "").strip())
+    if policy in ("", "default"):
+        policy = default
+    return policy not in ("", to_kebab(PrunePolicy.AUTOMATIC))
 
 
 def creation_time(raw: Raw) -> datetime | None:

@@ -7,7 +7,7 @@ from difflib import SequenceMatcher
 from typing import Any
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.model.names import DIGEST, FINALIZERS, HOOK_RUN, OWNER_ID
+from hooks.component.model.names import DIGEST, FINALIZERS, HOOK_RUN, OWNER_ID, WAKE_LABELS
 from hooks.component.model.redaction import REDACTED, Redactor, is_secret
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
@@ -23,8 +23,12 @@ def comparable_content(obj: Raw) -> Raw:
     meta["finalizers"] = [name for name in obj["metadata"].get("finalizers") or () if name not in FINALIZERS] or None
     for part in ("labels", "annotations"):
         found = obj["metadata"].get(part) or {}
-        meta[part] = {name: value for name, value in found.items() if name not in _BOOKKEEPING_KEYS} or None
+        meta[part] = {name: value for name, value in found.items() if not _is_bookkeeping(name)} or None
     return {**obj, "apiVersion": None, "metadata": meta, "status": None}
+
+
+def _is_bookkeeping(name: str) -> bool:
+    return name in _BOOKKEEPING_KEYS or name.startswith(WAKE_LABELS)
 
 
 def diff_lines(before: Raw, after: Raw, redactor: Redactor) -> Iterator[str]:

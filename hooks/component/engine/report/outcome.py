@@ -235,6 +235,8 @@ def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
         return failed(join_messages(plan.faults), plan.error_code)._replace(throttled=plan.throttled)
     if plan.must_store and not plan.throttled:
         return MUST_STORE._replace(state=state, reason=reason)
+    if plan.retry_at and not plan.throttled:
+        return Outcome(state, Reason.AWAITING_HANDOVER, sentences(join_messages(plan.waits)), requeue_at=plan.retry_at)
     if not plan.waits:
         message = Message("Waiting to confirm that the deleted objects do not reappear")
         return Outcome(state, reason, message, requeue_at=plan.settled_at)

@@ -1,0 +1,126 @@
+"""Reads and wakes the other Components in a hand-over. `engine.decide.handover` has the rules."""
+
+from collections.abc import Iterable, Mapping
+
+from hooks.common.advice import Message
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.handover import (
+    NO_OFFERS,
+    Offers,
+    find_contested,
+    find_offers,
+    find_predecessor,
+    sibling_owner,
+)
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.kinds import read_owner_and_kinds
+from hooks.component.engine.observe.live import read_live_objects
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.names import DROPPED
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key, Reason, State
+
+
+class OfferReader:
+    """Reads the offers for one pass of a taker."""
+
+    def __init__(self, taker: Component, ports: Ports, deadline: Deadline) -> None:
+        self._taker = taker
+        self._ports = ports
+        self._deadline = deadline
+        self._givers: dict[str, Raw] = {}
+        self._keys: set[Key] = set()
+
+    async def read(
+        self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId
+    ) -> Offers | KubeFailure:
+        contested = find_contested(dependents, live, owner)
+        if not contested:
+            return NO_OFFERS
+        kube, names = self._ports.kube, sorted(set(contested.values()))
+        reads = (kube.get_shared(COMPONENT.plural, owner.namespace, name, self._deadline) for name in names)
+        found = await gather_or_fail(reads)
+        if isinstance(found, KubeFailure):
+            return found
+        by_name = {component.name: component for component in _readable(found)}
+        owners = {key: by_name[name] for key, name in contested.items() if name in by_name}
+        offers = find_offers(self._taker, owners, live, kube.now())
+        for key in (*offers.givers, *offers.expected):
+            self._keys.add(key)
+            self._givers[owners[key].name] = owners[key].raw
+        return offers
+
+    async def wake_givers(self) -> None:
+        """Lets the givers see what this pass has taken or waits for. If that fails, they see it in their next pass."""
+        if self._givers:
+            status = self._taker.status
+            recorded = sorted(item.key for item in status.inventory if item.is_needed)
+            cause = self._taker.uid, status.revision, recorded, sorted(self._keys)
+            await self._ports.labels.wake(self._givers.values(), cause, self._deadline)
+
+
+async def read_predecessor(
+    component: Component, rendered: Iterable[Key], ports: Ports, deadline: Deadline
+) -> Component | KubeFailure | None:
+    """Returns the Component whose new name this one is."""
+    dropped = await ports.client.list(COMPONENT, deadline, namespace=component.namespace, selector=DROPPED)
+    if isinstance(dropped, KubeFailure):
+        return None if dropped.permanent else dropped
+    return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
+
+
+async def check_handed_over(
+    component: Component, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome | KubeFailure | None:
+    """Returns the outcome of a dropped Component that has lost objects to another one, and so applies nothing.
+
+    The outcome removes the delete hooks, which would harm the application that the other Component continues.
+    """
+    owner_and_kinds = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
+    if isinstance(owner_and_kinds, KubeFailure):
+        return owner_and_kinds
+    owner, resources = owner_and_kinds
+    inventory = component.status.inventory
+    owned = await read_live_objects(inventory, {}, owner, resources, target.client, deadline)
+    if isinstance(owned, KubeFailure):
+        return owned
+    missing = ((item, resources.find(item.group, item.kind)) for item in inventory if item.key not in owned)
+    others = await gather_or_fail(
+        target.client.get(resource, item.namespace, item.name, deadline) for item, resource in missing if resource
+    )
+    if isinstance(others, KubeFailure):
+        return others
+    takers = {Key.of(live): name for live in others if live and (name := sibling_owner(live, owner))}
+    if not takers:
+        return None
+    orphan = {"deletePolicy": DeletePolicy.ORPHAN}  # so that the parent does not count them as deleted with this one
+    operation = component.status.operation
+    return _describe_handover(takers, [key for key in owned if may_hold_data(key)])._replace(
+        inventory=tuple(item.model_copy(update=orphan) if item.key in takers else item for item in inventory),
+        operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
+    )
+
+
+def _describe_handover(takers: Mapping[Key, str], remaining_data: list[Key]) -> Outcome:
+    names = list_first([f"Component {name}" for name in sorted(set(takers.values()))])
+    text = f"Nothing is applied, because objects have passed to {names} ({len(takers)})"
+    if not remaining_data:
+        return Outcome(State.PENDING, Reason.HANDED_OVER, Message(f"{text}. Deleting this Component destroys no data"))
+    remaining = list_first(list(map(str, sorted(remaining_data))))
+    message = Message(f"{text}. Deleting this Component also deletes {remaining}")
+    return Outcome(State.PENDING, Reason.PARTLY_HANDED_OVER, message)
+
+
+def _readable(components: Iterable[Raw | None]) -> list[Component]:
+    parsed = (read_component(raw) for raw in components if raw)
+    return [component for component in parsed if isinstance(component, Component)]

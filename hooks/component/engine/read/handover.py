@@ -1,0 +1,40 @@
+"""Reads from a live Component how far it is with handing its objects over. `decide.handover` has the rules."""
+
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.read.component import confirms_pruning
+from hooks.component.engine.read.workloads import values_at
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.names import DROPPED
+from hooks.component.model.status import Key, Reason
+
+
+def is_dropped(component: Raw) -> bool:
+    """Says whether the Component offers all its objects, because its parent or its user no longer wants it."""
+    return dig(component, "metadata", "labels", DROPPED) is not None
+
+
+def guards_data(component: Raw, default_prune: str) -> bool:
+    """Says whether the Component has data that it would prune only after a confirmation."""
+    return confirms_pruning(component, default_prune) or _has_received_data(component)
+
+
+def has_handed_over_data(component: Raw) -> bool:
+    """Says whether other Components have taken over, so that deleting this one destroys nothing."""
+    return is_dropped(component) and ready_reason(component) == Reason.HANDED_OVER
+
+
+def keeps_data_of_handover(component: Raw) -> bool:
+    """Says whether the Component has data that another one has given it, or that its successor has not taken."""
+    return _has_received_data(component) or ready_reason(component) == Reason.PARTLY_HANDED_OVER
+
+
+def ready_reason(component: Raw) -> str:
+    conditions = conditions_by_type(dig(component, "status", "conditions"))
+    return str(conditions.get("Ready", {}).get("reason") or "")
+
+
+def _has_received_data(component: Raw) -> bool:
+    records = values_at(component, "status", "inventory", "*")
+    received = (Key(*(record.get(name, "") for name in Key._fields)) for record in records if record.get("received"))
+    return any(map(may_hold_data, received))

@@ -1,0 +1,112 @@
+"""Follows the advice of a Component after a rename."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from functools import partial
+
+import pytest
+import yaml
+
+from hooks.common.advice import Message, Tool
+from hooks.common.advice.details import read_message
+from hooks.component.model import remedies
+from hooks.component.model.names import CONFIRM, PRUNE
+from tests.advice.harness import Case, follow, parameters
+from tests.advice.scripted import ScriptedProblem
+from tests.advice.shell import run_line
+from tests.support.component.app import advised_confirmation
+from tests.support.component.cloud_objects import BOOT_DISK, NETWORK, PROJECT, disk, running_both_operators, server
+from tests.support.component.rollbacks import claim
+from tests.support.component.running import running_components
+from tests.support.component.user import blueprint, component
+
+RENAMED = {"arubacloud.com/moved-from": "data"}
+
+
+async def open_problem(user) -> Message:
+    """Returns the message of the Component, unless it is Ready without any advice."""
+    status = await user.status()
+    message = read_message(status, await user.message())
+    return message if message.advice or status["state"] != "Ready" else Message()
+
+
+async def volume_of(platform, name: str) -> str | None:
+    return ((await platform.user.get("BlockStorage", name) or {}).get("status") or {}).get("resourceID")
+
+
+async def annotate_too_late(platform, version):
+    """Renames the volume `data` to `files`, and adds `moved-from` with the next commit. Returns the check."""
+    await platform.deploy(*version("data"))
+    await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
+    volume = await volume_of(platform, "data")
+    await platform.deploy(*version("files"))
+    assert (await open_problem(platform.user)).advice[0].name == remedies.NAME_PREDECESSOR.name
+    await platform.deploy(*version("files", RENAMED))
+
+    async def has_taken_over() -> bool:
+        return await volume_of(platform, "files") == volume
+
+    return has_taken_over
+
+
+@asynccontextmanager
+async def unused_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    async with running_both_operators() as platform:
+        check = await annotate_too_late(platform, lambda *arguments: (PROJECT, disk(*arguments)))
+        run = partial(run_line, client=platform.user.client)
+        yield ScriptedProblem(partial(open_problem, platform.user), run, apply_again=platform.reapply, check=check)
+
+
+@asynccontextmanager
+async def attached_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    def version(name, annotations=None):
+        return *NETWORK, BOOT_DISK, disk(name, annotations), server(dataVolumeReferences=[{"name": name}])
+
+    async with running_both_operators() as platform:
+
+        async def repeat(_advice) -> None:
+            await platform.deploy(*version("data"))
+            await platform.annotate("Component", "app", {CONFIRM: advised_confirmation(await platform.user.status())})
+            await platform.user.until_gone("BlockStorage", "files", within=600)
+            await platform.deploy(*version("files", RENAMED))
+
+        check = await annotate_too_late(platform, version)
+        yield ScriptedProblem(partial(open_problem, platform.user), take_manual_steps=repeat, check=check)
+
+
+@asynccontextmanager
+async def chart_with_the_release_in_its_names(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    volume = claim("x").replace("name: x", "name: '{{ .Release.Name }}'")
+    files = {"Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}", "templates/data.yaml": volume}
+    async with running_components(prune="confirm-data") as cluster:
+        user = cluster.user()
+
+        async def commit(name: str, /, **spec: str) -> None:
+            await user.deploy(yaml.safe_dump(component(name, sourceRef={"blueprint": {"name": "chart"}}, **spec)))
+            await asyncio.sleep(60)
+
+        async def has_taken_over() -> bool:
+            owner = (await user.live("PersistentVolumeClaim", "shop"))["metadata"]["annotations"].values()
+            return any(value.endswith("/default/store") for value in owner)
+
+        await user.apply(blueprint("chart") | {"spec": {"files": files}})
+        await commit("shop")
+        await commit("store")
+        yield ScriptedProblem(
+            partial(open_problem, user), take_manual_steps=lambda _: commit("store", name="shop"), check=has_taken_over
+        )
+
+
+CASES = [
+    Case(remedies.DELETE_SUCCESSOR, "unused volume", unused_volume, all_advice_destroys_data=True),
+    Case(remedies.REPEAT_RENAME, "attached volume", attached_volume),
+    Case(remedies.KEEP_RELEASE_NAME, "chart", chart_with_the_release_in_its_names),
+]
+
+
+@pytest.mark.parametrize(("case", "tool"), parameters(CASES))
+async def test_following_the_advice_solves_the_problem(case, tool):
+    await follow(case, tool)
