@@ -15,6 +15,7 @@ from tests.bench.groups import groups
 from tests.bench.hostile import hostile
 from tests.bench.lookups import lookups
 from tests.bench.neighbours import neighbours
+from tests.bench.plans import plan_checkout
 from tests.bench.platform import platform
 from tests.bench.realistic import realistic_stack
 from tests.bench.rendering import kustomizing, rendering
@@ -57,6 +58,7 @@ SCENARIOS = {
     "kustomize": Scenario(kustomizing),
     "lookups": Scenario(lookups),
     "startup": Scenario(startup),
+    "plan": Scenario(plan_checkout),
     "commands": Scenario(commands, (10_000,), default=False),
     "chart": Scenario(comparisons.chart, needs=(*REAL, "CHART")),
     "slow_chart": Scenario(comparisons.slow_chart, needs=(*REAL, "CHART")),

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import os
 import resource
-import shutil
 from pathlib import Path
 from subprocess import DEVNULL
 
@@ -13,6 +12,7 @@ from tests.bench import shapes
 from tests.bench.commands import filled_cluster
 from tests.bench.environment import bench_environment
 from tests.bench.figures import Figure
+from tests.bench.plans import copy_example
 from tests.bench.shipped import PYTHON, ROOT
 from tests.support.stacks import stack_of
 
@@ -47,11 +47,7 @@ async def startup() -> list[Figure]:
 
 async def _check(folder: Path, baseline: float) -> list[Figure]:
     """Measures `check` on the example, and on a copy with ten times its environments."""
-    larger = shutil.copytree(ROOT / "examples/shop", folder / "larger")
-    for file in list((larger / "environments").iterdir()):
-        for number in range(9):
-            text = file.read_text().replace(f"shop-{file.stem}", f"shop-{file.stem}{number}")
-            file.with_stem(f"{file.stem}{number}").write_text(text)
+    larger = copy_example(folder / "larger", times=10)
     once = await _least_cpu(folder, "-m", "hooks", "check", str(ROOT / "examples/shop"))
     tenfold = await _least_cpu(folder, "-m", "hooks", "check", str(larger))
     return [Figure("check", once / baseline, "times"), Figure("check_tenfold", tenfold / once, "times", limit=10)]

@@ -148,7 +148,7 @@ MISTAKES = {
     ),
     "own-dependency": Case(app(f"dependencies: [{{name: app}}] {MARK}"), "default/app -> default/app"),
     "missing-dependency": Case(app(f"dependencies:\n- name: data {MARK}"), "default/data is not found"),
-    "dependency-name": Case(app(f"dependencies:\n- name: Data {MARK}"), "default/Data"),
+    "dependency-name": Case(app(f"dependencies: {MARK}\n- name: Data"), "default/Data"),
     "label": Case(app(metadata=f"labels:\n  team: a b {MARK}"), "a valid label must be"),
     "adoption-policy": wrong_annotation("adoption-policy", "sometimes"),
     "reconcile-policy": wrong_annotation("reconcile-policy", "twice"),

@@ -17,7 +17,7 @@ from hooks.cli.shared.live_edits import find_live_edits
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import MOVED, UPDATE_POLICY
-from hooks.component.planning.planner import ComponentPlan
+from hooks.component.planning.plan import ComponentPlan
 from tests.support import rbac
 from tests.support.component import deploying
 from tests.support.component.cloud_objects import (

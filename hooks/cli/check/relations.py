@@ -25,7 +25,13 @@ from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.component.engine.decide.dependencies import ComponentName, dependency_names, find_cycle, unmet_reason
+from hooks.component.engine.decide.dependencies import (
+    ComponentName,
+    check_dependency_names,
+    dependency_names,
+    find_cycle,
+    unmet_reason,
+)
 from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD, NAMESPACE
@@ -63,6 +69,9 @@ def check_dependencies(objects: Sequence[CheckedObject], everything: Sequence[Ch
     components = {ComponentName.of(obj.raw): obj for obj in objects if is_component(obj.raw)}
     edges = {name: dependency_names(obj.raw) for name, obj in components.items()}
     for name, obj in components.items():
+        if fault := check_dependency_names(obj.raw):
+            yield error(fault, obj, "spec.dependencies")
+            continue
         for missing in (other for other in edges[name] if other not in known):
             yield absence_error(f"dependency {missing} {unmet_reason(obj.raw, None, None)}", obj, missing.name)
         if cycle := find_cycle(name, edges):

@@ -5,7 +5,6 @@ The steps are `remote` (download a chart), `packing` (select the files), `bundle
 """
 
 import json
-import os
 import sys
 from argparse import Namespace
 from collections.abc import Callable, Mapping
@@ -215,14 +214,14 @@ async def _print_plan(objects: list[Raw], args: Namespace) -> int:
 
     options = Namespace(**vars(args), files=None, config_dir=None, secret_dir=None)
     try:
-        report, rendered = await components.plan_components([(args.name, item) for item in objects], [], options)
+        report, rendered, _ = await components.plan_components([(args.name, item) for item in objects], [], options)
     except manifests.CannotPlan as error:
         return report_failure("deploy", *error.args, code=1)
-    reports = [*([await cloud.check_rendered(rendered, options)] if rendered else []), report]
-    colour = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
-    print(*(output.as_text(output.with_cluster_flags(item, args), colour=colour) for item in reports), sep="\n\n")
+    reports = {"aruba": await cloud.check_rendered(rendered, options)} if rendered else {}
+    reports["component"] = report
+    print(output.render(reports, args))
     print_message("Nothing was applied. To apply it, run the command without --diff")
-    return output.exit_code(reports, detailed=False)
+    return output.exit_code(list(reports.values()), detailed=False)
 
 
 async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiClient) -> int:

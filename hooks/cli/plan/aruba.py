@@ -9,7 +9,7 @@ from typing import Any
 from hooks.aruba.planning import FinalStatus, PlannedAction
 from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.plan.manifests import RefusedManifest
-from hooks.cli.plan.output import PlanReport, prefixed, remedies_of
+from hooks.cli.plan.output import Highlight, PlanReport, Risk, prefixed, remedies_of
 from hooks.cli.shared.cluster import meta, path_name
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
@@ -59,7 +59,19 @@ def build_report(
         "remedies": remedies_of(*notes),
         "summary": {verb: counts[verb] for verb in PlanVerb},
     }
-    return PlanReport([*lines, ""] if lines else [], summary, data, bool(entries), not problems)
+    return PlanReport(
+        [*lines, ""] if lines else [], summary, data, bool(entries), not problems, [*_find_highlights(planned)]
+    )
+
+
+def _find_highlights(planned: Sequence[PlannedAction]) -> Iterator[Highlight]:
+    added = {(step.kind, step.path) for step in planned if step.verb is PlanVerb.ADD}
+    for step in planned:
+        subject = f"{step.item} of {step.kind} {step.path}" if step.item else f"{step.kind} {step.path}"
+        if step.irreversible:
+            yield Highlight(Risk.DELETES_DATA, subject)
+        elif step.verb is PlanVerb.DESTROY and (step.item or step.warnings or (step.kind, step.path) in added):
+            yield Highlight(Risk.REPLACES, subject)
 
 
 def _identity(item: PlannedAction | FinalStatus) -> Raw:

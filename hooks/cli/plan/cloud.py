@@ -23,7 +23,7 @@ from hooks.aruba.settings import Settings
 from hooks.cli.plan.admission import check_admission
 from hooks.cli.plan.aruba import build_report
 from hooks.cli.plan.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
-from hooks.cli.plan.output import PlanReport, as_text, with_cluster_flags, wrap_line
+from hooks.cli.plan.output import Highlight, PlanReport, Risk, as_text, with_cluster_flags, wrap_line
 from hooks.cli.plan.renames import warn_of_renames
 from hooks.cli.plan.rendered import NOTHING_RENDERED, RenderedObjects
 from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
@@ -101,7 +101,8 @@ async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
         problems, refusals = (error.problems, error.refusals) if isinstance(error, _UnreadableCloud) else ([], [])
         report = build_report([], problems, [f"the cloud objects are not fully checked: {error.args[0]}"], refusals)
         count = len(problems) + len(refusals)
-        return report._replace(summary=f"No plan for the cloud. Problems in its manifests: {count}.")
+        summary = f"No plan for the cloud. Problems in its manifests: {count}."
+        return report._replace(summary=summary, highlights=[Highlight(Risk.UNKNOWN, "what happens in Aruba Cloud")])
 
 
 async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:

@@ -1,12 +1,17 @@
 """The formats and the exit codes of `plan`, which both operators share (docs/design.md#plans)."""
 
 import json
+import os
 import re
+import sys
 import textwrap
 from argparse import Namespace
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from enum import StrEnum
 from types import MappingProxyType
 from typing import NamedTuple
+
+from pydantic.alias_generators import to_camel
 
 from hooks.cli.shared import formatting
 from hooks.cli.shared.cluster_flags import for_cluster
@@ -18,6 +23,20 @@ from hooks.common.kube_types.objects import Raw
 _COLOURS = MappingProxyType({"+ ": 32, "~ ": 33, "- ": 31, "! ": 35})
 
 
+class Risk(StrEnum):
+    """What a reviewer must not overlook, the worst first. Each value is a heading."""
+
+    DELETES_DATA = "Deletes data"
+    REPLACES = "Replaces"
+    HOLDS_DATA = "Deletes data after a confirmation"
+    UNKNOWN = "Cannot be predicted"
+
+
+class Highlight(NamedTuple):
+    risk: Risk
+    subject: str
+
+
 class PlanReport(NamedTuple):
     """The plan of one operator, as text and as data. `succeeds`: every object would reach its goal."""
 
@@ -26,6 +45,39 @@ class PlanReport(NamedTuple):
     data: Raw
     has_changes: bool
     succeeds: bool
+    highlights: Sequence[Highlight] = ()
+
+
+def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "text") -> str:
+    """Returns all that a command prints of its plans. A plan with Components is long, and begins with its risks."""
+    if output == "json":
+        return as_json(reports)
+    highlights = _group_highlights(reports) if "component" in reports else {}
+    if output == "markdown":
+        parts = [_highlights_as_markdown(highlights), *map(as_markdown, reports.values())]
+    else:
+        colour = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
+        texts = (as_text(with_cluster_flags(report, args), colour=colour) for report in reports.values())
+        parts = [_highlights_as_text(highlights), *texts]
+    return "\n\n".join(filter(None, parts))
+
+
+def _group_highlights(reports: Mapping[str, PlanReport]) -> dict[Risk, list[str]]:
+    found = {highlight for report in reports.values() for highlight in report.highlights}
+    groups = {risk: sorted(subject for other, subject in found if other is risk) for risk in Risk}
+    return {risk: subjects for risk, subjects in groups.items() if subjects}
+
+
+def _highlights_as_text(highlights: Mapping[Risk, Sequence[str]]) -> str:
+    lines: list[str] = []
+    for risk, subjects in highlights.items():
+        lines += [f"{risk}:", *(f"  {subject}" for subject in subjects)]
+    return "\n".join(_wrap_all(lines, terminal_width()))
+
+
+def _highlights_as_markdown(highlights: Mapping[Risk, Sequence[str]]) -> str:
+    blocks = (f"**{risk}**\n\n{_fence(_wrap_all(subjects), 'text')}" for risk, subjects in highlights.items())
+    return "\n\n".join(blocks)
 
 
 def exit_code(reports: Sequence[PlanReport], *, detailed: bool) -> int:
@@ -53,15 +105,22 @@ def as_text(report: PlanReport, *, colour: bool = False) -> str:
 
 
 def as_markdown(report: PlanReport) -> str:
-    text = "\n".join(_wrap_all(report.lines)).rstrip()
-    fence = "`" + max(["``", *re.findall("`+", text)], key=len)  # so that no value can end the block
-    return f"**{report.summary}**" + (f"\n\n{fence}diff\n{text}\n{fence}" if text else "")
+    block = _fence(_wrap_all(report.lines), "diff")
+    return f"**{report.summary}**" + (f"\n\n{block}" if block else "")
+
+
+def _fence(lines: Iterable[str], language: str) -> str:
+    """Returns a code block that no value can end, or an empty text if there are no lines."""
+    text = "\n".join(lines).rstrip()
+    fence = "`" + max(["``", *re.findall("`+", text)], key=len)
+    return f"{fence}{language}\n{text}\n{fence}" if text else ""
 
 
 def as_json(reports: Mapping[str, PlanReport]) -> str:
     has_changes = any(report.has_changes for report in reports.values())
     verdict = {"hasChanges": has_changes, "succeeds": all(report.succeeds for report in reports.values())}
-    return json.dumps(verdict | {name: report.data for name, report in reports.items()}, indent=2)
+    risks = {to_camel(risk.name.lower()): subjects for risk, subjects in _group_highlights(reports).items()}
+    return json.dumps(verdict | {"risks": risks} | {name: report.data for name, report in reports.items()}, indent=2)
 
 
 def _wrap_all(lines: Sequence[Message | str], terminal: int | None = None) -> Iterator[str]:

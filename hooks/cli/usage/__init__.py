@@ -33,7 +33,7 @@ COMMAND_GROUPS = MappingProxyType(
         },
         "before you apply": {
             "check": "find the mistakes in the Components and cloud objects of a repository, without a cluster",
-            "plan": "preview what applying manifests would change in Aruba Cloud or in a Component's objects",
+            "plan": "preview what a checkout or manifests would change in Aruba Cloud and in Components",
             "render": "print the objects that a Component would apply, without a cluster",
             "import": "write manifests that take over from Flux or Helm, or adopt the resources of a cloud project",
         },

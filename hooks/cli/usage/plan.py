@@ -6,10 +6,11 @@ from pathlib import Path
 from hooks.cli.usage.options import add_kubeconfig, add_settings
 
 EXAMPLES = """
+%(prog)s .                               # what would a merge of this checkout do?
+%(prog)s . -o markdown                   # a comment for a pull request
 %(prog)s -f shop.yaml
 %(prog)s -f shop.yaml --delete           # what would deleting these objects delete?
 %(prog)s -f shop/ --prune                # also show what a prune would delete
-%(prog)s -f shop/ -o markdown            # a comment for a pull request
 %(prog)s -k overlays/prod --context prod
 """
 USAGE_ERROR = 1
@@ -17,6 +18,8 @@ USAGE_ERROR = 1
 
 
 def add_arguments(parser: ArgumentParser) -> None:
+    help_text = "checkout with the manifests of one cluster, as for `check`; instead of -f and -k"
+    parser.add_argument("folder", nargs="?", type=Path, metavar="FOLDER", help=help_text)
     help_text = "a file or directory with manifests, or - for stdin"
     parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)
     parser.add_argument("-R", "--recursive", action="store_true", help="read the directories of -f recursively")
@@ -31,6 +34,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "output format (default: text)"
     parser.add_argument("-o", "--output", choices=("text", "json", "markdown"), default="text", help=help_text)
     parser.add_argument("--detailed-exitcode", action="store_true", help="exit with 2 if the plan has changes")
-    parser.add_argument("--files", type=Path, metavar="DIR", help="a folder to use as the source of the Components")
+    help_text = "a folder to use as the source of the Components; with FOLDER, the top of the repository"
+    parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
     add_kubeconfig(parser)
     add_settings(parser)

@@ -7,12 +7,15 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.controllers.desired.passwords import with_string_data_encoded
 from hooks.component.engine.decide.protection import loses_data
 from hooks.component.engine.read.described import find_switch, former_key, has_handed_over
-from hooks.component.engine.report.diff import comparable_content
+from hooks.component.engine.read.handover import has_handed_over_data
+from hooks.component.engine.report.diff import changed_fields, comparable_content
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.kinds import CRD, deletes_pvcs
+from hooks.component.model.kinds import CRD, NAMESPACE, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
+from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key
 from hooks.component.planning.shadow import ShadowWrite
 
@@ -24,6 +27,7 @@ class ChangeVerb(StrEnum):
     ADOPT = "adopt"
     DELETE = "delete"
     ORPHAN = "orphan"
+    HOLD = "hold"
 
 
 class _DataEffect(StrEnum):
@@ -33,6 +37,7 @@ class _DataEffect(StrEnum):
     KEPT = "its resource is kept"
     EXPANDED = "keeps its Pods and PersistentVolumeClaims, and the volumes are expanded"
     DELETED = "WITH ITS DATA"
+    RENAMED = "its resource passes to the new name"
     SCALED_AWAY = "the removed replicas are deleted WITH THEIR DATA"
 
 
@@ -55,6 +60,8 @@ class ObjectChange(NamedTuple):
     after: Raw | None = None
     remarks: tuple[str, ...] = ()
     loses_data: bool = False
+    endangers_data: bool = False
+    """The data is lost as soon as somebody confirms the deletion."""
 
     @property
     def differs(self) -> bool:
@@ -79,6 +86,26 @@ def summarize_writes(
             yield change
 
 
+def hold_change(item: Item, live: Raw, kinds: Kinds) -> ObjectChange:
+    """Returns the change of an object that the manifests drop, and whose deletion waits for a confirmation."""
+    has_data = _effect_on_data(ChangeVerb.DELETE, live, None, kinds) is _DataEffect.DELETED
+    remark = "is kept until you confirm its deletion WITH ITS DATA" if has_data else "is kept until the confirmation"
+    return ObjectChange(Wave.of(item), ChangeVerb.HOLD, item.key, remarks=(remark,), endangers_data=has_data)
+
+
+def direct_change(before: Raw | None, after: Raw) -> ObjectChange | None:
+    """Returns the change of an object that the user applies, or None if it stays as it is."""
+    if before is None:
+        return ObjectChange(Wave(False, 0), ChangeVerb.CREATE, Key.of(after), None, after)
+    if is_secret(after):
+        after = {"type": before.get("type"), **with_string_data_encoded(after), "stringData": None}
+    elif Key.of(after)[:2] == NAMESPACE:
+        after = {"spec": before.get("spec"), **after}
+    if not changed_fields(before, after):
+        return None
+    return ObjectChange(Wave(False, 0), ChangeVerb.CHANGE, Key.of(after), before, after)
+
+
 def _summarize_history(
     history: list[ShadowWrite], item: Item, unchecked: str | None, is_renamed: bool, kinds: Kinds
 ) -> ObjectChange | None:
@@ -93,7 +120,9 @@ def _summarize_history(
     effect = _DataEffect.NONE
     if any(entry.orphans for entry in history):
         effect = _DataEffect.EXPANDED
-    elif before and not is_renamed:
+    elif before and is_renamed:
+        effect = _DataEffect.RENAMED if verb is ChangeVerb.DELETE else _DataEffect.NONE
+    elif before:
         effect = _effect_on_data(verb, before, after, kinds)
     remarks += filter(None, [effect.value])
     if after and history[-1].after is None:
@@ -109,7 +138,8 @@ def _effect_on_data(verb: ChangeVerb | None, before: Raw, after: Raw | None, kin
         return _DataEffect.SCALED_AWAY if after and _scales_away_pvcs(before, after) else _DataEffect.NONE
     if find_switch(kinds[key[:2]].orphanedBy, before):
         return _DataEffect.KEPT
-    is_lost = key[:2] != CRD and loses_data(before, kinds) and not has_handed_over(key, before, kinds)
+    has_passed_on = has_handed_over(key, before, kinds) or has_handed_over_data(before)
+    is_lost = key[:2] != CRD and loses_data(before, kinds) and not has_passed_on
     return _DataEffect.DELETED if is_lost else _DataEffect.NONE
 
 

@@ -1,42 +1,98 @@
-"""Overlays the live objects with those from the user's files, and finds the Components that they affect."""
+"""Overlays the live objects with those from the user's files, and says what a Component uses of them."""
 
 import json
 from base64 import b64decode
-from collections.abc import Container, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
-from graphlib import CycleError, TopologicalSorter
+from itertools import starmap
+from typing import Any, NamedTuple
 from uuid import NAMESPACE_URL, uuid5
 
 from pydantic import ValidationError
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_time
-from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
+from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.manifest import Manifest
-from hooks.component.engine.report.diff import LAST_APPLIED
+from hooks.component.engine.report.diff import LAST_APPLIED, comparable_content
+from hooks.component.importing.fields import explain_flux_field
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.resources import BLUEPRINT, COMPONENT, NAMESPACES
-from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.model.status import Key
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, RefusedError
+from hooks.component.planning.shadow import PLANNED
+from hooks.component.planning.sources import LocalFiles
 from hooks.component.sources.blueprints import blueprint_of
+from hooks.component.sources.registry import find_source
 from hooks.component.sources.secrets import CONFIG_MAP, SECRET, referenced_objects
 from hooks.kube.responses import json_body, to_failure
 from hooks.kube.transport import path_of
 
 SUPPORTED_KINDS = {(kind.group, kind.kind): kind for kind in (COMPONENT, BLUEPRINT, SECRET, CONFIG_MAP, NAMESPACES)}
+"""The kinds whose objects in the user's files are the Components themselves, or what they need."""
+INPUT_KINDS = frozenset((kind.group, kind.kind) for kind in (BLUEPRINT, SECRET, CONFIG_MAP))
 
 
-async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObjects, deadline: Deadline) -> Raw:
-    """Returns the object as it would be after `kubectl apply`. Spec and data replace the live ones as a whole."""
-    resource = SUPPORTED_KINDS[manifest.group, manifest.kind]
+class Applied(NamedTuple):
+    """An object of the user's files: as it is now, if it exists and may be read, and after `kubectl apply`."""
+
+    before: Raw | None
+    after: Raw
+
+
+async def overlay_manifest(
+    manifest: Manifest, namespace: str, own: OperatorObjects, deadline: Deadline
+) -> Applied | None:
+    """Applies an object to the simulated cluster. Returns None if the cluster does not have its kind."""
+    resource = SUPPORTED_KINDS.get((manifest.group, manifest.kind))
+    if resource is None:
+        served = await own.resources(deadline)
+        if isinstance(served, KubeFailure):
+            raise NoPlanError(served.text)
+        resource = served.find(manifest.group, manifest.kind, manifest.version)
+    if resource is None:
+        return None
     obj = manifest.body((manifest.namespace or namespace) if resource.namespaced else "")
-    key = Key.of(obj)
     own.redactor.learn(obj)
+    overlay = _overlay_input if resource in SUPPORTED_KINDS.values() else _overlay_other
+    applied = await overlay(resource, obj, own, deadline)
+    own.state.objects[Key.of(obj)] = applied.after
+    return applied
+
+
+async def _overlay_other(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Applied:
+    """Merges the manifest into the live object much as `kubectl apply` does. A dry run adds the defaults."""
+    key = Key.of(obj)
+    live = await own.real.get(resource, key.namespace, key.name, deadline)
+    if not isinstance(live, dict):
+        return Applied(None, obj)
+    merged = _merge(live, obj, _last_applied(live))
+    if comparable_content(merged) == comparable_content(live):
+        return Applied(live, live)
+    with_defaults = await own.real.replace(resource, merged, deadline)
+    return Applied(live, with_defaults if isinstance(with_defaults, dict) else merged)
+
+
+def _merge(live: Any, wanted: Any, previous: Any) -> Any:
+    """Returns the live value with the wanted fields, and without those that only the previous manifest had."""
+    if isinstance(live, list) and isinstance(wanted, list) and len(live) == len(wanted):
+        earlier = previous if isinstance(previous, list) and len(previous) == len(live) else [None] * len(live)
+        return list(map(_merge, live, wanted, earlier))
+    if not isinstance(live, dict) or not isinstance(wanted, dict):
+        return wanted
+    previous = previous if isinstance(previous, dict) else {}
+    kept = {name: value for name, value in live.items() if name not in previous}
+    return kept | {name: _merge(live.get(name), value, previous.get(name)) for name, value in wanted.items()}
+
+
+async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Applied:
+    """Spec and data replace the live ones as a whole."""
+    key = Key.of(obj)
     if resource.group:
         obj["spec"] = await _validate_spec(resource, obj, own, deadline)
         live = await own.get(resource, key.namespace, key.name, deadline) or {}
@@ -47,20 +103,19 @@ async def overlay_manifest(manifest: Manifest, namespace: str, own: OperatorObje
             live = await own.get(resource, key.namespace, key.name, deadline) or {}
     uid = str(uuid5(NAMESPACE_URL, str(key)))
     server_meta = {"uid": uid, "creationTimestamp": format_time(own.transport.time.now())}
-    meta = dict(live.get("metadata") or obj["metadata"] | server_meta | {"resourceVersion": "planned"})
+    meta = dict(live.get("metadata") or obj["metadata"] | server_meta | {"resourceVersion": PLANNED})
     for part in ("labels", "annotations"):
-        last_applied = _last_applied(live, part)
+        last_applied = dict_at(_last_applied(live), "metadata", part)
         retained = {name: value for name, value in (meta.get(part) or {}).items() if name not in last_applied}
         meta[part] = retained | obj["metadata"][part]
     if resource.group:
         meta["generation"] = meta.get("generation", 0) + (obj["spec"] != live.get("spec"))
-    own.state.objects[key] = applied = {**obj, "metadata": meta, "status": live.get("status") or {}}
-    return applied
+    return Applied(live or None, {**obj, "metadata": meta, "status": live.get("status") or {}})
 
 
-def _last_applied(live: Raw, part: str) -> Raw:
+def _last_applied(live: Raw) -> Raw:
     try:
-        return dict(json.loads(live["metadata"]["annotations"][LAST_APPLIED])["metadata"][part])
+        return dict(json.loads(live["metadata"]["annotations"][LAST_APPLIED]))
     except (KeyError, TypeError, ValueError):
         return {}
 
@@ -86,7 +141,8 @@ async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects, 
     except ValueError:
         raise NoPlanError(f"--namespace {key.namespace!r} is not a valid name") from None
     if unknown := sorted(obj["spec"].keys() - model.model_fields.keys()):
-        raise RefusedError(f"{key}: the field spec.{unknown[0]} is unknown: correct or remove it")
+        step = explain_flux_field(f"spec.{unknown[0]}") if resource == COMPONENT else ""
+        raise RefusedError(f"{key}: the field spec.{unknown[0]} is unknown{step or ': correct or remove it'}")
     live = await own.get(resource, key.namespace, key.name, deadline)
     method, path, obj = ("PUT", f"{path}/{key.name}", live | {"spec": obj["spec"]}) if live else ("POST", path, obj)
     strict = {"fieldValidation": "Strict"}
@@ -98,22 +154,30 @@ async def _validate_spec(resource: ApiResource, obj: Raw, own: OperatorObjects, 
     return dict((json_body(response) if response.is_success else obj)["spec"])
 
 
-def refers_to(raw: Raw, keys: Container[tuple[str, ...]]) -> bool:
-    """Says whether a Component uses one of these Blueprints, Secrets or ConfigMaps: kind, namespace and name."""
+def inputs_of(raw: Raw) -> set[Key]:
+    """Returns the Blueprint, the Secrets and the ConfigMaps that a Component uses."""
     component = read_component(raw)
     if not isinstance(component, Component) or component.spec is None or component.deleting:
-        return False
-    used = {(kind, component.namespace, name) for kind, name in referenced_objects(component.spec)}
+        return set()
+    used = {Key("", kind, component.namespace, name) for kind, name in referenced_objects(component.spec)}
     if blueprint := blueprint_of(component.namespace, component.spec.sourceRef):
-        used.add((BLUEPRINT.kind, *blueprint))
-    return any(key in keys for key in used)
+        used.add(Key(BLUEPRINT.group, BLUEPRINT.kind, *blueprint))
+    return used
 
 
-def sort_by_dependencies(components: Sequence[Raw]) -> list[Raw]:
-    """Returns each Component once, after its dependencies. The passes report a cycle."""
-    by_name = {ComponentName.of(raw): raw for raw in components}
-    try:
-        order = TopologicalSorter({name: dependency_names(raw) for name, raw in by_name.items()}).static_order()
-        return [by_name[name] for name in order if name in by_name]
-    except CycleError:
-        return list(by_name.values())
+def with_sources(local: LocalFiles, components: Sequence[Raw]) -> LocalFiles:
+    """Returns the folder with the sources that it replaces. If all Components have one source, it is that one."""
+    if local.is_whole_checkout:
+        return local
+    specs = (
+        (ComponentName.of(raw).namespace, SourceRef.model_validate(raw["spec"]["sourceRef"])) for raw in components
+    )
+    sources = list(filter(None, starmap(find_source, specs)))
+    if sources and all(source == sources[0] for source in sources):
+        return local._replace(sources=sources[:1])
+    if not local.sources:
+        raise NoPlanError(
+            "--files replaces a single source: all Components in -f must have the same sourceRef, or the spec.path of "
+            "one of them must be in that folder"
+        )
+    return local

@@ -16,12 +16,20 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
 from hooks.component.controllers.desired.rendering import build_job, wants_tests
+from hooks.component.controllers.stores.helm_hooks import pack_hooks
 from hooks.component.engine.decide.operation import next_operation
 from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import component_digest
-from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE, read_hooks, read_objects, split_hooks
+from hooks.component.engine.read.helm_hooks import (
+    DELETE_EVENTS,
+    HOOK_WAVE,
+    HooksByEvent,
+    read_hooks,
+    read_objects,
+    split_hooks,
+)
 from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.engine.read.validation import check_argo_hooks, read_defaults
@@ -140,7 +148,7 @@ class OfflineComponent(NamedTuple):
         hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
         if fault := check_argo_hooks((), dependents, result.crds is not None, advisor):
             return fault
-        if fault := check_status_size(self.component, (), (*dependents, *hook_objects.values())):
+        if fault := self._check_sizes(dependents, hooks):
             return fault
         advice = "is unknown, and is assumed to be namespaced: add its CRD with -f"
         notes = [
@@ -154,6 +162,16 @@ class OfflineComponent(NamedTuple):
         chart_crds = {obj.key for obj in dependents if obj.is_chart_crd}
         kept_hooks = {hook.key for event in (pre, post) for hook in hooks.get(event, ()) if _stays(hook)}
         return Preview(objects, notes, frozenset(chart_crds | (hook_objects.keys() - kept_hooks)))
+
+    def _check_sizes(self, dependents: Sequence[Dependent], hooks: HooksByEvent) -> Fault | None:
+        """The status must have room for the records, and a Secret for the hooks of a chart with delete hooks."""
+        distinct = {hook.key: hook for group in hooks.values() for hook in group}.values()
+        if fault := check_status_size(self.component, (), (*dependents, *distinct)):
+            return fault
+        if not any(hooks.get(event) for event in DELETE_EVENTS):
+            return None
+        packed = pack_hooks([hook.body for hook in distinct])
+        return packed if isinstance(packed, Fault) else None
 
     async def render(self, renderer: Renderer) -> RenderResult:
         """Returns the objects before validation. The digest does not cover the files: use a new Renderer for others."""

@@ -2,6 +2,7 @@
 
 from base64 import b64encode
 from collections import defaultdict
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
@@ -13,21 +14,22 @@ from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import ListGraph
 from hooks.component.controllers.desired.random_seed import KEY_BYTES
 from hooks.component.controllers.stores.revisions import next_secret_name
-from hooks.component.engine.decide.dependencies import DependencyGraph
-from hooks.component.engine.observe.kstatus import ReadinessResult
+from hooks.component.engine.decide.dependencies import ComponentName, DependencyGraph
+from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.model.faults import Fault, FaultCause
+from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
 from hooks.component.names import KEY_SECRET
-from hooks.component.planning.offline import Files
-from hooks.component.planning.shadow import ShadowCluster, ShadowState
+from hooks.component.planning.shadow import PLANNED, ShadowCluster, ShadowState
+from hooks.component.planning.sources import PlannedSources, UnknownResultError
 from hooks.component.render.job import RenderJob
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer, ResolveQuery
@@ -52,6 +54,9 @@ class RefusedError(NoPlanError):
 class PassObservations:
     """What the passes over one Component have encountered."""
 
+    holds_parent: Callable[[ComponentName], bool] = lambda _: False
+    """Says whether the parent that has written a Component must wait for it."""
+    awaits_child: bool = False
     target: ShadowCluster | None = None
     server: str = LOCAL
     uses_random: bool = False
@@ -59,8 +64,15 @@ class PassObservations:
     unready: dict[Key, str] = field(default_factory=dict)
 
     def assume_ready(self, check: ReadinessCheck, live: Raw, now: datetime) -> ReadinessResult | HintFault:
-        """Reports every object as ready, so that the plan reaches all waves, and records those that are not."""
+        """Reports every object as ready, so that the plan reaches all waves, and records those that are not.
+
+        The exception is a child that the plan has written, because its own plan shows whether it becomes ready.
+        """
         found = check(live, now)
+        is_written_child = Key.of(live)[:2] == COMPONENT_KIND and live["metadata"].get("resourceVersion") == PLANNED
+        if is_written_child and self.server == LOCAL and self.holds_parent(ComponentName.of(live)):
+            self.awaits_child = True
+            return in_progress("see its plan")
         if isinstance(found, HintFault) or found.ready:
             return found
         self.unready[Key.of(live)] = found.text
@@ -163,13 +175,13 @@ class HookSecrets(ShadowCluster):
 
 @dataclass
 class PlannedSteps:
-    """Wraps the real steps of a pass. `files` count as a new version of any source."""
+    """Wraps the real steps of a pass."""
 
     own: OperatorObjects
     clusters: ClusterResolver
     sources: SourceResolver
+    planned_sources: PlannedSources
     renderer: Renderer
-    files: Files | None = None
 
     async def resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster | Fault | KubeFailure:
         """Wraps the clients of the Component's cluster in a `ShadowCluster`."""
@@ -197,9 +209,12 @@ class PlannedSteps:
         self, namespace: str, spec: ComponentSpec, deadline: Deadline, keep: SourceStatus | None, last: object
     ) -> ResolveResult:
         """Waits for downloads and archives. It ignores `last`, because a plan for old files would mislead."""
-        if self.files is not None:
+        if cause := await self.planned_sources.explain_unknown(namespace, spec, deadline):
+            raise UnknownResultError(cause)
+        local = self.planned_sources.local
+        if local is not None and await self.planned_sources.is_local(namespace, spec, deadline):
             artifact = Artifact(url="local", digest=spec.digest or "local", revision=spec.revision or "local")
-            return self.sources.check_allowed(namespace, spec) or source_from_files(artifact, self.files)
+            return self.sources.check_allowed(namespace, spec) or source_from_files(artifact, local.files)
         while True:
             found = await self.sources.resolve(namespace, spec, deadline, keep)
             if isinstance(found, Fault) and found.cause is FaultCause.SOURCE_UNREACHABLE:

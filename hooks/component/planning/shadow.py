@@ -11,12 +11,13 @@ from uuid import UUID
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.dry_run import try_removing_reclaimed
 from hooks.component.engine.decide.exclusive_fields import find_displaced
 from hooks.component.engine.decide.managed_fields import REMOVED_VERSION_ERROR
 from hooks.component.model.kinds import CRD
+from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.planning.offline_cluster import VERBS, matches_selector
@@ -32,6 +33,8 @@ from hooks.kube.dynamic import (
 )
 
 Send = Callable[[ApiResource, Raw, Deadline], Awaitable[WriteResult]]
+PLANNED = "planned"
+"""The `resourceVersion` of an object that the plan has written."""
 _NOT_FOUND_ERROR = re.compile(r'"([^"]+)" not found|with name (\S+) was found')
 
 
@@ -155,13 +158,26 @@ class ShadowCluster:
         metadata = {name: value for name, value in change.get("metadata", {}).items() if name != "resourceVersion"}
         if planned and metadata.keys() & {"finalizers", "managedFields"} and "labels" not in metadata:
             result: WriteResult = _with_metadata(planned, **metadata)  # the server may not have it
+        elif planned and change.keys() == {"metadata"} and metadata.keys() <= {"labels", "annotations"}:
+            result = _with_merged_entries(planned, metadata)
         else:
             result = await self.real.patch(resource, obj, change, deadline)
         if isinstance(result, dict) and "spec" in change:  # no controller will report on this generation
             result = result | {"status": {}}
-        if isinstance(result, dict):
-            self.state.objects[key] = None if result["metadata"].get("deletionTimestamp") else result
+        if not isinstance(result, dict):
+            return result
+        if dig(metadata, "labels", OWNER_ID):
+            self._record_write(ShadowWrite(key, await self._before_adoption(resource, obj, deadline), result))
+        else:
+            is_released = result["metadata"].get("deletionTimestamp") and "finalizers" in metadata
+            self.state.objects[key] = None if is_released else result
         return result
+
+    async def _before_adoption(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> Raw:
+        """Returns the whole object, because the engine may have read only its metadata."""
+        key = Key.of(obj)
+        found = await self.get(resource, key.namespace, key.name, deadline)
+        return found if isinstance(found, dict) else obj
 
     async def delete(
         self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False
@@ -213,7 +229,7 @@ class ShadowCluster:
                 return result
             self.state.unchecked[key], result = explanation, body
         uid = result["metadata"].get("uid") or str(UUID(int=0))
-        result = _with_metadata(result, resourceVersion="planned", uid=uid)
+        result = _with_metadata(result, resourceVersion=PLANNED, uid=uid)
         if stored and "spec" in stored and stored["spec"] == result.get("spec"):
             # A Deployment gets a new generation for its annotations too, which its controller acknowledges at once.
             result = _with_metadata(result, generation=stored["metadata"].get("generation"))
@@ -278,6 +294,15 @@ class ShadowCluster:
 def _with_metadata(obj: Raw, **metadata: str | None) -> Raw:
     merged = obj["metadata"] | metadata
     return {**obj, "metadata": {name: value for name, value in merged.items() if value is not None}}
+
+
+def _with_merged_entries(obj: Raw, patch: Raw) -> Raw:
+    """Applies a merge patch of labels and annotations."""
+    meta = dict(obj["metadata"])
+    for part, changes in patch.items():
+        entries = (meta.get(part) or {}) | changes
+        meta[part] = {name: value for name, value in entries.items() if value is not None}
+    return {**obj, "metadata": meta}
 
 
 def dry_run_client(client: AsyncClient) -> AsyncClient:

@@ -6,12 +6,12 @@
 
 from __future__ import annotations
 
-from types import SimpleNamespace
-
 import pytest
 
-from hooks.cli.plan import components
+from hooks.cli.plan import component_report
+from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
+from hooks.component.planning.plan import ComponentPlan
 from tests.behaviour.rename.test_moved_from import PROJECT, VOLUME, running_with_volume
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.shop import SHOP_KINDS, apply_and_wait, database_server, network, renamed, with_references
@@ -65,6 +65,6 @@ def test_the_plan_of_a_component_warns_about_a_rename_without_moved_from(annotat
         ObjectChange(Wave(deletes=False, order=0), ChangeVerb.CREATE, Key.of(new), after=new),
         ObjectChange(Wave(deletes=True, order=0), ChangeVerb.DELETE, Key.of(VOLUME), VOLUME),
     ]
-    planned = SimpleNamespace(name="default/app", acting_as="", changes=changes, obstacles=(), notes=(), possible=True)
-    notes = components.build_report([planned], [], redactor=None, edits={}).data["notes"]
+    planned = ComponentPlan(ComponentName("default", "app"), changes=changes)
+    notes = component_report.build_report([planned], [], redactor=None, edits={}).data["notes"]
     assert ["arubacloud.com/moved-from: shop" in note for note in notes] == [True] * warnings

@@ -9,7 +9,8 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from hooks.cli.plan.components import build_report, find_planned_edits
+from hooks.cli.plan.component_report import build_report
+from hooks.cli.plan.components import find_planned_edits
 from hooks.cli.plan.output import as_json, as_text, exit_code
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.advice.details import read_message
@@ -20,6 +21,7 @@ from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ObjectChange
 from hooks.component.planning.planner import ComponentPlanner
+from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from hooks.fakes.loopback import Loopback
@@ -68,13 +70,15 @@ async def plan(user: AppUser, *objects: Object, net: Any = None, files: Any = No
     )
     manifests: list[Any] = [read_manifest(deepcopy(obj), 0) for obj in objects]
     async with aclosing(planner):
-        plans = await planner.plan(manifests, "default", files)
+        plans = await planner.plan(manifests, "default", None if files is None else LocalFiles(files))
     edits = await find_planned_edits(ApiClient(user.client, user.clock), plans)
-    report = build_report(plans, planner.notes, planner.redactor, edits)
+    report = build_report(plans, planner.notes, planner.redactor, edits, planner.direct_changes)
     lines = as_text(report).splitlines()
     assert all(len(line) <= 120 or line.lstrip().startswith("kubectl ") for line in lines)
     changes = [change for item in plans for change in item.changes]
-    assert report.has_changes == bool(changes or any(edit.is_drift for found in edits.values() for edit in found.edits))
+    has_drift = any(edit.is_drift for found in edits.values() for edit in found.edits)
+    has_unknown = any(item.unknown for item in plans)
+    assert report.has_changes == bool(changes or planner.direct_changes or has_drift or has_unknown)
     return PlanOutput(exit_code([report], detailed=False), "\n".join(lines), changes, as_json({"component": report}))
 
 

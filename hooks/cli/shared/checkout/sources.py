@@ -25,10 +25,17 @@ class OwnSources:
     def __init__(self, objects: Sequence[CheckedObject], folders: Collection[str]) -> None:
         self._urls = {obj.key: dig(obj.raw, "spec", "url") for obj in objects if obj.key.group == flux.GROUP}
         uses = list(self._uses(objects))
+        self._used = list(dict.fromkeys(source for source, _ in uses))
         of_git = {self._identity(source) for source, _ in uses if source.kind == "GitRepository"}
         # With a single Git repository, a path that does not exist is a mistake rather than a sign of another source.
         self._own = {self._identity(source) for source, path in uses if path and path in folders}
         self._own = self._own or (of_git if len(of_git) == 1 else set())
+
+    @property
+    def sources(self) -> list[flux.FluxSource]:
+        """The sources of this repository that the Components among the objects use."""
+        own = (key for key in self._used if self._identity(key) in self._own)
+        return [flux.FluxSource(key.namespace, key.name, key.kind) for key in own]
 
     def folders_of(self, objects: Iterable[CheckedObject]) -> list[str]:
         """Returns the folders of this repository that the Components among the objects render."""

@@ -1,0 +1,109 @@
+"""Reads what `plan FOLDER` previews: the root objects of a checkout, and the sources that stand for it."""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import aclosing
+from pathlib import Path
+from secrets import token_bytes
+from typing import NamedTuple
+
+from hooks.cli.plan.manifests import CannotPlan
+from hooks.cli.shared.checkout.discovery import folders_of, parents_of, path_of_component
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity
+from hooks.cli.shared.checkout.folder import open_checkout
+from hooks.cli.shared.checkout.roots import read_roots, with_namespace
+from hooks.cli.shared.checkout.sources import OwnSources, source_of
+from hooks.cli.shared.source_folder import SourceFolder
+from hooks.cli.usage.render import KUBE_VERSION
+from hooks.common.advice import Message, Subject, Tool
+from hooks.common.clock import SystemClock
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import list_first
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.status import Key
+from hooks.component.planning.offline import ClusterFacts
+from hooks.component.planning.plan import ComponentPlan
+from hooks.component.planning.sources import LocalFiles
+from hooks.component.render.fault import BadInput
+from hooks.component.render.pool import Worker, WorkerPool
+from hooks.component.sources.flux import FluxSource
+from hooks.component.sources.interface import Source
+
+Documents = list[tuple[str, Raw]]
+"""Objects, each with the name of its file."""
+
+
+class CheckoutRoots(NamedTuple):
+    """`objects` are those that no Component in the checkout renders."""
+
+    objects: list[CheckedObject]
+    files: SourceFolder
+    notes: list[str]
+
+    @property
+    def local_files(self) -> LocalFiles:
+        return LocalFiles(self.files, _own_sources(self.objects, self.files), is_whole_checkout=True)
+
+    def documents(self, live_components: Iterable[Raw] = ()) -> Documents:
+        """Returns the objects, except those in the folder of a live Component whose own manifest is elsewhere.
+
+        That Component applies them, and only its plan shows what it prunes.
+        """
+        keys = {obj.key for obj in self.objects}
+        own = self.local_files.sources
+        rendered = {path_of_component(raw) for raw in live_components if _renders_any(raw, keys, own)}
+        roots = (obj for obj in self.objects if rendered.isdisjoint((obj.origin.path, *parents_of(obj.origin.path))))
+        return [(obj.origin.path, obj.raw) for obj in roots]
+
+    def find_removed(self, live_components: Sequence[Raw]) -> Iterator[ComponentPlan]:
+        """Yields the Components that Flux or Argo CD has applied with the roots, and that the checkout lacks."""
+        keys = {obj.key for obj in self.objects}
+        appliers = {Key.of(raw): Subject.of(*COMPONENT_KIND, raw["metadata"]).applier for raw in live_components}
+        pruners = {applier for key, applier in appliers.items() if key in keys}
+        for key, applier in appliers.items():
+            if key not in keys and applier in pruners and applier.tool in (Tool.FLUX, Tool.ARGO_CD):
+                cause = "the checkout does not have it, so the tool that has applied it may delete it WITH ITS DATA"
+                yield ComponentPlan(ComponentName(key.namespace, key.name), unknown=Message(cause), is_leaving=True)
+
+
+async def read_checkout(folder: Path, top: Path | None, namespace: str, worker: Worker) -> CheckoutRoots:
+    """Finds the objects as `check` does. Raises `CannotPlan`, `InvalidFileError` and `OSError`."""
+    facts = ClusterFacts(KUBE_VERSION, (), 1, token_bytes(32), SystemClock().now())
+    try:
+        checkout = open_checkout(folder, top)
+        async with aclosing(WorkerPool([worker])) as pool:
+            objects, findings = await read_roots(checkout, namespace, facts, pool)
+    except BadInput as error:
+        raise CannotPlan(str(error)) from None
+    if errors := [_describe(finding) for finding in findings if finding.severity is Severity.ERROR]:
+        raise CannotPlan(*errors)
+    notes = [f"not planned: {_describe(finding)}" for finding in findings]
+    if encrypted := [str(obj.key) for obj in objects if "sops" in obj.raw]:
+        notes.append(f"not planned, because it is encrypted and no Component applies it: {list_first(encrypted)}")
+    return CheckoutRoots([obj for obj in objects if "sops" not in obj.raw], checkout.files, notes)
+
+
+def replace_source(documents: Documents, folder: Path, namespace: str) -> LocalFiles:
+    """Returns the folder of `--files`, with the sources for which a Component names one of its folders."""
+    files = SourceFolder(folder)
+    objects, _ = with_namespace((raw for _, raw in documents), FileOrigin(""), namespace)
+    return LocalFiles(files, _own_sources(objects, files))
+
+
+def _own_sources(objects: Sequence[CheckedObject], files: SourceFolder) -> list[FluxSource]:
+    return OwnSources(objects, folders_of(files)).sources
+
+
+def _renders_any(component: Raw, keys: set[Key], own: Collection[Source]) -> bool:
+    """Says whether a live Component gets one of these objects from the checkout, without being one of them."""
+    source = source_of(CheckedObject(component, FileOrigin("")))
+    if Key.of(component) in keys or source is None or FluxSource(source.namespace, source.name, source.kind) not in own:
+        return False
+    parsed = read_component(component)
+    return isinstance(parsed, Component) and any(item.key in keys for item in parsed.status.inventory)
+
+
+def _describe(finding: CheckFinding) -> str:
+    origin = finding.subject if isinstance(finding.subject, FileOrigin) else finding.subject.origin
+    return finding.text if finding.text.startswith(origin.path) else f"{origin.path}: {finding.text}"

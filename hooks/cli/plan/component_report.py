@@ -1,0 +1,166 @@
+"""Describes the plans of Components: the changes of each by wave, and what a reviewer must not overlook."""
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.annotations import MOVED_FROM
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.plan.output import Highlight, PlanReport, Risk, prefixed, remedies_of
+from hooks.cli.plan.renames import rename_warning
+from hooks.cli.shared.live_edits import LiveEdits
+from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.report.diff import diff_lines
+from hooks.component.model.kinds import RUN_KINDS
+from hooks.component.model.redaction import Redactor
+from hooks.component.planning.changes import ChangeVerb, ObjectChange
+from hooks.component.planning.plan import ComponentPlan
+
+_DIFF_INDENT = " " * 8
+
+
+def build_report(
+    plans: Sequence[ComponentPlan],
+    notes: Sequence[str],
+    redactor: Redactor,
+    edits: Mapping[ComponentName, LiveEdits],
+    direct_changes: Sequence[ObjectChange] = (),
+) -> PlanReport:
+    """Describes the objects that the user applies and each Component, then the notes and the totals."""
+    remarks: list[Message | str] = [*notes, *(warning for plan in plans for warning in _warn_of_renames(plan))]
+    with_edits = [(plan, edits.get(plan.name, LiveEdits())) for plan in plans]
+    lines: list[Message | str] = [*_format_direct_changes(direct_changes, redactor)]
+    for plan, found in with_edits:
+        if plan.is_requested or _has_news(plan, found):
+            lines += _format_component(plan, found, redactor)
+    lines += [prefixed("Note: ", note) for note in remarks]
+    changes = [*direct_changes, *(change for plan in plans for change in plan.changes)]
+    counts = Counter(change.verb for change in changes)
+    unknown = sum(plan.unknown is not None for plan in plans)
+    edited = len({edit.key for found in edits.values() for edit in found.edits if edit.is_drift})
+    data = {
+        "components": [_to_json(plan, redactor) | {"liveEdits": found.as_json()} for plan, found in with_edits],
+        "objects": [_change_to_json(change, redactor) for change in direct_changes],
+        "notes": list(map(str, remarks)),
+        "remedies": remedies_of(*remarks),
+        "summary": {verb: counts[verb] for verb in ChangeVerb} | {"unknown": unknown},
+    }
+    summary = _summarize(plans, counts, unknown, edited)
+    succeeds = not any(plan.obstacles for plan in plans)
+    highlights = tuple(highlight for plan in plans for highlight in _find_highlights(plan))
+    return PlanReport(lines, summary, data, bool(counts or unknown or edited), succeeds, highlights)
+
+
+def _summarize(plans: Sequence[ComponentPlan], counts: Counter[ChangeVerb], unknown: int, edited: int) -> str:
+    totals = [f"{verb}: {counts[verb]}" for verb in ChangeVerb if counts[verb]]
+    if unknown:
+        totals.append(f"unknown: {unknown}")
+    has_stopped = any(plan.obstacles and not plan.is_complete for plan in plans)
+    parts = [", ".join(totals) or ("nothing is applied" if has_stopped else "no changes")]
+    if edited:
+        parts.append(f"edited in the cluster: {edited}")
+    staying = [plan for plan in plans if not plan.is_leaving]
+    parts.append(f"{sum(plan.would_be_ready for plan in staying)} of {len(staying)} Components would be Ready")
+    return "; ".join(parts)
+
+
+def _has_news(plan: ComponentPlan, edits: LiveEdits) -> bool:
+    """Says whether a Component that the user has not named is worth a section."""
+    has_message = plan.is_suspended or any(isinstance(note, Message) for note in plan.notes)
+    return bool(plan.changes or plan.obstacles or plan.unknown or edits.edits or has_message)
+
+
+def _find_highlights(plan: ComponentPlan) -> Iterator[Highlight]:
+    for change in sorted(plan.changes, key=lambda change: change.key):
+        if change.loses_data:
+            yield Highlight(Risk.DELETES_DATA, str(change.key))
+        elif change.verb is ChangeVerb.RECREATE and change.key[:2] not in RUN_KINDS:
+            yield Highlight(Risk.REPLACES, str(change.key))
+        elif change.endangers_data:
+            yield Highlight(Risk.HOLDS_DATA, str(change.key))
+    if plan.unknown:
+        yield Highlight(Risk.UNKNOWN, f"Component {plan.name}")
+
+
+def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
+    """Warns if a Component deletes a cloud object with data, and creates one of that kind that does not take over."""
+    for kind in sorted(str(kind) for kind in discover() if kind.may_contain_data):
+        changes = [change for change in plan.changes if change.key[:2] == (GROUP, kind)]
+        created = [change for change in changes if change.verb is ChangeVerb.CREATE]
+        new = [change for change in created if MOVED_FROM not in (dig(change.after, "metadata", "annotations") or {})]
+        old = [change for change in changes if change.verb is ChangeVerb.DELETE]
+        if new and len(old) > len(created) - len(new):
+            names = ([f"{change.key.namespace}/{change.key.name}" for change in group] for group in (old, new))
+            yield rename_warning(kind, next(names), next(names), "this plan deletes")
+
+
+def _to_json(plan: ComponentPlan, redactor: Redactor) -> Raw:
+    problems = [_redact(message, redactor) for message in plan.obstacles]
+    notes = [_redact(prefixed("", note), redactor) for note in plan.notes]
+    return {
+        "name": str(plan.name),
+        "planned": plan.possible,
+        "unknown": plan.unknown and _redact(plan.unknown, redactor).cause,
+        "changes": [_change_to_json(change, redactor) for change in plan.changes],
+        "problems": list(map(str, problems)),
+        "notes": list(map(str, notes)),
+        "remedies": remedies_of(*problems, *notes),
+    }
+
+
+def _change_to_json(change: ObjectChange, redactor: Redactor) -> Raw:
+    return {
+        "action": change.verb,
+        "kind": change.key.kind,
+        "namespace": change.key.namespace,
+        "name": change.key.name,
+        "wave": change.wave.order,
+        "remarks": change.remarks,
+        "diff": list(diff_lines(change.before, change.after, redactor)) if change.before and change.after else [],
+    }
+
+
+def _redact(message: Message, redactor: Redactor) -> Message:
+    """Omits advice with a secret, because a redacted command is another command."""
+    advice = tuple(item for item in message.advice if redactor.redact_message(str(item)) == str(item))
+    return Message(redactor.redact_message(message.cause), advice)
+
+
+def _format_direct_changes(changes: Sequence[ObjectChange], redactor: Redactor) -> Iterator[str]:
+    if changes:
+        yield "Outside of Components (these change when you or your tool applies them)"
+        for change in changes:
+            yield from _format_change(change, redactor)
+        yield ""
+
+
+def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor) -> Iterator[Message | str]:
+    yield f"Component {plan.name}{plan.acting_as and ', '}{plan.acting_as}"
+    ordered = sorted(plan.changes, key=lambda item: (item.wave, item.key.namespace, item.key.kind, item.key.name))
+    for wave, changes in groupby(ordered, key=lambda item: item.wave):
+        yield f"  {'Delete wave' if wave.deletes else 'Wave'} {wave.order}"
+        for change in changes:
+            yield from _format_change(change, redactor)
+    if plan.unknown:
+        yield prefixed("  Unknown: ", _redact(plan.unknown, redactor))
+    elif not (ordered or plan.obstacles or plan.is_suspended or plan.is_leaving):
+        yield "  No changes in the manifests" if edits.edits else "  No changes"
+    if edits.edits:
+        yield "  Live edits"
+        *first, last = (f"    {paragraph}" for paragraph in edits.describe())
+        yield from first
+        yield Message(last, edits.advice)
+    yield from (f"  Note: {text}" for text in edits.unknown)
+    yield from (prefixed("  Note: ", _redact(prefixed("", note), redactor)) for note in plan.notes)
+    yield from (prefixed("  ", _redact(message, redactor)) for message in plan.obstacles)
+    yield ""
+
+
+def _format_change(change: ObjectChange, redactor: Redactor) -> Iterator[str]:
+    remarks = f"  ({'; '.join(change.remarks)})" if change.remarks else ""
+    yield f"    {change.verb:<9}  {change.key}{remarks}"
+    if change.before and change.after:
+        yield from (_DIFF_INDENT + line for line in diff_lines(change.before, change.after, redactor))

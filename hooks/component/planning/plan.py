@@ -1,0 +1,46 @@
+"""`ComponentPlan`, the result of a plan for one Component."""
+
+from dataclasses import dataclass, field
+
+from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.model.status import Key
+from hooks.component.planning.changes import ObjectChange
+
+
+@dataclass
+class ComponentPlan:
+    """The plan of one Component. It would become Ready if nothing is in `obstacles` or `unknown`."""
+
+    name: ComponentName
+    acting_as: str = ""
+    changes: list[ObjectChange] = field(default_factory=list)
+    notes: list[Message | str] = field(default_factory=list)
+    obstacles: list[Message] = field(default_factory=list)
+    unknown: Message | None = None
+    """Why it cannot be predicted what the Component does. That counts as a change."""
+    is_local: bool = True
+    """Its objects are in the Component's own cluster."""
+    possible: bool = True
+    """If not, the obstacle or `unknown` says why there is no plan."""
+    is_requested: bool = True
+    """The user has named the Component or one of its inputs. The others are planned because a change reaches them."""
+    is_leaving: bool = False
+    """Its parent prunes it, now or after a confirmation, so it is not expected to become Ready."""
+    is_suspended: bool = False
+    is_rendered: bool = False
+    """The source has produced manifests, so an obstacle is about those, and not about the source."""
+    takeover_obstacle: Message | None = None
+    """What differs, if a takeover would need a confirmation."""
+    unchanged: dict[Key, Raw] | None = None
+    """The manifests that are applied already, and that the plan does not write. None unless it applies all others."""
+
+    @property
+    def is_complete(self) -> bool:
+        """Whether the plan has reached the end of the operation, so that it has all deletions."""
+        return self.unchanged is not None
+
+    @property
+    def would_be_ready(self) -> bool:
+        return not (self.obstacles or self.unknown or self.is_suspended)

@@ -1,0 +1,356 @@
+"""Runs the passes of one Component in a plan, and turns their writes into its `ComponentPlan`."""
+
+from collections.abc import AsyncIterator, Callable, Iterator
+from datetime import timedelta
+from functools import partial
+from typing import NamedTuple
+
+from hooks.common.advice import Message
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.common.times import format_time
+from hooks.component.controllers.deletion.finalize import delete_inventory
+from hooks.component.controllers.dependencies import LiveDependencies
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.reconcile import apply_component
+from hooks.component.controllers.stores.cascade import Propagation
+from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
+from hooks.component.engine.observe.kinds import read_kinds, read_owner
+from hooks.component.engine.observe.ownership import is_foreign
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.confirmation import confirmed_tokens
+from hooks.component.engine.read.handover import is_dropped
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.engine.read.stored_revision import StoredManifests
+from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
+from hooks.component.engine.report.status import build_reply
+from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.names import CONFIRM
+from hooks.component.model.status import Item, Key, Reason, State
+from hooks.component.names import KEY_SECRET
+from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, hold_change, summarize_writes
+from hooks.component.planning.plan import ComponentPlan
+from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube
+from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
+from hooks.component.planning.sources import UnknownResultError
+from hooks.component.render.process import RenderResult
+
+MAX_PASSES = 100
+PASS_TIMEOUT = 300.0
+_Obstacle = tuple[str, Message]
+"""What would happen, and why."""
+
+
+class RunContext(NamedTuple):
+    """What the runs of one plan share."""
+
+    ports: Ports
+    own: OperatorObjects
+    kube: PlannedKube
+    is_unfinished: Callable[[ComponentName], bool]
+    """Says whether the plan has still to find out what a Component does."""
+    holds_parent: Callable[[ComponentName], bool]
+    """Says whether the parent that has written a Component must wait for it."""
+
+    def deadline(self) -> Deadline:
+        return Deadline(self.kube.monotonic() + PASS_TIMEOUT)
+
+
+class ComponentRun:
+    """The passes of one Component so far. A run that waits for other Components is continued after those."""
+
+    def __init__(self, raw: Raw, context: RunContext, *, is_requested: bool) -> None:
+        self.name = ComponentName.of(raw)
+        self._first: Raw = {"status": {}} | raw
+        self.raw = self._first
+        self.is_requested = is_requested
+        self.is_patient = True
+        """The run stops where a hand-over is awaited, instead of letting the time pass."""
+        self.is_waiting = False
+        self.is_outdated = True
+        """No pass has seen the Component as it is now."""
+        self.outcome: Outcome | None = None
+        self.writes: list[ShadowWrite] = []
+        self._context = context
+        self._error: NoPlanError | UnknownResultError | None = None
+        self._observed = PassObservations(holds_parent=context.holds_parent)
+        self._items: dict[Key, Item] = {}
+        """The last record of each object."""
+        self._left_behind: list[ObjectChange] = []
+        self._skipped: list[_Obstacle] = []
+        self._takeover_obstacle: Message | None = None
+        self._time_skipped = timedelta()
+
+    @property
+    def is_local(self) -> bool:
+        return self._observed.server == LOCAL
+
+    @property
+    def is_deleted(self) -> bool:
+        return "deletionTimestamp" in self.raw["metadata"] and "deletionTimestamp" not in self._first["metadata"]
+
+    @property
+    def children(self) -> list[ComponentName]:
+        """The Components in its inventory. They follow their sources even if this run has failed."""
+        records = self.raw["status"].get("inventory") or ()
+        keys = (Key(*(record.get(name, "") for name in Key._fields)) for record in records)
+        is_local = self.is_local and not self.raw["spec"].get("kubeConfig")
+        return [ComponentName(key.namespace, key.name) for key in keys if is_local and key[:2] == COMPONENT_KIND]
+
+    @property
+    def has_failed(self) -> bool:
+        return self.outcome is not None and self.outcome.state is State.ERROR
+
+    @property
+    def depends_on_others(self) -> bool:
+        """Whether the writes of other Components could still change the result."""
+        if self.outcome is None or self.outcome is DELETED:
+            return False
+        return self.outcome.state is not State.READY or bool(self.outcome.unconfirmed)
+
+    def update(self, raw: Raw) -> None:
+        """Continues with the Component as another one has written it. The API server knows only its old status."""
+        self.raw = raw | {"status": self.raw["status"]}
+        self.is_outdated = True
+
+    def delete(self) -> None:
+        meta = self.raw["metadata"] | {"deletionTimestamp": format_time(self._context.kube.now())}
+        self.raw = self.raw | {"metadata": meta}
+
+    async def advance(self) -> list[ShadowWrite]:
+        """Runs passes until the Component is Ready, waits or cannot continue. Returns the writes in its own cluster."""
+        own, kube = self._context.own, self._context.kube
+        own.observed, kube.skipped = self._observed, self._time_skipped
+        offsets = {server: len(state.writes) for server, state in own.states.items()}
+        self.is_waiting = self.is_outdated = False
+        self._error = None
+        try:
+            self.outcome = await self._run_passes()
+        except (NoPlanError, UnknownResultError) as error:
+            self.outcome, self._error = None, error
+        self._time_skipped = kube.skipped
+        server = self._observed.server
+        written = own.states[server].writes[offsets.get(server, 0) :]
+        self.writes += written
+        return written if self.is_local else []
+
+    async def _run_passes(self) -> Outcome:
+        context = self._context
+        ports = context.ports._replace(wrap_readiness=lambda check: partial(self._observed.assume_ready, check))
+        for _ in range(MAX_PASSES):
+            component = read_component(self.raw)
+            if not isinstance(component, Component):
+                return failed(component.text)
+            self._observed.awaits_child = False
+            outcome = await self._run_pass(component._replace(redactor=context.own.redactor), ports)
+            delay = self._record(component, outcome)
+            if self._waits_for_others(outcome):
+                self.is_waiting = True
+                return outcome
+            if outcome.takeover_token and outcome.takeover_token not in confirmed_tokens(component):
+                self._skipped.append(("Would stop before the changes above", outcome.message))
+                self._takeover_obstacle = outcome.message
+                self.raw = _with_consent(component, self.raw, outcome.takeover_token)
+            elif outcome.reason is Reason.RETRYING and dependency_names(self.raw) and not self._skipped:
+                self._skipped.append(("Would not start yet", outcome.message))
+            elif outcome.requeue_at is not None:
+                context.kube.skipped += timedelta(seconds=delay)
+            elif delay > REQUEUE_NOW or outcome is DELETED:
+                return outcome
+        raise NoPlanError(f"the templates still produce new objects after {MAX_PASSES} passes: check their lookups")
+
+    async def _run_pass(self, component: Component, ports: Ports) -> Outcome:
+        deadline = self._context.deadline()
+        if self._skipped:
+            ports = ports._replace(steps=ports.steps._replace(read_dependencies=_read_no_dependencies))
+        if self.is_deleted:
+            result = await delete_inventory(component, Propagation.DELETE, ports, deadline)
+        elif component.deleting:
+            raise NoPlanError("the Component is being deleted: wait until it is gone")
+        else:
+            result = await apply_component(component, ports, deadline)
+        if isinstance(result, KubeFailure) and not result.permanent:
+            raise NoPlanError(result.text)
+        return failed(result.text) if isinstance(result, KubeFailure) else result
+
+    def _record(self, component: Component, outcome: Outcome) -> float:
+        """Stores the result of a pass. Returns the seconds until the next pass."""
+        if outcome.leaves_cluster:
+            remark = "is left in the previous cluster"
+            self._left_behind += [_orphan_change(item, remark) for item in component.status.inventory]
+        elif outcome.inventory is not None or self.is_deleted:
+            records = (
+                *component.hooks,
+                *(outcome.hooks or ()),
+                *component.status.inventory,
+                *(outcome.inventory or ()),
+            )
+            self._items |= {item.key: item for item in records}
+        reply = build_reply(component, outcome, self._context.kube.now())
+        self.raw = self.raw | {"status": reply.status}
+        if not self._skipped and not self.is_deleted:  # those that depend on it must see that it waits
+            self._context.own.state.objects[Key.of(self.raw)] = self.raw
+        return reply.resyncAfterSeconds
+
+    def _waits_for_others(self, outcome: Outcome) -> bool:
+        if not self.is_patient:
+            return False
+        if outcome.reason is Reason.RETRYING:
+            return any(map(self._context.is_unfinished, dependency_names(self.raw)))
+        return outcome.reason is Reason.AWAITING_HANDOVER or (outcome.waits_for_objects and self._observed.awaits_child)
+
+    async def summarize(self, is_explained: Callable[[Key], bool]) -> ComponentPlan:
+        """`is_explained` says whether the plan of a child shows if it becomes ready, so that no wait is reported."""
+        planned = ComponentPlan(self.name, is_requested=self.is_requested, is_local=self.is_local)
+        planned.is_leaving = self.is_deleted or is_dropped(self.raw)
+        outcome, observed = self.outcome, self._observed
+        if outcome is None:
+            return self._without_result(planned)
+        planned.takeover_obstacle = self._takeover_obstacle
+        planned.is_rendered = observed.rendered is not None and not observed.rendered.fault
+        self._report_stops(planned, outcome)
+        if observed.target is None:
+            return planned
+        planned.changes += [change async for change in self._find_changes(outcome, observed.target)]
+        if self.is_deleted:
+            planned.unchanged = {}
+        elif outcome.state is State.READY and observed.rendered and outcome.reason is not Reason.ROLLED_BACK:
+            planned.unchanged = self._unchanged_manifests(observed.rendered)
+        elif pruned := self._pruned_later(outcome):
+            planned.notes.append(f"the manifests no longer have {list_first(pruned)}; pruning comes last")
+        planned.notes += filter(None, [outcome.kept_data])
+        unready = {key: text for key, text in observed.unready.items() if not is_explained(key)}
+        planned.obstacles += _describe_waits(planned.changes, unready)
+        planned.acting_as = self._describe_identity()
+        planned.notes += self._random_value_notes(planned.changes) if observed.uses_random else ()
+        return planned
+
+    def _without_result(self, planned: ComponentPlan) -> ComponentPlan:
+        planned.possible = False
+        if self.is_requested and isinstance(self._error, NoPlanError):
+            planned.obstacles.append(Message(f"No plan: {self._error}"))
+        else:
+            planned.unknown = Message(str(self._error))
+        return planned
+
+    def _report_stops(self, planned: ComponentPlan, outcome: Outcome) -> None:
+        """A Component that the user has not named may only lack what another operator will create for it."""
+        stops = [(effect, message) for effect, message in self._skipped if message != outcome.message]
+        if outcome.state is not State.READY and outcome is not DELETED:
+            stops.append((f"Would stop in the state {outcome.state}", outcome.message))
+        messages = [message.with_cause(f"{effect}: {message.cause}") for effect, message in stops]
+        if self.is_requested or not messages:
+            planned.obstacles += messages
+        elif outcome.reason is Reason.SUSPENDED:
+            planned.is_suspended = True
+            planned.notes.append("it is suspended, so it applies its changes only after it is resumed")
+        elif is_dropped(self.raw) and not self.is_deleted:
+            planned.notes.append(outcome.message)
+        elif outcome.reason is Reason.RETRYING or (self.has_failed and self._may_fail_for_now()):
+            planned.unknown = outcome.message
+        else:
+            planned.obstacles += messages
+
+    def _may_fail_for_now(self) -> bool:
+        """A template may fail on purpose until its lookup finds something."""
+        rendered = self._observed.rendered
+        looks_up = rendered is not None and any(query[0] in ("object", "list") for query in rendered.queries)
+        return bool(rendered and rendered.fault and looks_up and self._first["status"].get("state") != State.READY)
+
+    async def _find_changes(self, outcome: Outcome, target: ShadowCluster) -> AsyncIterator[ObjectChange]:
+        kinds = await self._read_kinds(target)
+        items = self._items
+        if self.is_deleted:
+            now = self._context.kube.now()
+            items = {key: item if item.hook else item.model_copy(update={"since": now}) for key, item in items.items()}
+        for change in (*self._left_behind, *summarize_writes(self.writes, items, target.state.unchecked, kinds)):
+            yield change
+        if outcome.state is not State.READY and outcome is not DELETED:
+            return
+        recorded = {item.key for item in outcome.inventory or ()}
+        was_needed = {item.key for item in self._first_inventory() if item.is_needed}
+        for item in (item for item in items.values() if item.since):
+            live = await self._read_unless_taken(item, target)
+            if live and item.key not in recorded:
+                yield _orphan_change(item, *([f"is kept for {item.keptFor}"] if item.keptFor else []))
+            elif live and item.key in was_needed:
+                yield hold_change(item, live, kinds)
+
+    async def _read_unless_taken(self, item: Item, target: ShadowCluster) -> Raw | None:
+        """Returns the object as the plan has left it, unless it is gone or another Component has it."""
+        deadline, component = self._context.deadline(), read_component(self.raw)
+        served = await target.resources(deadline)
+        resource = None if isinstance(served, KubeFailure) else served.find(item.group, item.kind)
+        if resource is None or not isinstance(component, Component):
+            return None
+        live = await target.get(resource, item.namespace, item.name, deadline)
+        owner = await read_owner(component, self._context.kube, deadline)
+        if not isinstance(live, dict) or isinstance(owner, KubeFailure) or is_foreign(live, owner):
+            return None
+        return live
+
+    async def _read_kinds(self, target: ShadowCluster) -> Kinds:
+        deadline = self._context.deadline()
+        served = await target.resources(deadline)
+        kinds = served if isinstance(served, KubeFailure) else await read_kinds(served, target, deadline)
+        return default_kinds() if isinstance(kinds, KubeFailure) else kinds
+
+    def _first_inventory(self) -> tuple[Item, ...]:
+        component = read_component(self._first)
+        return component.status.inventory if isinstance(component, Component) else ()
+
+    def _pruned_later(self, outcome: Outcome) -> list[str]:
+        if outcome.is_pruning_blocked:  # the obstacle names them
+            return []
+        written = {write.key for write in self.writes}
+        return [str(item.key) for item in outcome.inventory or () if item.since and item.key not in written]
+
+    def _unchanged_manifests(self, rendered: RenderResult) -> dict[Key, Raw]:
+        """Returns the manifests that the plan neither changes nor writes. A paused object changes without a write."""
+        planned = self._items
+        stored = (item for item in self._first_inventory() if item.key in planned)
+        same = {item.key for item in stored if planned[item.key].digest == item.digest}
+        same -= {write.key for write in self.writes}
+        namespace = self.raw["spec"].get("namespace") or self.name.namespace
+        manifests = StoredManifests(rendered.objects, rendered.crds, namespace)
+        bodies = manifests.bodies({key[:2] for key in planned if not key.namespace})
+        return {key: body for key, body in bodies.items() if key in same}
+
+    def _describe_identity(self) -> str:
+        if not self.is_local:
+            return f"in cluster {self._observed.server}"
+        account = self.raw["spec"].get("serviceAccountName") or self._context.ports.options().default_service_account
+        if account:
+            return f"as ServiceAccount {account}"
+        return "previewed with your login (the operator may have other permissions)"
+
+    def _random_value_notes(self, changes: list[ObjectChange]) -> Iterator[str]:
+        only_adopts = all(change.verb is ChangeVerb.ADOPT for change in changes)  # a takeover keeps the passwords
+        if not self._first["status"] and not only_adopts:
+            yield "the Component is new, so its generated passwords, keys and names will differ from those shown"
+        elif self._context.own.has_fake_key:
+            secret = f"Secret {self._context.ports.namespace}/{KEY_SECRET}"
+            yield f"you have no permission to read {secret}, so generated values may wrongly appear as changed"
+
+
+async def _read_no_dependencies(*_: object) -> LiveDependencies:
+    return {}
+
+
+def _describe_waits(changes: list[ObjectChange], unready: dict[Key, str]) -> list[Message]:
+    changed = {change.key for change in changes if change.verb is not ChangeVerb.ADOPT or change.differs}
+    waits = ((key, text) for key, text in unready.items() if key not in changed)
+    return [Message(f"Would wait for {key}, which does not change: {text}") for key, text in waits]
+
+
+def _with_consent(component: Component, raw: Raw, value: str) -> Raw:
+    """Returns the Component as if the user had confirmed a takeover, so that the plan shows its differences."""
+    annotations = component.annotations | {CONFIRM: ",".join([*confirmed_tokens(component), value])}
+    return raw | {"metadata": raw["metadata"] | {"annotations": annotations}}
+
+
+def _orphan_change(item: Item, *remarks: str) -> ObjectChange:
+    return ObjectChange(Wave(True, item.deleteOrder), ChangeVerb.ORPHAN, item.key, remarks=remarks)

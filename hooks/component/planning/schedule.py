@@ -1,0 +1,205 @@
+"""Finds the Components that a change reaches, and runs them in an order in which they could run in the cluster.
+
+A Component is planned if the user has named it, if its source changes, or if another Component writes it or one of its
+inputs. Parents and dependencies come first. A Component that then waits for another one, or has failed, is continued
+until nothing changes any more.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
+from hooks.component.engine.observe.ownership import has_owner, is_deleting, owner_of
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.handover import is_dropped
+from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key
+from hooks.component.planning.input_files import INPUT_KINDS, inputs_of
+from hooks.component.planning.plan import ComponentPlan
+from hooks.component.planning.ports import NoPlanError, OperatorObjects, PlannedKube
+from hooks.component.planning.run import ComponentRun, RunContext
+from hooks.component.planning.shadow import ShadowWrite
+from hooks.component.planning.sources import PlannedSources
+from hooks.component.sources import flux
+
+ProgressCallback = Callable[[str, int, int], None]
+"""Is called with a label, the number of newly finished items, and their total."""
+
+
+class Schedule:
+    """The runs of one plan. `notes` say what it could not find out."""
+
+    def __init__(self, ports: Ports, own: OperatorObjects, kube: PlannedKube, sources: PlannedSources) -> None:
+        self.notes: list[str] = []
+        self._context = RunContext(ports, own, kube, self._is_unfinished, self._holds_parent)
+        self._own = own
+        self._sources = sources
+        self._runs: dict[ComponentName, ComponentRun] = {}
+        self._queue: dict[ComponentName, None] = {}
+        self._started: dict[ComponentName, ComponentRun] = {}
+        self._live: dict[ComponentName, Raw] | None = None
+        self._users: dict[Key, list[ComponentName]] = defaultdict(list)
+
+    async def list_live(self) -> dict[ComponentName, Raw]:
+        """Returns the Components in the cluster. Without the permission, the plan finds only children."""
+        if self._live is None:
+            found = await self._own.real.list(COMPONENT, self._context.deadline())
+            if isinstance(found, KubeFailure):
+                self.notes.append(f"the change may also reach Components that the plan does not show: {found.text}")
+                found = []
+            self._live = {ComponentName.of(raw): raw for raw in found if not is_deleting(raw)}
+            for name, raw in self._live.items():
+                for key in inputs_of(raw):
+                    self._users[key].append(name)
+        return self._live
+
+    def add(self, raw: Raw, *, is_requested: bool = False) -> None:
+        """Plans a Component, or continues its plan."""
+        name = ComponentName.of(raw)
+        if name in self._runs:
+            self._runs[name].update(raw)
+        else:
+            self._runs[name] = ComponentRun(raw, self._context, is_requested=is_requested)
+        self._queue[name] = None
+
+    async def add_users(self, keys: Iterable[Key], *, is_requested: bool = False) -> None:
+        """Adds the Components that get their files or values from these objects."""
+        inputs = [key for key in keys if key[:2] in INPUT_KINDS or key.group == flux.GROUP]
+        if not inputs:
+            return
+        live = await self.list_live()
+        for name in (name for key in inputs for name in self._users[key]):
+            await self._add_by_name(name, is_requested=is_requested)
+        if any(key.group == flux.GROUP for key in inputs):
+            for name, raw in live.items():
+                if await self._has_new_source(raw, only_unknown=True):
+                    await self._add_by_name(name)
+
+    async def add_if_source_changes(self, components: Iterable[Raw]) -> None:
+        for raw in components:
+            if await self._has_new_source(raw):
+                await self._add_by_name(ComponentName.of(raw))
+
+    async def run(self, progress: ProgressCallback) -> list[ComponentPlan]:
+        seen = None
+        while self._queue:
+            while self._queue:
+                await self._advance(self._take_next(), progress)
+            state = [(len(run.writes), run.outcome and run.outcome.reason) for run in self._runs.values()]
+            if state != seen:
+                self._queue |= dict.fromkeys(self._find_continuable())
+            elif waiting := [run for run in self._runs.values() if run.is_waiting]:
+                impatient = self._find_first_to_continue(waiting)
+                impatient.is_patient = False
+                self._queue[impatient.name] = None
+            seen = state
+        return [await run.summarize(self._is_explained) for run in self._started.values()]
+
+    async def _advance(self, run: ComponentRun, progress: ProgressCallback) -> None:
+        writes = await run.advance()
+        if run.name not in self._started:
+            self._started[run.name] = run
+            progress("Components planned", 1, len(self._runs))
+        for write in writes:
+            if write.key[:2] == COMPONENT_KIND:
+                self._follow_write(write)
+        written = {write.key for write in writes}
+        await self.add_users(written)
+        for name in run.children:
+            raw = None if name in self._runs else await self._read(name)
+            if raw and not is_deleting(raw) and await self._is_affected(raw, written):
+                self.add(raw)
+
+    def _follow_write(self, write: ShadowWrite) -> None:
+        if write.after:
+            self.add(write.after)
+        elif write.before:
+            self.add(write.before)
+            self._runs[ComponentName.of(write.before)].delete()
+
+    async def _is_affected(self, child: Raw, written: set[Key]) -> bool:
+        return is_dropped(child) or not written.isdisjoint(inputs_of(child)) or await self._has_new_source(child)
+
+    async def _has_new_source(self, raw: Raw, *, only_unknown: bool = False) -> bool:
+        component = read_component(raw)
+        if not isinstance(component, Component) or component.spec is None:
+            return False
+        source = component.namespace, component.spec, self._context.deadline()
+        if only_unknown:
+            return await self._sources.explain_unknown(*source) is not None
+        return await self._sources.is_changed(*source)
+
+    async def _add_by_name(self, name: ComponentName, *, is_requested: bool = False) -> None:
+        if name in self._runs:
+            self._queue[name] = None
+        elif raw := await self._read(name):
+            self.add(raw, is_requested=is_requested)
+
+    async def _read(self, name: ComponentName) -> Raw | None:
+        if self._live and name in self._live:
+            return self._own.state.objects.get(Key(*COMPONENT_KIND, *name), self._live[name])
+        with suppress(NoPlanError):  # the parent has read it with its own account
+            return await self._own.get(COMPONENT, *name, self._context.deadline())
+        return None
+
+    def _take_next(self) -> ComponentRun:
+        """Removes the first run from the queue, or instead a queued one that must come before it."""
+        name, visited = next(iter(self._queue)), set()
+        while name not in visited:
+            visited.add(name)
+            name = next((other for other in self._predecessors(name) if other in self._queue), name)
+        del self._queue[name]
+        run = self._runs[name]
+        planned = self._own.state.objects.get(Key(*COMPONENT_KIND, *name))
+        if planned and not run.is_deleted:  # a parent changes labels without a recorded write
+            run.update(run.raw | {"metadata": run.raw["metadata"] | {"labels": dig(planned, "metadata", "labels")}})
+        return run
+
+    def _predecessors(self, name: ComponentName) -> Iterator[ComponentName]:
+        """A dropped Component comes after those that may take over its objects."""
+        run = self._runs[name]
+        if name not in self._started:
+            yield from self._ancestors(run.raw)
+        if not run.is_deleted:
+            yield from dependency_names(run.raw)
+        planned = self._own.state.objects.get(Key(*COMPONENT_KIND, *name))
+        if planned and is_dropped(planned):
+            yield from (other for other in self._queue if other.namespace == name.namespace and other != name)
+
+    def _ancestors(self, raw: Raw | None) -> Iterator[ComponentName]:
+        visited = set()
+        while raw and has_owner(raw) and len(parts := owner_of(raw).split("/")) == 3:
+            parent = ComponentName(parts[1], parts[2])
+            if parent in visited:
+                return
+            visited.add(parent)
+            yield parent
+            raw = self._runs[parent].raw if parent in self._runs else (self._live or {}).get(parent)
+
+    def _find_continuable(self) -> Iterator[ComponentName]:
+        if len(self._runs) == 1 and not any(run.is_waiting for run in self._runs.values()):
+            return
+        yield from (name for name, run in self._runs.items() if run.depends_on_others)
+
+    def _find_first_to_continue(self, waiting: list[ComponentRun]) -> ComponentRun:
+        """Returns a run that waits for no other waiting run, unless they all do."""
+        names = {run.name for run in waiting}
+        free = (run for run in waiting if names.isdisjoint((*run.children, *dependency_names(run.raw))))
+        return next(free, waiting[0])
+
+    def _is_unfinished(self, name: ComponentName) -> bool:
+        run = self._runs.get(name)
+        return run is not None and (run.is_outdated or run.is_waiting)
+
+    def _holds_parent(self, name: ComponentName) -> bool:
+        run = self._runs.get(name)
+        return run is None or self._is_unfinished(name) or run.has_failed
+
+    def _is_explained(self, key: Key) -> bool:
+        run = self._runs.get(ComponentName(key.namespace, key.name)) if key[:2] == COMPONENT_KIND else None
+        return run is not None and not dig(run.raw, "spec", "suspend")

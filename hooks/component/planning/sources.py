@@ -1,0 +1,172 @@
+"""Decides which files a Component gets in a plan: those of the checkout, those in the cluster, or unknown ones."""
+
+import posixpath
+from collections.abc import Collection
+from contextlib import suppress
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.parsing.documents import read_map
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.text import list_first
+from hooks.component.archive import CHART_FILE
+from hooks.component.engine.report.diff import changed_fields
+from hooks.component.model.spec import ComponentSpec
+from hooks.component.model.status import Key
+from hooks.component.planning.offline import Files
+from hooks.component.planning.shadow import ShadowCluster
+from hooks.component.sources.flux import GROUP, FluxSource
+from hooks.component.sources.interface import Source
+from hooks.component.sources.registry import find_source
+
+_FETCH_OPTIONS = ("interval", "timeout", "secretRef", "certSecretRef", "proxySecretRef", "serviceAccountName")
+"""The fields of a Flux source that do not affect which files it has."""
+_FIXED_REFS = ("tag", "semver", "commit", "digest")
+_DEFAULT_BRANCHES = ("main", "master")
+
+
+class UnknownResultError(Exception):
+    """What the Component would do depends on something that nobody has yet, such as the files of a new version."""
+
+
+class LocalFiles(NamedTuple):
+    """A folder on the user's machine, and the sources whose next version it is."""
+
+    files: Files
+    sources: Collection[Source] = ()
+    """If there are none, it replaces the one source that all given Components have."""
+    is_whole_checkout: bool = False
+    """The plan is for a commit, which reaches every Component with such a source."""
+
+
+class _Versions(NamedTuple):
+    """A Flux source as it is now, and as the plan has left it."""
+
+    live: Raw | None
+    planned: Raw | None
+
+
+class PlannedSources:
+    """`own` shows the objects as the plan has written them."""
+
+    def __init__(self, own: ShadowCluster) -> None:
+        self._own = own
+        self._live: dict[Key, Raw | None] = {}
+        self._sources: list[Source] = []
+        self.local: LocalFiles | None = None
+        self.notes: list[str] = []
+
+    async def use(self, local: LocalFiles, deadline: Deadline) -> None:
+        """Lets the folder stand for its sources. Of several refs of one repository, a commit changes only one."""
+        self.local = local
+        self._sources = list(local.sources)
+        specs = {
+            source: await self._spec(source, deadline) for source in local.sources if isinstance(source, FluxSource)
+        }
+        following = [source for source, spec in specs.items() if not _is_fixed(spec)]
+        on_default = [source for source in following if _branch(specs[source]) in _DEFAULT_BRANCHES]
+        chosen = on_default or following
+        if chosen and (others := [str(source) for source in specs if source not in chosen]):
+            self._sources = [*chosen]
+            names = list_first(list(map(str, chosen)))
+            self.notes.append(f"the checkout stands for {names}, and not for the ref of {list_first(others)}")
+
+    async def is_local(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> bool:
+        """Says whether the folder is the next version of the Component's source."""
+        source = find_source(namespace, spec.sourceRef)
+        if source is None or self.local is None:
+            return False
+        if self.local.is_whole_checkout and (spec.revision or spec.digest):
+            return False
+        return await self._stands_for(source, deadline)
+
+    async def is_changed(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> bool:
+        """Says whether the Component may get other files than it has."""
+        if await self.is_local(namespace, spec, deadline):
+            return True
+        return await self.explain_unknown(namespace, spec, deadline) is not None
+
+    async def explain_unknown(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> str | None:
+        """Says why Flux would fetch files that the plan does not have."""
+        source = find_source(namespace, spec.sourceRef)
+        if not isinstance(source, FluxSource):
+            return None
+        is_local = await self.is_local(namespace, spec, deadline)
+        if is_local and not (self.local and self.local.is_whole_checkout):
+            return None
+        live, planned = await self._read(source, deadline)
+        if planned is None:
+            return None
+        if live is None:
+            return None if is_local else f"{source} is new, and Flux has not fetched its files yet"
+        if fields := _changed_fields(live, planned):
+            return f"{source} changes in {list_first(fields)}, and Flux has not fetched those files yet"
+        return await self._explain_new_chart(source, planned, deadline) if source.kind == "HelmChart" else None
+
+    async def _explain_new_chart(self, source: FluxSource, chart: Raw, deadline: Deadline) -> str | None:
+        """Flux builds a HelmChart from another source, which can be the checkout itself."""
+        reference = dig(chart, "spec", "sourceRef") or {}
+        origin = FluxSource(source.namespace, str(reference.get("name")), str(reference.get("kind")))
+        live, planned = await self._read(origin, deadline)
+        if live and planned and (fields := _changed_fields(live, planned)):
+            return f"{source} comes from {origin}, which changes in {list_first(fields)}"
+        if self.local is None or not await self._stands_for(origin, deadline):
+            return None
+        built = str(dig(chart, "status", "artifact", "revision") or "").partition("+")[0]
+        follows_commits = dig(chart, "spec", "reconcileStrategy") == "Revision"
+        if follows_commits or built != _chart_version(self.local.files, str(dig(chart, "spec", "chart"))):
+            return f"Flux builds {source} from this commit"
+        return None
+
+    async def _stands_for(self, source: Source, deadline: Deadline) -> bool:
+        """Teams often have a GitRepository of their own for the same branch."""
+        if source in self._sources:
+            return True
+        if not isinstance(source, FluxSource) or source.kind != "GitRepository":
+            return False
+        spec = await self._spec(source, deadline)
+        others = [await self._spec(other, deadline) for other in self._sources if isinstance(other, FluxSource)]
+        return "url" in spec and any(_location(spec) == _location(other) for other in others)
+
+    async def _spec(self, source: FluxSource, deadline: Deadline) -> Raw:
+        return dig((await self._read(source, deadline)).planned, "spec") or {}
+
+    async def _read(self, source: FluxSource, deadline: Deadline) -> _Versions:
+        """A source that cannot be read counts as missing. Resolving it reports the cause."""
+        key = Key(GROUP, source.kind, source.namespace, source.name)
+        if key not in self._live:
+            real = self._own.real
+            resource = await source.find_kind(real, deadline)
+            found = None
+            if resource and not isinstance(resource, KubeFailure):
+                found = await real.get(resource, source.namespace, source.name, deadline)
+            self._live[key] = found if isinstance(found, dict) else None
+        return _Versions(self._live[key], self._own.state.objects.get(key, self._live[key]))
+
+
+def _changed_fields(live: Raw, planned: Raw) -> list[str]:
+    fields = (path for path in changed_fields(live, planned) if path.startswith("spec."))
+    return [path for path in fields if path.split(".")[1] not in _FETCH_OPTIONS]
+
+
+def _is_fixed(spec: Raw) -> bool:
+    return any(dig(spec, "ref", name) for name in _FIXED_REFS)
+
+
+def _branch(spec: Raw) -> str:
+    """Flux follows `master` by default."""
+    return str(dig(spec, "ref", "name") or dig(spec, "ref", "branch") or "master").removeprefix("refs/heads/")
+
+
+def _location(spec: Raw) -> tuple[object, ...]:
+    url = str(spec.get("url")).rstrip("/").removesuffix(".git")
+    return url, _branch(spec), *(dig(spec, "ref", name) for name in _FIXED_REFS)
+
+
+def _chart_version(files: Files, folder: str) -> str | None:
+    path = posixpath.normpath(posixpath.join(folder.strip("/"), CHART_FILE))
+    with suppress(KeyError, InvalidFileError):
+        return str(read_map(path, files[path]).get("version"))
+    return None

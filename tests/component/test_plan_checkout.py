@@ -1,0 +1,144 @@
+"""`plan FOLDER`, and how every form of `plan` follows a change to the Components that it reaches."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+import yaml
+
+from hooks.cli.plan.manifests import CannotPlan
+from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
+from tests.support.artifacts import Repository, pack
+from tests.support.component.git_team import REPOSITORY, child, folder, git_team
+from tests.support.component.rollbacks import claim
+from tests.support.component.runs import hook_job, with_helm_annotations
+from tests.support.component.user import config_map
+
+SETTINGS = config_map("settings")
+SHOP = folder("apps", child("shop")) | folder("shop", SETTINGS, claim("data"))
+VENDOR = Repository("vendor", "HelmChart")
+TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shown}\ndata: {text: '{{ .text }}'}"
+
+
+def source(kind, name, namespace="default", **spec):
+    metadata = {"name": name, "namespace": namespace}
+    return yaml.safe_dump(
+        {"apiVersion": "source.toolkit.fluxcd.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
+    )
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("only", ["", "cluster.yaml"])
+async def test_a_plan_follows_unchanged_children_at_any_depth_and_begins_with_the_data(tmp_path, only):
+    nested = folder("apps", child("team")) | folder("team", child("shop"))
+    async with git_team(tmp_path, SHOP | nested) as team:
+        unchanged = await team.plan(SHOP | nested | {"README.md": "new"}, only)
+        assert unchanged.code == 0
+        assert unchanged.text.endswith("no changes; 3 of 3 Components would be Ready")
+        output = await team.plan(nested | folder("shop", SETTINGS), only)
+        assert (output.code, output.verbs) == (2, {"data": "delete"})
+        assert output.text.startswith("Deletes data:\n  PersistentVolumeClaim default/data\n")
+        assert "the Component is new" not in output.text
+
+
+async def test_the_removal_of_a_child_shows_what_is_deleted_with_it(tmp_path):
+    other, kept = folder("other", config_map("other")), with_helm_annotations(claim("kept"), resource_policy="keep")
+    templates = "\n---\n".join((SETTINGS, claim("data"), kept, hook_job("wipe", "pre-delete")))
+    shop = {"shop/Chart.yaml": "{apiVersion: v2, name: shop, version: 1.0.0}", "shop/templates/all.yaml": templates}
+    async with git_team(tmp_path, folder("apps", child("shop"), child("other")) | shop | other) as team:
+        output = await team.commit(folder("apps", child("other")) | other)
+        deleted = dict.fromkeys(("shop", "settings", "data"), "delete")
+        assert output.verbs == deleted | {"kept": "orphan", "wipe": "create"}
+        assert output.text.endswith("2 of 2 Components would be Ready")
+
+
+async def test_a_broken_child_fails_the_plan_and_its_repair_does_not(tmp_path):
+    async with git_team(tmp_path, SHOP) as team:
+        output = await team.commit(SHOP | folder("shop", SETTINGS, claim("data"), "kind: [broken"))
+        assert output.code == 1
+        assert output.says("Would stop in the state Error")
+        assert (await team.commit(SHOP)).code == 0
+
+
+async def test_values_reach_a_sibling_through_a_config_map(tmp_path):
+    def files(text):
+        values = yaml.safe_load(config_map("values")) | {"data": {"values": f"text: {text}"}}
+        apps = folder("apps", child("vendor", sourceRef=blueprint, path="/", valuesFrom=reference), child("values"))
+        return apps | folder("values", yaml.safe_dump(values))
+
+    blueprint, reference = {"blueprint": {"name": "app"}}, [{"kind": "ConfigMap", "name": "values"}]
+    async with git_team(tmp_path, SHOP) as team:
+        await team.user.set_manifests(TEMPLATE)
+        await team.merge(files("old"))
+        output = await team.plan(files("new"))
+        assert output.verbs == {"values": "change", "shown": "change"}
+
+
+@pytest.mark.parametrize("only", ["", "cluster.yaml", "apps/all.yaml"])
+async def test_a_new_version_of_another_source_is_unknown_and_counts_as_a_change(tmp_path, only):
+    def files(version, interval="1m"):
+        spec = {"chart": "app", "sourceRef": {"kind": "Bucket", "name": "app"}, "interval": interval}
+        chart = source("HelmChart", "vendor", version=version, **spec)
+        return SHOP | folder("apps", child("shop"), chart, child("vendor", "/", sourceRef=VENDOR.ref))
+
+    async with git_team(tmp_path, SHOP) as team:
+        await team.flux.publish("vendor", pack({"a.yaml": config_map("vendor")}), kind="HelmChart")
+        await team.merge(files("*"))
+        assert "Cannot be predicted" not in (await team.plan(files("*", interval="5m"), only)).text
+        output = await team.plan(files("2.0.0"), only)
+        assert output.code == 2
+        assert json.loads(output.json)["risks"] == {"unknown": ["Component default/vendor"]}
+        assert output.says("Unknown: HelmChart default/vendor changes in spec.version")
+
+
+async def test_the_checkout_stands_for_each_source_of_its_branch_but_not_for_a_tag(tmp_path):
+    same, tagged = Repository("same"), Repository("tagged")
+    shown = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: '{{ name }}'}\ndata: {text: %s}"
+    apps = folder("apps", child("same", "shop", sourceRef=same.ref), child("tagged", "shop", sourceRef=tagged.ref))
+    async with git_team(tmp_path, SHOP) as team:
+        for repository, tag in ((same, None), (tagged, "v1")):
+            await team.flux.release(repository, "v1", pack(folder("shop", shown % "old")))
+            await team.flux.select(repository, tag)
+        await team.merge(apps)
+        assert (await team.plan(apps | folder("shop", shown % "new"))).verbs == {"same": "change"}
+
+
+async def test_components_that_are_not_in_the_checkout_are_planned_if_they_follow_it(tmp_path):
+    other = folder("other", config_map("other"))
+    async with git_team(tmp_path, SHOP | other | folder("apps", child("shop"), child("other"))) as team:
+        team.root = {}  # somebody has applied the root by hand
+        output = await team.plan(SHOP | other | folder("apps", child("other")))
+        assert output.verbs == dict.fromkeys(("shop", "settings", "data"), "delete")
+
+
+async def test_a_root_that_flux_would_prune_is_not_overlooked(tmp_path):
+    async with git_team(tmp_path, SHOP | folder("other", config_map("other"))) as team:
+        await team.user.apply(child("other"))
+        for name in ("root", "other"):
+            await team.user.patch("Component", name, {"metadata": {"labels": dict.fromkeys(FLUX_KUSTOMIZATION, "x")}})
+        output = await team.plan(SHOP)
+        assert output.code == 2
+        assert output.says("Component default/other Unknown: the checkout does not have it")
+
+
+async def test_objects_that_no_component_applies_count_as_changes(tmp_path):
+    spec = {"url": "https://example.org/app.git", "interval": "1m"}
+    async with git_team(tmp_path, SHOP) as team:
+        repository = {"source.yaml": source("GitRepository", REPOSITORY.name, ref={"branch": "main"}, **spec)}
+        assert (await team.plan(SHOP | repository)).code == 0
+        output = await team.plan(SHOP | repository | {"extra.yaml": config_map("extra")})
+        assert output.code == 2
+        assert output.says("create ConfigMap default/extra")
+        repository = {"source.yaml": source("GitRepository", REPOSITORY.name, ref={"branch": "next"}, **spec)}
+        output = await team.plan(SHOP | repository)
+        assert output.says("~ spec.ref.branch: main → next")
+        assert output.says("unknown: 2; 0 of 2 Components would be Ready")
+
+
+async def test_a_suspended_child_is_named_and_a_broken_root_file_ends_the_plan(tmp_path):
+    async with git_team(tmp_path, SHOP) as team:
+        await team.user.patch("Component", "shop", {"spec": {"suspend": True}})
+        assert (await team.plan(SHOP)).says("Note: it is suspended")
+        with pytest.raises(CannotPlan, match=r"extra\.yaml"):
+            await team.plan(SHOP | {"extra.yaml": f"{SETTINGS}\n  broken: ["})

@@ -1,0 +1,90 @@
+"""Generated commits to a repository of Components: `check` and `plan` say beforehand what the operator then does."""
+
+from __future__ import annotations
+
+import asyncio
+from copy import deepcopy
+from random import Random  # noqa: TID251 - always with a seed
+
+import pytest
+
+from hooks.__main__ import main
+from tests.support.component.git_team import Files, child, folder, git_team
+from tests.support.component.rollbacks import claim
+from tests.support.component.upgrades import PVC, workload
+from tests.support.component.user import config_map
+
+COMMITS = 8
+MISTAKES = (
+    config_map("wrong", apply_order="first"),
+    config_map("wrong", update_policy="sometimes"),
+    "kind: [broken",
+    '{{ fail "on purpose" }}',
+)
+
+
+class Repository:
+    """`folders` has the manifests of each folder by their names, and `names` the Component that renders it."""
+
+    def __init__(self, random: Random) -> None:
+        self._random = random
+        self.folders = {"one": {"base-one": config_map("base-one"), "data": claim("data"), "web": workload("web")}}
+        self.names = {"one": "shop"}
+        self.is_broken = False
+
+    def files(self) -> Files:
+        files = folder("apps", *(child(name, path) for path, name in self.names.items()))
+        for path, manifests in self.folders.items():
+            files |= folder(path, *manifests.values())
+        return files
+
+    def edited(self, number: int, *, may_rename: bool) -> Repository:
+        """Returns the repository after one ordinary commit. Each folder keeps its first manifest."""
+        new, random = deepcopy(self), self._random
+        new._random, name = random, f"new-{number}"
+        path, other = (random.choice(sorted(new.folders)) for _ in range(2))
+        manifests = new.folders[path]
+        movable = list(manifests)[1:]
+        edit = random.choice(("add", "change", "remove", "move", "split", "split", "rename", "drop", "break"))
+        if edit == "change":
+            manifests[f"base-{path}"] = config_map(f"base-{path}", text=name)
+        elif edit == "remove" and movable:
+            del manifests[random.choice(movable)]
+        elif edit in ("move", "split") and movable:
+            if edit == "split":
+                other, new.names[name] = name, name
+                new.folders[name] = {f"base-{name}": config_map(f"base-{name}")}
+            for moved in random.sample(movable, random.randint(1, len(movable))):
+                new.folders[other][moved] = manifests.pop(moved)
+        elif edit == "rename" and may_rename:
+            new.names[path] = name
+        elif edit == "drop" and len(new.folders) > 1:
+            del new.folders[path], new.names[path]
+        elif edit == "break":
+            manifests["wrong"], new.is_broken = random.choice(MISTAKES), True
+        else:
+            manifests[name] = random.choice((claim, config_map, workload))(name)
+        return new
+
+
+@pytest.mark.sample(2)
+@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("prune", ["automatic", "confirm-data"])
+async def test_check_and_plan_agree_with_the_operator(tmp_path, prune, seed):
+    random = Random(seed)  # noqa: S311 - no secret
+    asks = prune == "confirm-data"
+    history = [Repository(random)]
+    async with git_team(tmp_path, history[0].files(), prune=prune) as team:
+        for number in range(COMMITS):
+            # Without the policy, the revert of a split is a race between the parent and the remaining child.
+            may_revert = len(history) > 1 and (asks or len(history[-1].folders) <= len(history[-2].folders))
+            is_revert = history[-1].is_broken or (may_revert and random.random() < 0.3)
+            history.append(history[-2] if is_revert else history[-1].edited(number, may_rename=asks))
+            if history[-2].is_broken:
+                del history[-2]
+            volumes = {uid for name, uid in (await team.uids()).items() if name.startswith(PVC)}
+            output = await team.commit(history[-1].files(), may_race=True)
+            assert (output.code == 1) == history[-1].is_broken, output.text
+            assert not asks or volumes <= set((await team.uids()).values())
+            if history[-1].is_broken or number == COMMITS - 1:
+                assert await asyncio.to_thread(main, ["check", str(team.checkout)]) == history[-1].is_broken
