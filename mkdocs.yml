@@ -96,6 +96,7 @@ nav:
           - apps/rollback.md
           - apps/drift.md
           - apps/protect-data.md
+          - apps/reorganise.md
           - apps/describe-kind.md
       - Existing applications:
           - apps/from-helm.md

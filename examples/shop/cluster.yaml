@@ -9,7 +9,10 @@ spec:
 ---
 apiVersion: core.cs.sap.com/v1alpha1
 kind: Component
-metadata: {name: environments, namespace: default}
+metadata:
+  name: environments
+  namespace: default
+  annotations: {component-operator.cs.sap.com/prune: confirm-data}  # asks before it deletes an environment
 spec:
   sourceRef: {fluxGitRepository: {name: shop}}
   path: environments

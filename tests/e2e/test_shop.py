@@ -126,9 +126,10 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
         await follow_page(env, PAGE, ["Change the password"])
 
         await env.sh("mv shop/environments/prod.yaml .")  # an accidental removal must not delete prod
-        await until_component_state(env, "default", "environments", "Error")
+        unconfirmed = "kubectl get component environments -o jsonpath='[{.status.unconfirmed[*]}]'"
+        await env.until_prints(unconfirmed, "[Component/shop-prod/shop@")
         await env.sh("mv prod.yaml shop/environments")
-        await until_component_state(env, "default", "environments", "Ready")
+        await env.until_prints(unconfirmed, "[]")
 
         assert await resource_ids(env, "shop-dev", "dbaasbackups")
         await asyncio.gather(lose_and_restore_data(env, project), follow_page(env, PAGE, ["Remove an environment"]))

@@ -12,12 +12,12 @@ from tests.support.pages import REPO_ROOT
 pytestmark = pytest.mark.core
 
 WORKFLOWS = sorted(REPO_ROOT.glob(".github/workflows/*.yml"))
-SHOP_WORKFLOW = REPO_ROOT / "examples/shop/.github/workflows/check.yaml"
+SHOP_WORKFLOWS = sorted(REPO_ROOT.glob("examples/shop/.github/workflows/*.yaml"))
 
 
 def test_actionlint_finds_nothing():
     result = subprocess.run(
-        [binary("actionlint"), *WORKFLOWS, SHOP_WORKFLOW], cwd=REPO_ROOT, capture_output=True, text=True, check=False
+        [binary("actionlint"), *WORKFLOWS, *SHOP_WORKFLOWS], cwd=REPO_ROOT, capture_output=True, text=True, check=False
     )
     assert result.returncode == 0, result.stdout + result.stderr
 

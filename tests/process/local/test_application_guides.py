@@ -48,7 +48,7 @@ def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None
     reader.run(FAKE_CHART_DOWNLOAD)
     for step in steps("docs/apps/helm-chart.md"):
         reader.follow(step if step.file else step._replace(text=f"chart=podinfo-6.9.2.tgz\n{step.text}"))
-    for page in ("kustomize", "order", "protect-data"):
+    for page in ("kustomize", "order", "protect-data", "reorganise"):
         reader.follow_page(f"docs/apps/{page}.md")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
