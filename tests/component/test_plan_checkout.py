@@ -13,7 +13,7 @@ from tests.support.artifacts import Repository, pack
 from tests.support.component.git_team import REPOSITORY, child, folder, git_team
 from tests.support.component.rollbacks import claim
 from tests.support.component.runs import hook_job, with_helm_annotations
-from tests.support.component.user import config_map
+from tests.support.component.user import config_map, secret
 
 SETTINGS = config_map("settings")
 SHOP = folder("apps", child("shop")) | folder("shop", SETTINGS, claim("data"))
@@ -59,6 +59,13 @@ async def test_a_broken_child_fails_the_plan_and_its_repair_does_not(tmp_path):
         assert output.code == 1
         assert output.says("Would stop in the state Error")
         assert (await team.commit(SHOP)).code == 0
+
+
+async def test_a_secret_value_that_is_also_a_name_does_not_hide_the_name(tmp_path):
+    login = yaml.safe_dump(secret("login", user="shop"))
+    async with git_team(tmp_path, SHOP | folder("shop", SETTINGS, login)) as team:
+        output = await team.plan(SHOP | folder("shop", SETTINGS, login, "kind: [broken"))
+        assert output.says("shop/all.yaml")
 
 
 async def test_values_reach_a_sibling_through_a_config_map(tmp_path):

@@ -99,15 +99,14 @@ def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
 
 def _to_json(plan: ComponentPlan, redactor: Redactor) -> Raw:
     problems = [_redact(message, redactor) for message in plan.obstacles]
-    notes = [_redact(prefixed("", note), redactor) for note in plan.notes]
     return {
         "name": str(plan.name),
         "planned": plan.possible,
         "unknown": plan.unknown and _redact(plan.unknown, redactor).cause,
         "changes": [_change_to_json(change, redactor) for change in plan.changes],
         "problems": list(map(str, problems)),
-        "notes": list(map(str, notes)),
-        "remedies": remedies_of(*problems, *notes),
+        "notes": list(map(str, plan.notes)),
+        "remedies": remedies_of(*problems, *plan.notes),
     }
 
 
@@ -154,7 +153,7 @@ def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor)
         yield from first
         yield Message(last, edits.advice)
     yield from (f"  Note: {text}" for text in edits.unknown)
-    yield from (prefixed("  Note: ", _redact(prefixed("", note), redactor)) for note in plan.notes)
+    yield from (prefixed("  Note: ", note) for note in plan.notes)
     yield from (prefixed("  ", _redact(message, redactor)) for message in plan.obstacles)
     yield ""
 

@@ -207,6 +207,8 @@ class ComponentRun:
         planned = ComponentPlan(self.name, is_requested=self.is_requested, is_local=self.is_local)
         planned.is_leaving = self.is_deleted or is_dropped(self.raw)
         outcome, observed = self.outcome, self._observed
+        keys = (*self._items, *(item.key for item in self._first_inventory()))
+        self._context.own.redactor.allow((*self.name, *(name for key in keys for name in key)))
         if outcome is None:
             return self._without_result(planned)
         planned.takeover_obstacle = self._takeover_obstacle
@@ -248,7 +250,7 @@ class ComponentRun:
             planned.is_suspended = True
             planned.notes.append("it is suspended, so it applies its changes only after it is resumed")
         elif is_dropped(self.raw) and not self.is_deleted:
-            planned.notes.append(outcome.message)
+            planned.notes.append(Message(self._context.own.redactor.redact_message(outcome.message.cause)))
         elif outcome.reason is Reason.RETRYING or (self.has_failed and self._may_fail_for_now()):
             planned.unknown = outcome.message
         else:
