@@ -34,6 +34,7 @@ kind: Component
 metadata: {name: storage, namespace: shop-prod}
 spec: {sourceRef: {fluxGitRepository: {name: shop, namespace: default}}, path: storage}
 """
+COMMITS_IN_A_CASE = 4
 KINDS_WITH_DATA = ("DBaaS", "DBaaSDatabase", "BlockStorage", "ElasticIP")
 
 
@@ -155,7 +156,8 @@ class Shop:
 
 
 @pytest.mark.sample(0)
-async def test_each_plan_matches_its_commit_and_prod_loses_no_data(tmp_path: Path) -> None:
+@pytest.mark.parametrize("first", range(0, len(COMMITS) - 1, COMMITS_IN_A_CASE))
+async def test_each_plan_matches_its_commit_and_prod_loses_no_data(tmp_path: Path, first: int) -> None:
     example = REPO_ROOT / "examples/shop"
     files = {str(file.relative_to(example)): file.read_text() for file in example.rglob("*") if file.is_file()}
     async with install_environment(tmp_path) as env, AsyncExitStack() as stack:
@@ -164,6 +166,6 @@ async def test_each_plan_matches_its_commit_and_prod_loses_no_data(tmp_path: Pat
         (title, edit), *others = COMMITS.items()
         files = edit(files)
         await shop.commit(title, files)
-        for title, edit in others:
+        for title, edit in others[first : first + COMMITS_IN_A_CASE]:
             await shop.commit(title, edit(files))
             await shop.commit(f"revert: {title}", files)
