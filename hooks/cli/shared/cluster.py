@@ -30,7 +30,7 @@ from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.kube.discovery import Discovery
 from hooks.kube.kubeconfig import KubeconfigError
-from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_stale
+from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_object, to_stale
 from hooks.kube.transport import JSON, MERGE_PATCH, KubeTransport, path_of
 
 ARUBA_API = f"/apis/{API_VERSION}"
@@ -79,7 +79,7 @@ class ApiClient:
             return response
         if response.status_code == 404:
             return None
-        return json_body(response) if response.status_code == 200 else to_failure(response)
+        return to_object(response, parser=None)
 
     async def list_items(
         self, path: str, selector: str = "", headers: Mapping[str, str] | None = None, *, slim: bool = False

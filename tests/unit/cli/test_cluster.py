@@ -79,7 +79,9 @@ async def test_a_failed_request_does_not_mean_that_a_kind_is_not_served(code) ->
     assert isinstance(await cluster.api.post("/apis/reviews", {}), KubeFailure)
 
 
-async def test_the_login_page_of_a_proxy_is_not_an_empty_list(httpx2_mock: HTTPXMock) -> None:
-    httpx2_mock.add_response(text="<html>")
+async def test_the_login_page_of_a_proxy_is_not_an_empty_list_or_object(httpx2_mock: HTTPXMock) -> None:
+    httpx2_mock.add_response(text="<html>", is_reusable=True)
     async with AsyncClient(base_url="http://kube.test") as client:
-        assert isinstance(await ApiClient(client, LoopClock()).list_items(f"{ARUBA_API}/vpcs"), KubeFailure)
+        cluster = ApiClient(client, LoopClock())
+        assert isinstance(await cluster.list_items(f"{ARUBA_API}/vpcs"), KubeFailure)
+        assert isinstance(await cluster.get(f"{ARUBA_API}/namespaces/default/vpcs/main"), KubeFailure)
