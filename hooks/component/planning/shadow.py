@@ -166,6 +166,8 @@ class ShadowCluster:
             result = result | {"status": {}}
         if not isinstance(result, dict):
             return result
+        if "spec" not in change:  # as in `_simulate_write`
+            result = _with_metadata(result, generation=obj["metadata"].get("generation"))
         if dig(metadata, "labels", OWNER_ID):
             self._record_write(ShadowWrite(key, await self._before_adoption(resource, obj, deadline), result))
         else:

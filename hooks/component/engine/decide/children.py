@@ -39,16 +39,12 @@ def label_children(records: Iterable[Item], snapshot: Snapshot) -> Iterator[Step
 
 
 def _needs_dropped_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
-    """A label that a user has set is kept until the manifests have the child again."""
-    if item.is_needed:
-        return False
-    if is_dropped(live):
-        return True
+    """A label that a user has set is kept until the manifests have the child again, or the child is orphaned."""
     policies = snapshot.policies
+    if item.is_needed or may_delete(DeleteReason.PRUNE, item, live, policies) is Verdict.NO:
+        return False
     is_guarded = policies.confirms_pruning or guards_data(live, policies.default_prune)
-    return (
-        is_guarded and not snapshot.deleting and may_delete(DeleteReason.PRUNE, item, live, policies) is not Verdict.NO
-    )
+    return is_dropped(live) or (is_guarded and not snapshot.deleting)
 
 
 def _needs_rollback_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:

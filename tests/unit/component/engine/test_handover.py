@@ -158,6 +158,7 @@ def test_a_child_is_pruned_without_a_confirmation_once_it_has_handed_over(obj, p
         (child(), {}, EARLIER, []),
         (child(labels=[DROPPED]), {}, EARLIER, []),
         (child(labels=[DROPPED]), {}, None, [None]),
+        (child(labels=[DROPPED]), {"orphan": True}, EARLIER, [None]),
     ],
 )
 def test_a_parent_labels_a_child_while_it_has_dropped_it(obj, fields, since, label):
