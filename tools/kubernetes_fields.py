@@ -22,7 +22,7 @@ class _Converter:
         self.types: dict[str, dict[str, str]] = {}
 
     def type_of(self, schema: dict[str, Any]) -> str:
-        """Returns a scalar type, `any`, `[]TYPE`, `{}TYPE` for a map, or the name of an entry in `types`."""
+        """Returns a scalar type, `any`, `quantity`, `[]TYPE`, `{}TYPE` for a map, or a name in `types`."""
         if reference := schema.get("$ref"):
             return self.add(reference.rpartition("/")[2])
         if "items" in schema:
@@ -37,6 +37,8 @@ class _Converter:
         schema, name = self._definitions[full_name], ".".join(full_name.split(".")[-3:])
         if name.endswith(_UNTYPED):
             return "any"
+        if name.endswith(".Quantity"):
+            return "quantity"
         if "properties" not in schema:
             return self.type_of(schema)
         if name not in self.types:

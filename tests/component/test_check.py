@@ -51,6 +51,22 @@ def test_null_fields_and_go_specific_regular_expressions_in_crds_are_no_errors(r
     assert (errors, [line[:6] for line in unchecked]) == ([], ["a.yaml", "b.yaml"])
 
 
+@pytest.mark.parametrize(
+    ("size", "is_valid"), [("1GB", False), ("1gi", False), ("1.5Gi", True), ("1e3", True), (0.5, True)]
+)
+def test_a_quantity_needs_a_unit_that_kubernetes_knows(run_check, size, is_valid):
+    quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "a"}, "spec": {"hard": {"memory": size}}}
+    errors, _ = run_check({"a.yaml": yaml.safe_dump(quota), "project.yaml": PROJECT})
+    assert ["should be a quantity" in error for error in errors] == ([] if is_valid else [True])
+
+
+def test_a_syntax_error_in_a_base_is_reported_in_its_own_file(run_check):
+    overlay = {"app.yaml": git_component("app", "prod"), "prod/kustomization.yaml": "resources: [../base]"}
+    base = {"base/kustomization.yaml": "resources: [web.yaml]", "base/web.yaml": "kind: A\nmetadata:\n  name: a\n b: c"}
+    errors, _ = run_check(overlay | base)
+    assert {error.split(":")[0] for error in errors} == {"base/web.yaml"}, errors
+
+
 @pytest.mark.parametrize("templates", [False, True])
 def test_packing_refuses_a_symlinked_overlay_whose_base_is_outside_the_folder(tmp_path, templates):
     for name, entry in {"cluster": "web", "apps/prod": "../base", "cluster/base": "", "apps/base": ""}.items():

@@ -17,6 +17,7 @@ from hooks.cli.shared.live_edits import find_live_edits
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import MOVED, UPDATE_POLICY
+from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.plan import ComponentPlan
 from tests.support import rbac
 from tests.support.component import deploying
@@ -75,6 +76,20 @@ async def test_a_plan_finds_the_mistakes_in_cloud_objects(
         assert ("not fully checked" in text) != has_credentials
         _, succeeds, _ = await plan_both(platform, *NETWORK, disk())
         assert succeeds
+
+
+async def test_an_object_that_another_component_creates_again_is_destroyed(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with running_with_cloud(monkeypatch) as platform:
+        await platform.deploy(PROJECT, disk())
+        (deletion,) = (await plan(platform.user, blueprint("app", PROJECT), component("app"))).changes
+        creation = deletion._replace(verb=ChangeVerb.CREATE, before=None, after=deletion.before)
+        plans = [
+            ComponentPlan(("default", "app"), changes=[deletion]),
+            ComponentPlan(("default", "db"), changes=[creation]),
+        ]
+        cluster = ApiClient(platform.user.client, platform.user.clock)
+        report = await cloud_plan.check_rendered(find_rendered(plans), args=Namespace(), cluster=cluster)
+        assert (report.succeeds, "1 to destroy" in report.summary) == (True, True), as_text(report)
 
 
 async def test_a_plan_says_what_happens_to_data(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -66,6 +66,9 @@ async def test_a_secret_value_that_is_also_a_name_does_not_hide_the_name(tmp_pat
     async with git_team(tmp_path, SHOP | folder("shop", SETTINGS, login)) as team:
         output = await team.plan(SHOP | folder("shop", SETTINGS, login, "kind: [broken"))
         assert output.says("shop/all.yaml")
+        for text, shown in (("shop:2", "shop:2"), ("shop", "(hidden)")):
+            output = await team.plan(SHOP | folder("shop", config_map("settings", text=text), login))
+            assert next(line for line in output.text.splitlines() if "data.text" in line).rstrip('"').endswith(shown)
 
 
 async def test_values_reach_a_sibling_through_a_config_map(tmp_path):

@@ -91,6 +91,15 @@ async def test_without_the_policy_the_plan_of_a_split_announces_the_loss(tmp_pat
     async with git_team(tmp_path, one_application()) as team:
         output = await team.commit(split_application())
         assert output.text.startswith("Deletes data:\n  PersistentVolumeClaim default/data\n")
+        assert output.says("Component default/db creates it again WITHOUT ITS DATA. To hand it over instead")
+
+
+async def test_a_plan_begins_with_the_data_that_is_pruned_after_an_obstacle(tmp_path):
+    async with git_team(tmp_path, one_application()) as team:
+        invalid = config_map("not a name")
+        output = await team.plan(folder("apps", child("shop")) | folder("shop", WEB, SETTINGS, invalid))
+        heading = "Prunes data once the Component can continue"
+        assert output.text.startswith(f"{heading}:\n  PersistentVolumeClaim default/data\n\n"), output.text
 
 
 @pytest.mark.parametrize("namespace", ["default", "other"])
@@ -127,10 +136,14 @@ async def test_a_rename_that_leaves_data_behind_waits_for_a_confirmation(tmp_pat
         assert "set its spec.name to shop" in await team.message("root")
 
 
-async def test_without_the_policy_a_rename_deletes_nothing_and_advises_the_hand_over(tmp_path):
-    async with git_team(tmp_path, one_application()) as team:
+@pytest.mark.parametrize("has_password", [False, True])
+async def test_without_the_policy_a_rename_deletes_nothing_and_advises_the_hand_over(tmp_path, has_password):
+    def version(name):
+        return chart(name, WEB, claim("data"), GENERATED) if has_password else one_application(name=name)
+
+    async with git_team(tmp_path, version("shop")) as team:
         uids = await team.uids()
-        output = await team.commit(one_application(name="store"))
+        output = await team.commit(version("store"))
         assert (output.code, output.verbs) == (1, {"store": "create"})
         commands = advised_commands(await team.status("store"))
         assert "move-object" not in commands  # a placeholder would be in the files of both Components

@@ -31,6 +31,7 @@ from hooks.fakes.kubernetes.schema.structural import prune
 
 _METADATA = "meta.v1.ObjectMeta"
 _ANY = {"x-kubernetes-preserve-unknown-fields": True, "nullable": True}
+_QUANTITY = r"^\s*[-+]?[0-9.]*([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]+)?\s*$"
 _MISSPELT = 0.9
 """The similarity above which an unknown `apiVersion/kind` is taken for a mistake in a known one."""
 _MISSPELT_ANNOTATION = 0.93
@@ -57,6 +58,8 @@ def _built_in_schema(name: str) -> Raw:
         return {"type": "array", "items": _built_in_schema(name[2:])}
     if name.startswith("{}"):
         return {"type": "object", "additionalProperties": _built_in_schema(name[2:])}
+    if name == "quantity":
+        return _ANY | {"pattern": _QUANTITY}
     if (fields := _kubernetes_fields()["types"].get(name)) is None:
         return _ANY if name == "any" else {"type": name}
     properties = {field.removesuffix("!"): _built_in_schema(inner) for field, inner in fields.items()}
@@ -183,7 +186,8 @@ def _validate(obj: CheckedObject, raw: Raw, schema: Schema, is_foreign: bool) ->
         if is_foreign and fault.is_uncertain:
             yield unchecked(f"only the API server can judge {fault.field}", obj, fault.field)
         elif not _follows_from(unknown, fault) and fault != RULES_NOT_CHECKED:
-            yield error(str(fault).removeprefix("<nil>: "), obj, fault.field)
+            text = str(fault).replace(f"should match '{_QUANTITY}'", "should be a quantity, such as 512Mi, 10G or 500m")
+            yield error(text.removeprefix("<nil>: "), obj, fault.field)
 
 
 def _follows_from(unknown: Sequence[str], fault: FieldError) -> bool:

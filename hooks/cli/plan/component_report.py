@@ -15,6 +15,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.report.diff import diff_lines
 from hooks.component.model.kinds import RUN_KINDS
+from hooks.component.model.names import PRUNE
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan
@@ -31,6 +32,7 @@ def build_report(
 ) -> PlanReport:
     """Describes the objects that the user applies and each Component, then the notes and the totals."""
     remarks: list[Message | str] = [*notes, *(warning for plan in plans for warning in _warn_of_renames(plan))]
+    remarks += _warn_of_moves(plans)
     with_edits = [(plan, edits.get(plan.name, LiveEdits())) for plan in plans]
     lines: list[Message | str] = [*_format_direct_changes(direct_changes, redactor)]
     for plan, found in with_edits:
@@ -81,6 +83,7 @@ def _find_highlights(plan: ComponentPlan) -> Iterator[Highlight]:
             yield Highlight(Risk.REPLACES, str(change.key))
         elif change.endangers_data:
             yield Highlight(Risk.HOLDS_DATA, str(change.key))
+    yield from (Highlight(Risk.DELETES_DATA_LATER, str(key)) for key in plan.data_pruned_later)
     if plan.unknown:
         yield Highlight(Risk.UNKNOWN, f"Component {plan.name}")
 
@@ -95,6 +98,19 @@ def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
         if new and len(old) > len(created) - len(new):
             names = ([f"{change.key.namespace}/{change.key.name}" for change in group] for group in (old, new))
             yield rename_warning(kind, next(names), next(names), "this plan deletes")
+
+
+def _warn_of_moves(plans: Sequence[ComponentPlan]) -> Iterator[str]:
+    """Warns if one Component deletes an object with data, and another one creates it again."""
+    changes = [(plan.name, change) for plan in plans if plan.is_local for change in plan.changes]
+    creators = {change.key: name for name, change in changes if change.verb is ChangeVerb.CREATE}
+    for name, change in changes:
+        if change.verb is ChangeVerb.DELETE and change.loses_data and change.key in creators:
+            creator = creators[change.key]
+            text = f"Component {name} deletes {change.key}, and Component {creator} creates it again WITHOUT ITS DATA"
+            if name.namespace == creator.namespace:
+                text += f". To hand it over instead, give {name} the annotation {PRUNE}=confirm-data first"
+            yield text
 
 
 def _to_json(plan: ComponentPlan, redactor: Redactor) -> Raw:

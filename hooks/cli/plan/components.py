@@ -118,12 +118,12 @@ async def open_planner(
 
 
 def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
-    """A re-created object counts as deleted, because its resource is destroyed before the new one is planned."""
+    """An object that any Component creates again counts as deleted, because its resource is destroyed first."""
     changes = [change for plan in plans if plan.is_local for change in plan.changes]
     removals = (ChangeVerb.DELETE, ChangeVerb.RECREATE)
-    applied = (change.after for change in changes if change.verb not in removals)
-    deleted = (change.before for change in changes if change.verb in removals)
-    return RenderedObjects.of(filter(None, applied), filter(None, deleted))
+    deleted = {change.key: change.before for change in changes if change.verb in removals}
+    applied = (change.after for change in changes if change.key not in deleted)
+    return RenderedObjects.of(filter(None, applied), filter(None, deleted.values()))
 
 
 async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan]) -> dict[ComponentName, LiveEdits]:

@@ -29,6 +29,7 @@ class Risk(StrEnum):
     DELETES_DATA = "Deletes data"
     REPLACES = "Replaces"
     HOLDS_DATA = "Deletes data after a confirmation"
+    DELETES_DATA_LATER = "Prunes data once the Component can continue"
     UNKNOWN = "Cannot be predicted"
 
 
@@ -52,7 +53,10 @@ def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "te
     """Returns all that a command prints of its plans. A plan with Components is long, and begins with its risks."""
     if output == "json":
         return as_json(reports)
-    highlights = _group_highlights(reports) if "component" in reports else {}
+    highlights: dict[Risk, list[str]] = {}
+    if "component" in reports:
+        highlights = _group_highlights(reports)
+        reports = {name: report if name == "component" else _as_part(report) for name, report in reports.items()}
     if output == "markdown":
         parts = [_highlights_as_markdown(highlights), *map(as_markdown, reports.values())]
     else:
@@ -60,6 +64,11 @@ def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "te
         texts = (as_text(with_cluster_flags(report, args), colour=colour) for report in reports.values())
         parts = [_highlights_as_text(highlights), *texts]
     return "\n\n".join(filter(None, parts))
+
+
+def _as_part(cloud: PlanReport) -> PlanReport:
+    """Keeps "No changes" for the cloud from being read as the result of the whole plan."""
+    return cloud if cloud.has_changes else cloud._replace(summary=f"In Aruba Cloud: {cloud.summary}")
 
 
 def _group_highlights(reports: Mapping[str, PlanReport]) -> dict[Risk, list[str]]:

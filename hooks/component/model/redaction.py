@@ -98,10 +98,10 @@ class Redactor:
             return sorted(value for value in self._values if json.dumps(value)[1:-1] in text)
 
     def redact_value(self, text: str) -> str:
-        """Redacts secrets in the value of a field."""
+        """Redacts secrets in the value of a field. A public name is kept where it is only a part of the value."""
         with self._lock:
             self._parse_inputs()
-            found = (value for value in self._values if value in text)
+            found = (value for value in self._values if value in text and value not in self._public_names)
             patterns = (_word_pattern(item) if len(item) < MIN_SUBSTRING_LENGTH else re.escape(item) for item in found)
             return REDACTED if text in self._values else _redact_spans(text, list(_find_spans(patterns, text)))
 

@@ -94,7 +94,8 @@ DELETE_SUCCESSOR = Remedy(
 REPEAT_RENAME = Remedy(
     "repeat-rename",
     "The same, and another object uses it",
-    "To rename {old}, go back to that name in the source, confirm the deletion of {new}, and then rename it again",
+    "If {new} is the new name of {old}, go back to the old name in the source, confirm the deletion of {new},"
+    " and rename it again, with the annotation {annotation} in the same commit",
 )
 DELETE_PREDECESSOR = Remedy(
     "delete-predecessor",

@@ -86,9 +86,14 @@ def summarize_writes(
             yield change
 
 
+def deletes_data(live: Raw, kinds: Kinds) -> bool:
+    """Says whether the deletion of an object destroys data."""
+    return _effect_on_data(ChangeVerb.DELETE, live, None, kinds) is _DataEffect.DELETED
+
+
 def hold_change(item: Item, live: Raw, kinds: Kinds) -> ObjectChange:
     """Returns the change of an object that the manifests drop, and whose deletion waits for a confirmation."""
-    has_data = _effect_on_data(ChangeVerb.DELETE, live, None, kinds) is _DataEffect.DELETED
+    has_data = deletes_data(live, kinds)
     remark = "is kept until you confirm its deletion WITH ITS DATA" if has_data else "is kept until the confirmation"
     return ObjectChange(Wave.of(item), ChangeVerb.HOLD, item.key, remarks=(remark,), endangers_data=has_data)
 

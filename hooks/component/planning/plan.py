@@ -18,6 +18,8 @@ class ComponentPlan:
     changes: list[ObjectChange] = field(default_factory=list)
     notes: list[Message | str] = field(default_factory=list)
     obstacles: list[Message] = field(default_factory=list)
+    data_pruned_later: list[Key] = field(default_factory=list)
+    """The objects with data that the manifests drop, if an obstacle comes before their pruning."""
     unknown: Message | None = None
     """Why it cannot be predicted what the Component does. That counts as a change."""
     is_local: bool = True

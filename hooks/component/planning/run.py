@@ -26,12 +26,12 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
-from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
-from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, hold_change, summarize_writes
+from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, deletes_data, hold_change, summarize_writes
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube
 from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
@@ -222,7 +222,9 @@ class ComponentRun:
         elif outcome.state is State.READY and observed.rendered and outcome.reason is not Reason.ROLLED_BACK:
             planned.unchanged = self._unchanged_manifests(observed.rendered)
         elif pruned := self._pruned_later(outcome):
-            planned.notes.append(f"the manifests no longer have {list_first(pruned)}; pruning comes last")
+            names = list_first([str(item.key) for item in pruned])
+            planned.notes.append(f"the manifests no longer have {names}; pruning comes last")
+            planned.data_pruned_later = await self._find_data(pruned, observed.target)
         planned.notes += filter(None, [outcome.kept_data])
         unready = {key: text for key, text in observed.unready.items() if not is_explained(key)}
         planned.obstacles += _describe_waits(planned.changes, unready)
@@ -304,11 +306,21 @@ class ComponentRun:
         component = read_component(self._first)
         return component.status.inventory if isinstance(component, Component) else ()
 
-    def _pruned_later(self, outcome: Outcome) -> list[str]:
+    def _pruned_later(self, outcome: Outcome) -> list[Item]:
         if outcome.is_pruning_blocked:  # the obstacle names them
             return []
         written = {write.key for write in self.writes}
-        return [str(item.key) for item in outcome.inventory or () if item.since and item.key not in written]
+        return [item for item in outcome.inventory or () if item.since and item.key not in written]
+
+    async def _find_data(self, pruned: list[Item], target: ShadowCluster) -> list[Key]:
+        """Returns those of the dropped objects whose pruning would destroy data."""
+        kinds, found = await self._read_kinds(target), []
+        for item in pruned:
+            is_deleted = may_hold_data(item.key) and not item.deletePolicy.keeps(deleting=False)
+            live = await self._read_unless_taken(item, target) if is_deleted else None
+            if live and deletes_data(live, kinds):
+                found.append(item.key)
+        return found
 
     def _unchanged_manifests(self, rendered: RenderResult) -> dict[Key, Raw]:
         """Returns the manifests that the plan neither changes nor writes. A paused object changes without a write."""

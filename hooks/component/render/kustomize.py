@@ -21,6 +21,8 @@ from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, FileColl
 from hooks.component.render.manifest_files import find_resources
 from hooks.component.render.sandbox import kubectl_path
 
+_YAML_ERROR = re.compile(r"MalformedYAMLError: yaml: line (?P<line>\d+): (?P<text>.*?) in File: (?P<file>[^']+)")
+_BASE_IN_ERROR = re.compile(r"recursed accumulation of path '([^']+)'")
 _NULL_PROXY = "127.0.0.1:1"
 _OFFLINE_ENV = {"PATH": "", "HTTP_PROXY": _NULL_PROXY, "HTTPS_PROXY": _NULL_PROXY, "KUBERC": "off", "GOMAXPROCS": "2"}
 """Without git, and with a proxy that does not exist: another barrier if the kernel has no Landlock."""
@@ -199,8 +201,17 @@ def _run_kustomize(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes
         result = subprocess.run(command, input=b"", env=_OFFLINE_ENV, capture_output=True, check=False)  # noqa: S603 - no shell
     if result.returncode != 0:
         cause = _clean_error(result.stderr.decode(errors="replace"), scratch)
-        raise BadInput(f"{origin}: {cause or 'kustomize was stopped'}")
+        raise BadInput(_locate_yaml_error(cause, folder) or f"{origin}: {cause or 'kustomize was stopped'}")
     return result.stdout
+
+
+def _locate_yaml_error(cause: str, folder: str) -> str | None:
+    """Returns the file, the line and the error, if a resource is not YAML. kustomize names each base on the way."""
+    error = _YAML_ERROR.search(cause)
+    if error is None:
+        return None
+    innermost = [folder, *_BASE_IN_ERROR.findall(cause)][-1]
+    return f"{posixpath.normpath(posixpath.join(innermost, error['file']))}, line {error['line']}: {error['text']}"
 
 
 def _clean_error(errors: str, scratch: str) -> str:

@@ -37,14 +37,12 @@ async def volume_of(platform, name: str) -> str | None:
     return ((await platform.user.get("BlockStorage", name) or {}).get("status") or {}).get("resourceID")
 
 
-async def annotate_too_late(platform, version):
-    """Renames the volume `data` to `files`, and adds `moved-from` with the next commit. Returns the check."""
+async def rename_without_annotation(platform, version):
+    """Renames the volume `data` to `files`. Returns the check that `files` has got the old resource."""
     await platform.deploy(*version("data"))
     await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
     volume = await volume_of(platform, "data")
     await platform.deploy(*version("files"))
-    assert (await open_problem(platform.user)).advice[0].name == remedies.NAME_PREDECESSOR.name
-    await platform.deploy(*version("files", RENAMED))
 
     async def has_taken_over() -> bool:
         return await volume_of(platform, "files") == volume
@@ -55,7 +53,11 @@ async def annotate_too_late(platform, version):
 @asynccontextmanager
 async def unused_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     async with running_both_operators() as platform:
-        check = await annotate_too_late(platform, lambda *arguments: (PROJECT, disk(*arguments)))
+        check = await rename_without_annotation(platform, lambda name: (PROJECT, disk(name)))
+        problem = await open_problem(platform.user)
+        assert problem.advice[0].name == remedies.NAME_PREDECESSOR.name
+        assert "its own new resource must be deleted" in problem.cause
+        await platform.deploy(PROJECT, disk("files", RENAMED))
         run = partial(run_line, client=platform.user.client)
         yield ScriptedProblem(partial(open_problem, platform.user), run, apply_again=platform.reapply, check=check)
 
@@ -73,7 +75,7 @@ async def attached_volume(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
             await platform.user.until_gone("BlockStorage", "files", within=600)
             await platform.deploy(*version("files", RENAMED))
 
-        check = await annotate_too_late(platform, version)
+        check = await rename_without_annotation(platform, version)
         yield ScriptedProblem(partial(open_problem, platform.user), take_manual_steps=repeat, check=check)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+from argparse import Namespace
 from importlib.resources import files
 
 import pytest
@@ -14,7 +15,7 @@ from hooks.aruba.planning import ShadowObjects  # the in-memory objects on which
 from hooks.aruba.planning.values import created_values  # the fields that a plan shows for a new resource
 from hooks.cli.plan.admission import check_admission  # dry runs at the API server; returns notes and refusals
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text
+from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, render
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.http import AsyncClient
 from tests.support.cloud_plans import exit_codes, plan_report
@@ -50,6 +51,8 @@ async def test_plans_for_the_creation_change_and_deletion_of_a_stack():
         since = (await system.calls())[-1]["n"]  # the number of the last cloud call
         report = await plan_report(system, *items)
         assert (as_text(report).startswith("No changes."), exit_codes(report)) == (True, (0, 0))
+        both = {"aruba": report, "component": report._replace(summary="change: 1", has_changes=True)}
+        assert render(both, Namespace(), "markdown").startswith("**In Aruba Cloud: No changes.")
 
         volume, server = by_kind["BlockStorage"]["spec"], by_kind["CloudServer"]["spec"]
         size, attached = volume["sizeGB"], server["dataVolumeReferences"][0]["name"]

@@ -19,7 +19,7 @@ from hooks.component.controllers.desired.render_guards import (
     find_unknown_seed_objects,
 )
 from hooks.component.controllers.desired.rendering import Desired, probe_seed, render_and_validate
-from hooks.component.controllers.handover import read_predecessor
+from hooks.component.controllers.handover import check_unannounced_rename, read_predecessor
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.takeover.helm_release import (
     find_helm_passwords,
@@ -84,7 +84,10 @@ async def render_desired(
         desired = await with_restored_hooks(desired, target.client, deadline)
     if not isinstance(desired, Desired):
         return desired
-    return await _guard_generated_values(component, desired, render, seed, target, ports, deadline)
+    guarded = await _guard_generated_values(component, desired, render, seed, target, ports, deadline)
+    if isinstance(guarded, Fault) and not component.status.inventory:  # a hand-over would keep the values
+        return await check_unannounced_rename(component, desired.objects, target, ports, deadline) or guarded
+    return guarded
 
 
 async def _render_as_successor(

@@ -66,20 +66,21 @@ def _describe_missed_rename(old: Key, new: Key, snapshot: Snapshot) -> Message |
     kinds, advisor = snapshot.policies.kinds, snapshot.advisor
     rename = kinds[old[:2]].rename
     assert rename is not None, "the caller has checked the kind"
-    if _predecessor(new, snapshot) is None:
-        name = old.name if old.namespace == new.namespace else f"{old.namespace}/{old.name}"
-        advice = advisor.for_component(
-            remedies.NAME_PREDECESSOR, new=new, old=old, annotation=f"{rename.source}={name}"
-        )
-        return about(old, f"{new} does not have the data of {old}", advice)
+    name = old.name if old.namespace == new.namespace else f"{old.namespace}/{old.name}"
+    annotation = f"{rename.source}={name}"
+    annotate = advisor.for_component(remedies.NAME_PREDECESSOR, new=new, old=old, annotation=annotation)
+    is_annotated, lacks_data = _predecessor(new, snapshot) is not None, f"{new} does not have the data of {old}"
     if not resource_id(new, snapshot.live[new], kinds):
-        return None
+        return None if is_annotated else about(old, lacks_data, annotate)
     relations = Relations(snapshot.live, snapshot.dependents, kinds)
     if any(new in relations.needed_by(key) for key in snapshot.live):
-        advice = advisor.for_component(remedies.REPEAT_RENAME, new=new, old=old)
-    else:
+        advice = advisor.for_component(remedies.REPEAT_RENAME, new=new, old=old, annotation=annotation)
+    elif is_annotated:
         advice = advisor.for_dependent(remedies.DELETE_SUCCESSOR, new)
-    return about(old, f"{new} cannot take over from {old}, because it has got a resource of its own already", advice)
+    else:
+        steps = "To take it over, it needs an annotation, and then its own new resource must be deleted"
+        return about(old, f"{lacks_data}. {steps}", annotate)
+    return about(old, f"{lacks_data}, and cannot take it over, because it has a resource of its own already", advice)
 
 
 def _describe_component(old: Key, new: Key, snapshot: Snapshot) -> Message | None:
