@@ -682,21 +682,16 @@ async def test_a_blocked_prune_does_not_roll_back_a_healthy_upgrade() -> None:
         await platform.user.until_status("Error", "Nothing is pruned")
 
 
-async def test_the_first_advice_after_the_revert_of_an_unfinished_rename_keeps_the_volume() -> None:
+async def test_the_revert_of_an_unfinished_rename_keeps_the_volume() -> None:
     async with running_both_operators() as platform:
         system, moved_from = platform.system, "arubacloud.com/moved-from"
         await platform.deploy(PROJECT, disk("data"))
         unready = disk("other", projectReference="missing")  # delays the pruning
         await platform.deploy(PROJECT, disk("files", {moved_from: "data"}), unready, state="Processing")
         await system.until_reason("BlockStorage", "files", "Available")
-        await platform.deploy(PROJECT, disk("data"), state="Processing")
-        await system.until_reason("BlockStorage", "data", "Moved")
-        assert f"{moved_from}=files" in (await system.status("BlockStorage", "data"))["message"]
-        await platform.deploy(PROJECT, disk("data", {moved_from: "files"}), state="Processing")
-        await asyncio.sleep(10)
-        assert "kubectl delete" in (await system.status("BlockStorage", "data"))["message"]
-        await system.delete("BlockStorage", "data")
-        await platform.user.until_ready(revision=4)
+        await platform.deploy(PROJECT, disk("data"))
+        await system.until_reason("BlockStorage", "data", "Available")
+        await platform.user.until_gone("BlockStorage", "files", within=600)
         assert [call["method"] for call in await system.writes()] == ["POST", "POST"]  # the Project and the volume
 
 

@@ -106,4 +106,8 @@ async def test_a_conflict_names_the_other_component_and_gives_its_advice_once(us
     await user.apply(component("twin", sourceRef={"blueprint": {"name": "app"}}))
     message = await user.until_state("Error", "twin")
     assert message.startswith("ConfigMap default/a, ConfigMap default/b already exist and are owned by Component ")
+    assert (message.count("kubectl label"), message.count("kubectl patch")) == (1, 0)  # it looks like a rename
+
+    await user.apply(blueprint("other", config_map("a"), config_map("b")), component("other"))
+    message = await user.until_state("Error", "other")
     assert message.count("To move") == message.count("kubectl patch") == 1

@@ -168,7 +168,7 @@ async def test_a_plan_shows_what_waits_for_confirmation_and_what_is_kept(user) -
     objects = claim("data"), config_map("plain"), config_map("goes")
     await deploy(user, "app", *objects, annotations={"prune": "confirm-data"})
     output = await plan(user, blueprint("app", manifest("ConfigMap", "goes", moved="true")))
-    assert output.verbs == {"plain": "delete", "goes": "orphan"}  # the planned action for each object
+    assert output.verbs == {"data": "hold", "plain": "delete", "goes": "orphan"}  # the action for each object
     # A confirmation names an object with the last eight characters of its UID.
     assert output.says(
         f"PersistentVolumeClaim/default/data@{(await live_uid(user, 'PersistentVolumeClaim', 'data'))[-8:]}"
