@@ -65,7 +65,7 @@ class ComponentRun:
     def __init__(self, raw: Raw, context: RunContext, *, is_requested: bool) -> None:
         self.name = ComponentName.of(raw)
         self._first: Raw = {"status": {}} | raw
-        self.raw = self._first
+        self.raw: Raw = self._first
         self.is_requested = is_requested
         self.is_patient = True
         """The run stops where a hand-over is awaited, instead of letting the time pass."""
