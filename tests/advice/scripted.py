@@ -35,6 +35,12 @@ class ScriptedProblem:
         await until(condition, within, every=0.5, describe=self.message)
 
 
+def as_advice(items: list[dict]) -> tuple[Advice, ...]:  # the items are `remedies` from a command's JSON output
+    return tuple(
+        Advice(item["name"], item["action"], tuple(item.get("command", ())), "destroysData" in item) for item in items
+    )
+
+
 def parse_advice(text: str, remedies: Iterable[Remedy]) -> Message:
     """Returns the advice in the output of a command as a user reads it: a sentence, and the command that it quotes."""
     advice = []

@@ -91,7 +91,7 @@ async def test_without_the_policy_the_plan_of_a_split_announces_the_loss(tmp_pat
     async with git_team(tmp_path, one_application()) as team:
         output = await team.commit(split_application())
         assert output.text.startswith("Deletes data:\n  PersistentVolumeClaim default/data\n")
-        assert output.says("Component default/db creates it again WITHOUT ITS DATA. To hand it over instead")
+        assert output.says("Component default/db creates it again WITHOUT ITS DATA")
 
 
 async def test_a_plan_begins_with_the_data_that_is_pruned_after_an_obstacle(tmp_path):

@@ -59,9 +59,9 @@ def build_report(
         "remedies": remedies_of(*notes),
         "summary": {verb: counts[verb] for verb in PlanVerb},
     }
-    return PlanReport(
-        [*lines, ""] if lines else [], summary, data, bool(entries), not problems, [*_find_highlights(planned)]
-    )
+    lines = [*lines, ""] if lines else []
+    highlights = tuple(_find_highlights(planned))
+    return PlanReport(lines, summary, data, bool(entries), not problems, highlights, scope="In Aruba Cloud")
 
 
 def _find_highlights(planned: Sequence[PlannedAction]) -> Iterator[Highlight]:

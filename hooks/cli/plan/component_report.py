@@ -8,6 +8,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import MOVED_FROM
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.plan.output import Highlight, PlanReport, Risk, prefixed, remedies_of
+from hooks.cli.plan.remedies import GUARD_BEFORE_MOVE
 from hooks.cli.plan.renames import rename_warning
 from hooks.cli.shared.live_edits import LiveEdits
 from hooks.common.advice import Message
@@ -15,7 +16,6 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.report.diff import diff_lines
 from hooks.component.model.kinds import RUN_KINDS
-from hooks.component.model.names import PRUNE
 from hooks.component.model.redaction import Redactor
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan
@@ -53,7 +53,8 @@ def build_report(
     summary = _summarize(plans, counts, unknown, edited)
     succeeds = not any(plan.obstacles for plan in plans)
     highlights = tuple(highlight for plan in plans for highlight in _find_highlights(plan))
-    return PlanReport(lines, summary, data, bool(counts or unknown or edited), succeeds, highlights)
+    has_changes = bool(counts or unknown or edited)
+    return PlanReport(lines, summary, data, has_changes, succeeds, highlights, is_long=True)
 
 
 def _summarize(plans: Sequence[ComponentPlan], counts: Counter[ChangeVerb], unknown: int, edited: int) -> str:
@@ -100,7 +101,7 @@ def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
             yield rename_warning(kind, next(names), next(names), "this plan deletes")
 
 
-def _warn_of_moves(plans: Sequence[ComponentPlan]) -> Iterator[str]:
+def _warn_of_moves(plans: Sequence[ComponentPlan]) -> Iterator[Message]:
     """Warns if one Component deletes an object with data, and another one creates it again."""
     changes = [(plan.name, change) for plan in plans if plan.is_local for change in plan.changes]
     creators = {change.key: name for name, change in changes if change.verb is ChangeVerb.CREATE}
@@ -108,9 +109,8 @@ def _warn_of_moves(plans: Sequence[ComponentPlan]) -> Iterator[str]:
         if change.verb is ChangeVerb.DELETE and change.loses_data and change.key in creators:
             creator = creators[change.key]
             text = f"Component {name} deletes {change.key}, and Component {creator} creates it again WITHOUT ITS DATA"
-            if name.namespace == creator.namespace:
-                text += f". To hand it over instead, give {name} the annotation {PRUNE}=confirm-data first"
-            yield text
+            can_pass = name.namespace == creator.namespace
+            yield Message(text, (GUARD_BEFORE_MOVE.advise(giver=str(name)),) if can_pass else ())
 
 
 def _to_json(plan: ComponentPlan, redactor: Redactor) -> Raw:

@@ -47,16 +47,19 @@ class PlanReport(NamedTuple):
     has_changes: bool
     succeeds: bool
     highlights: Sequence[Highlight] = ()
+    is_long: bool = False
+    """A reader could overlook something, so the output begins with the highlights of all reports."""
+    scope: str = ""
+    """Precedes "No changes" next to another report, where it could be read as the result of the whole plan."""
 
 
 def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "text") -> str:
-    """Returns all that a command prints of its plans. A plan with Components is long, and begins with its risks."""
+    """Returns all that a command prints of its plans."""
     if output == "json":
         return as_json(reports)
-    highlights: dict[Risk, list[str]] = {}
-    if "component" in reports:
-        highlights = _group_highlights(reports)
-        reports = {name: report if name == "component" else _as_part(report) for name, report in reports.items()}
+    highlights = _group_highlights(reports) if any(report.is_long for report in reports.values()) else {}
+    if len(reports) > 1:
+        reports = {name: _with_scope(report) for name, report in reports.items()}
     if output == "markdown":
         parts = [_highlights_as_markdown(highlights), *map(as_markdown, reports.values())]
     else:
@@ -66,9 +69,9 @@ def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "te
     return "\n\n".join(filter(None, parts))
 
 
-def _as_part(cloud: PlanReport) -> PlanReport:
-    """Keeps "No changes" for the cloud from being read as the result of the whole plan."""
-    return cloud if cloud.has_changes else cloud._replace(summary=f"In Aruba Cloud: {cloud.summary}")
+def _with_scope(report: PlanReport) -> PlanReport:
+    is_ambiguous = report.scope and not report.has_changes
+    return report._replace(summary=f"{report.scope}: {report.summary}") if is_ambiguous else report
 
 
 def _group_highlights(reports: Mapping[str, PlanReport]) -> dict[Risk, list[str]]:

@@ -34,7 +34,7 @@ from tests.advice.component import TOOL_METADATA, ComponentProblem, Row
 from tests.advice.follow.test_component import HISTORY, NEW, OLD, VOLUME, has_text  # OLD, NEW: ConfigMap `a`
 from tests.advice.follow.test_operating import output_of
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import ScriptedProblem, parse_advice
+from tests.advice.scripted import ScriptedProblem, as_advice, parse_advice
 from tests.advice.shell import run_line
 from tests.component import test_import_helm as helm
 from tests.component.test_deploy_git import URL, running_source_controller
@@ -53,12 +53,6 @@ from tests.support.manifests import cloud_object, project, vpc
 from tests.support.system import running_system
 
 PVC, FINALIZER = "PersistentVolumeClaim", "example.com/backup"
-
-
-def as_advice(items: list[dict]) -> tuple[Advice, ...]:  # the items are `remedies` from a command's JSON output
-    return tuple(
-        Advice(item["name"], item["action"], tuple(item.get("command", ())), "destroysData" in item) for item in items
-    )
 
 
 async def advice_of(kubectl: Commands, line: str) -> Message:

@@ -3,25 +3,30 @@
 from __future__ import annotations
 
 import asyncio
+import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 import yaml
 
+from hooks.cli.plan.remedies import GUARD_BEFORE_MOVE
 from hooks.common.advice import Message, Tool
 from hooks.common.advice.details import read_message
 from hooks.component.model import remedies
 from hooks.component.model.names import CONFIRM, PRUNE
 from tests.advice.harness import Case, follow, parameters
-from tests.advice.scripted import ScriptedProblem
+from tests.advice.scripted import ScriptedProblem, as_advice
 from tests.advice.shell import run_line
 from tests.support.component.app import advised_confirmation
 from tests.support.component.cloud_objects import BOOT_DISK, NETWORK, PROJECT, disk, running_both_operators, server
+from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.rollbacks import claim
 from tests.support.component.running import running_components
-from tests.support.component.user import blueprint, component
+from tests.support.component.user import blueprint, component, config_map
 
 RENAMED = {"arubacloud.com/moved-from": "data"}
 
@@ -102,7 +107,36 @@ async def chart_with_the_release_in_its_names(_tool: Tool) -> AsyncIterator[Scri
         )
 
 
+@asynccontextmanager
+async def split_without_the_policy(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    settings = config_map("settings")
+
+    def split(prune: str) -> dict[str, str]:
+        apps = folder("apps", child("shop", prune=prune), child("db"))
+        return apps | folder("shop", settings) | folder("db", claim("data"))
+
+    whole = folder("shop", settings, claim("data"))
+    with TemporaryDirectory() as checkout:
+        async with git_team(Path(checkout), folder("apps", child("shop")) | whole) as team:
+            uids, policy = await team.uids(), [""]
+
+            async def message() -> Message:
+                planned = json.loads((await team.plan(split(*policy))).json)
+                return Message("", as_advice(planned["component"]["remedies"]))
+
+            async def annotate_and_split(advice) -> None:
+                policy[:] = [advice.action.rpartition(": ")[2]]
+                await team.commit(folder("apps", child("shop", prune=policy[0])) | whole)
+                await team.commit(split(*policy))
+
+            async def has_same_objects() -> bool:
+                return await team.uids() == uids and "db" in await team.states()
+
+            yield ScriptedProblem(message, take_manual_steps=annotate_and_split, check=has_same_objects)
+
+
 CASES = [
+    Case(GUARD_BEFORE_MOVE, "split", split_without_the_policy),
     Case(remedies.DELETE_SUCCESSOR, "unused volume", unused_volume, all_advice_destroys_data=True),
     Case(remedies.REPEAT_RENAME, "attached volume", attached_volume),
     Case(remedies.KEEP_RELEASE_NAME, "chart", chart_with_the_release_in_its_names),

@@ -49,6 +49,7 @@ NON_DEFAULTS = {  # a value for each setting
     "mode": "observe",
     "default_service_account": "deployer",
     "remote_clusters": False,
+    "prune": "confirm-data",
     "watched": ("configmaps", "ingresses.networking.k8s.io"),
     "events": "all",
     "events_address": "http://notification-controller.flux-system.svc/",
