@@ -1,4 +1,4 @@
-"""Decides which Flux sources stand for the repository of a checkout."""
+"""Decides which Flux sources fetch the repository of a checkout."""
 
 from __future__ import annotations
 
