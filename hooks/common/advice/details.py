@@ -8,6 +8,7 @@ from typing import Any
 from pydantic import BaseModel, Field, ValidationError
 
 from hooks.common.advice.message import Advice, Message, ObjectName
+from hooks.common.advice.remedies import SHOW_OPTIONS
 from hooks.common.kube_types.objects import Raw
 from hooks.common.model_config import DOCUMENTED
 
@@ -50,7 +51,7 @@ class Details(_Model):
     cause: str = Field(default_factory=str)
     """The message without its advice. It is omitted if there is no advice."""
     advice: tuple[StoredAdvice, ...] = Field(default_factory=tuple)
-    """What a person can do. Advice that destroys data is last."""
+    """What a person can do, beginning with the most likely step. Advice that destroys data is last."""
     objects: tuple[StoredObject, ...] = Field(default_factory=tuple)
     """Other objects that the message is about, such as those that are waited for."""
 
@@ -71,11 +72,22 @@ def details_of(message: Message) -> Raw | None:
     return _without_empty(details) or None
 
 
+def status_text(message: Message, plugin: str, words: tuple[str, ...]) -> str:
+    """Returns the text of a status: the cause and the most likely next step. `details_of` has all the advice.
+
+    `plugin` and `words` name the object for the command `why`, which shows what this text leaves out.
+    """
+    brief = message.brief
+    if brief.advice == message.advice:
+        return str(brief)
+    return str(brief.with_advice(SHOW_OPTIONS.advise(plugin=plugin, object=words)))
+
+
 def read_message(status: Mapping[str, Any], text: str) -> Message:
     """Returns the stored message whose text is `text`.
 
     An older release writes no details, and after a downgrade it keeps those of an earlier message. The result then has
-    the whole text as its cause.
+    the whole text as its cause. Another older release writes all advice into the text.
     """
     try:
         details = Details.model_validate(stored) if (stored := status.get("details")) else None
@@ -86,7 +98,9 @@ def read_message(status: Mapping[str, Any], text: str) -> Message:
     advice = tuple(Advice(item.name, item.action, item.command, item.destroysData) for item in details.advice)
     objects = tuple(ObjectName(item.kind, item.namespace, item.name, item.group) for item in details.objects)
     message = Message(details.cause, advice, objects)
-    return message if advice and str(message) == text else Message(text, (), objects)
+    without_pointer = text.rpartition(f". {SHOW_OPTIONS.action}, run `")[0]
+    is_same = text == str(message) or without_pointer == str(message.brief).removesuffix(".")
+    return message if advice and is_same else Message(text, (), objects)
 
 
 def _without_empty(fields: Raw) -> Raw:

@@ -53,7 +53,7 @@ class Message:
 
     cause: str = ""
     advice: tuple[Advice, ...] = ()
-    """Without duplicates, and with the advice that destroys data last."""
+    """Without duplicates. The most likely step is first, and the advice that destroys data is last."""
     objects: tuple[ObjectName, ...] = ()
     """The other objects that the cause is about, such as those that are waited for."""
 
@@ -79,6 +79,11 @@ class Message:
             tuple(advice for part in parts for advice in part.advice),
             tuple(name for part in parts for name in part.objects),
         )
+
+    @property
+    def brief(self) -> Message:
+        """The cause with the most likely next step, which is never one that destroys data."""
+        return replace(self, advice=tuple(advice for advice in self.advice[:1] if not advice.destroys_data))
 
     def with_cause(self, cause: str) -> Message:
         return replace(self, cause=cause)
