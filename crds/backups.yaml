@@ -146,7 +146,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -391,10 +392,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another Backup with a new name, and keep
-                this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another Backup with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -402,10 +401,8 @@ spec:
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
                 || (has(oldSelf.status.differingFields) && 'type' in oldSelf.status.differingFields)
-              message: 'type cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another Backup with a new name, and keep this object
-                while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: type cannot be changed once the resource exists. Revert the edit, or create another Backup with a
+                new name
               reason: FieldValueForbidden
               fieldPath: .spec.type
             - rule: |-
@@ -413,9 +410,7 @@ spec:
                 || (has(self.spec) && has(self.spec.retentionDays) && has(oldSelf.spec) && has(oldSelf.spec.retentionDays) && self.spec.retentionDays == oldSelf.spec.retentionDays)
                 || (!(has(self.spec) && has(self.spec.retentionDays)) && !(has(oldSelf.spec) && has(oldSelf.spec.retentionDays)))
                 || (has(oldSelf.status.differingFields) && 'retentionDays' in oldSelf.status.differingFields)
-              message: 'retentionDays cannot be changed once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another Backup with a new name, and
-                keep this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+              message: retentionDays cannot be changed once the resource exists. Revert the edit, or create another Backup
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.retentionDays

@@ -117,7 +117,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -338,9 +339,8 @@ spec:
                 || (has(self.spec) && has(self.spec.tags) && has(oldSelf.spec) && has(oldSelf.spec.tags) && self.spec.tags == oldSelf.spec.tags)
                 || (!(has(self.spec) && has(self.spec.tags)) && !(has(oldSelf.spec) && has(oldSelf.spec.tags)))
                 || (has(oldSelf.status.differingFields) && 'tags' in oldSelf.status.differingFields)
-              message: 'tags cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another KeyPair with a new name, and delete this
-                object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: tags cannot be changed once the resource exists. Revert the edit, or create another KeyPair with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.tags
             - rule: |-
@@ -348,9 +348,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another KeyPair with a new name, and delete
-                this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another KeyPair with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -358,8 +357,7 @@ spec:
                 || (has(self.spec) && has(self.spec.value) && has(oldSelf.spec) && has(oldSelf.spec.value) && self.spec.value == oldSelf.spec.value)
                 || (!(has(self.spec) && has(self.spec.value)) && !(has(oldSelf.spec) && has(oldSelf.spec.value)))
                 || (has(oldSelf.status.differingFields) && 'value' in oldSelf.status.differingFields)
-              message: 'value cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another KeyPair with a new name, and delete this
-                object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: value cannot be changed once the resource exists. Revert the edit, or create another KeyPair with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.value

@@ -197,7 +197,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -439,9 +440,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another Subnet with a new name, and delete
-                this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another Subnet with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -449,9 +449,8 @@ spec:
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
                 || (has(oldSelf.status.differingFields) && 'type' in oldSelf.status.differingFields)
-              message: 'type cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another Subnet with a new name, and delete this
-                object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: type cannot be changed once the resource exists. Revert the edit, or create another Subnet with a
+                new name
               reason: FieldValueForbidden
               fieldPath: .spec.type
             - rule: |-
@@ -460,9 +459,8 @@ spec:
                 || (!(has(self.spec) && has(self.spec.cidr)) && !(has(oldSelf.spec) && has(oldSelf.spec.cidr)))
                 || (has(oldSelf.spec.type) && oldSelf.spec.type == 'Basic')
                 || (has(oldSelf.status.differingFields) && 'cidr' in oldSelf.status.differingFields)
-              message: 'cidr cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another Subnet with a new name, and delete this
-                object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: cidr cannot be changed once the resource exists. Revert the edit, or create another Subnet with a
+                new name
               reason: FieldValueForbidden
               fieldPath: .spec.cidr
             - rule: |-
@@ -470,9 +468,8 @@ spec:
                 || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.start) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.start) && self.spec.dhcp.range.start == oldSelf.spec.dhcp.range.start)
                 || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.start)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.start)))
                 || (has(oldSelf.status.differingFields) && 'dhcp.range.start' in oldSelf.status.differingFields)
-              message: 'dhcp.range.start cannot be changed once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another Subnet with a new name, and
-                delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: dhcp.range.start cannot be changed once the resource exists. Revert the edit, or create another Subnet
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.dhcp.range.start
             - rule: |-
@@ -480,9 +477,8 @@ spec:
                 || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.count) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.count) && self.spec.dhcp.range.count == oldSelf.spec.dhcp.range.count)
                 || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.range) && has(self.spec.dhcp.range.count)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.range) && has(oldSelf.spec.dhcp.range.count)))
                 || (has(oldSelf.status.differingFields) && 'dhcp.range.count' in oldSelf.status.differingFields)
-              message: 'dhcp.range.count cannot be changed once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another Subnet with a new name, and
-                delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: dhcp.range.count cannot be changed once the resource exists. Revert the edit, or create another Subnet
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.dhcp.range.count
             - rule: |-
@@ -490,9 +486,8 @@ spec:
                 || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.routes) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.routes) && self.spec.dhcp.routes == oldSelf.spec.dhcp.routes)
                 || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.routes)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.routes)))
                 || (has(oldSelf.status.differingFields) && 'dhcp.routes' in oldSelf.status.differingFields)
-              message: 'dhcp.routes cannot be changed once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another Subnet with a new name, and
-                delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: dhcp.routes cannot be changed once the resource exists. Revert the edit, or create another Subnet
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.dhcp.routes
             - rule: |-
@@ -500,8 +495,7 @@ spec:
                 || (has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.dns) && has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.dns) && self.spec.dhcp.dns == oldSelf.spec.dhcp.dns)
                 || (!(has(self.spec) && has(self.spec.dhcp) && has(self.spec.dhcp.dns)) && !(has(oldSelf.spec) && has(oldSelf.spec.dhcp) && has(oldSelf.spec.dhcp.dns)))
                 || (has(oldSelf.status.differingFields) && 'dhcp.dns' in oldSelf.status.differingFields)
-              message: 'dhcp.dns cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another Subnet with a new name, and delete
-                this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is set'
+              message: dhcp.dns cannot be changed once the resource exists. Revert the edit, or create another Subnet with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.dhcp.dns

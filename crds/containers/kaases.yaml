@@ -273,7 +273,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -549,10 +550,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another KaaS with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another KaaS with a
+                new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -561,10 +560,7 @@ spec:
                 || (has(self.spec) && has(self.spec.kubernetesVersion) && int(self.spec.kubernetesVersion.split('.')[0]) * 1000000 + int(self.spec.kubernetesVersion.split('.')[1]) * 1000 + int(self.spec.kubernetesVersion.split('.')[2]) * 1 >= int(oldSelf.spec.kubernetesVersion.split('.')[0]) * 1000000 + int(oldSelf.spec.kubernetesVersion.split('.')[1]) * 1000 + int(oldSelf.spec.kubernetesVersion.split('.')[2]) * 1)
                 || (has(self.spec) && has(self.spec.kubernetesVersion) && has(oldSelf.status.kubernetesVersion) && self.spec.kubernetesVersion == oldSelf.status.kubernetesVersion)
                 || (has(oldSelf.status.differingFields) && 'kubernetesVersion' in oldSelf.status.differingFields)
-              message: 'kubernetesVersion can only be raised once the resource exists. Set it to status.kubernetesVersion.
-                If the cloud already has the new value, wait until status.differingFields lists the field. Otherwise create
-                another KaaS with a new name, and keep this object while you need it. Do not use --force: it deletes the
-                cloud resource and its data, unless deletion-protection is set'
+              message: kubernetesVersion can only be raised once the resource exists. Set it to status.kubernetesVersion
               reason: FieldValueForbidden
               fieldPath: .spec.kubernetesVersion
             - rule: |-
@@ -572,10 +568,8 @@ spec:
                 || (has(self.spec) && has(self.spec.nodeCIDR) && has(oldSelf.spec) && has(oldSelf.spec.nodeCIDR) && self.spec.nodeCIDR == oldSelf.spec.nodeCIDR)
                 || (!(has(self.spec) && has(self.spec.nodeCIDR)) && !(has(oldSelf.spec) && has(oldSelf.spec.nodeCIDR)))
                 || (has(oldSelf.status.differingFields) && 'nodeCIDR' in oldSelf.status.differingFields)
-              message: 'nodeCIDR cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another KaaS with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: nodeCIDR cannot be changed once the resource exists. Revert the edit, or create another KaaS with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.nodeCIDR
             - rule: |-
@@ -583,10 +577,8 @@ spec:
                 || (has(self.spec) && has(self.spec.podCIDR) && has(oldSelf.spec) && has(oldSelf.spec.podCIDR) && self.spec.podCIDR == oldSelf.spec.podCIDR)
                 || (!(has(self.spec) && has(self.spec.podCIDR)) && !(has(oldSelf.spec) && has(oldSelf.spec.podCIDR)))
                 || (has(oldSelf.status.differingFields) && 'podCIDR' in oldSelf.status.differingFields)
-              message: 'podCIDR cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another KaaS with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: podCIDR cannot be changed once the resource exists. Revert the edit, or create another KaaS with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.podCIDR
             - rule: |-
@@ -595,9 +587,7 @@ spec:
                 || (has(self.spec) && has(self.spec.highAvailability) && self.spec.highAvailability >= oldSelf.spec.highAvailability)
                 || !(has(self.spec) && has(self.spec.highAvailability))
                 || (has(oldSelf.status.differingFields) && 'highAvailability' in oldSelf.status.differingFields)
-              message: 'highAvailability can only be turned on or raised once the resource exists. If the cloud already
-                has the new value, wait until status.differingFields lists the field. Otherwise create another KaaS with
-                a new name, and keep this object while you need it. Do not use --force: it deletes the cloud resource and
-                its data, unless deletion-protection is set'
+              message: highAvailability can only be turned on or raised once the resource exists. Revert the edit, or create
+                another KaaS with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.highAvailability

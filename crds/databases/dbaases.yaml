@@ -226,7 +226,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -482,10 +483,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another DBaaS with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another DBaaS with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -493,10 +492,8 @@ spec:
                 || (has(self.spec) && has(self.spec.engine) && has(oldSelf.spec) && has(oldSelf.spec.engine) && self.spec.engine == oldSelf.spec.engine)
                 || (!(has(self.spec) && has(self.spec.engine)) && !(has(oldSelf.spec) && has(oldSelf.spec.engine)))
                 || (has(oldSelf.status.differingFields) && 'engine' in oldSelf.status.differingFields)
-              message: 'engine cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another DBaaS with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: engine cannot be changed once the resource exists. Revert the edit, or create another DBaaS with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.engine
             - rule: |-
@@ -504,10 +501,8 @@ spec:
                 || (has(self.spec) && has(self.spec.flavorName) && has(oldSelf.spec) && has(oldSelf.spec.flavorName) && self.spec.flavorName == oldSelf.spec.flavorName)
                 || (!(has(self.spec) && has(self.spec.flavorName)) && !(has(oldSelf.spec) && has(oldSelf.spec.flavorName)))
                 || (has(oldSelf.status.differingFields) && 'flavorName' in oldSelf.status.differingFields)
-              message: 'flavorName cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another DBaaS with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: flavorName cannot be changed once the resource exists. Revert the edit, or create another DBaaS with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.flavorName
             - rule: |-
@@ -515,10 +510,8 @@ spec:
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
                 || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
-              message: 'zone cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another DBaaS with a new name, and keep this object
-                while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: zone cannot be changed once the resource exists. Revert the edit, or create another DBaaS with a
+                new name
               reason: FieldValueForbidden
               fieldPath: .spec.zone
             - rule: |-
@@ -527,10 +520,8 @@ spec:
                 || (has(self.spec) && has(self.spec.sizeGB) && self.spec.sizeGB >= oldSelf.spec.sizeGB)
                 || (has(self.spec) && has(self.spec.sizeGB) && has(oldSelf.status.sizeGB) && self.spec.sizeGB >= oldSelf.status.sizeGB)
                 || (has(oldSelf.status.differingFields) && 'sizeGB' in oldSelf.status.differingFields)
-              message: 'sizeGB can only grow once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another DBaaS with a new name, and keep this object
-                while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: sizeGB can only grow once the resource exists. Revert the edit, or create another DBaaS with a new
+                name
               reason: FieldValueForbidden
               fieldPath: .spec.sizeGB
             - rule: |-
@@ -538,19 +529,15 @@ spec:
                 || (has(self.spec) && has(self.spec.billingPeriod) && has(oldSelf.spec) && has(oldSelf.spec.billingPeriod) && self.spec.billingPeriod == oldSelf.spec.billingPeriod)
                 || (!(has(self.spec) && has(self.spec.billingPeriod)) && !(has(oldSelf.spec) && has(oldSelf.spec.billingPeriod)))
                 || (has(oldSelf.status.differingFields) && 'billingPeriod' in oldSelf.status.differingFields)
-              message: 'billingPeriod cannot be changed once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another DBaaS with a new name, and keep
-                this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: billingPeriod cannot be changed once the resource exists. Revert the edit, or create another DBaaS
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.billingPeriod
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.elasticIPReference)) == (has(oldSelf.spec) && has(oldSelf.spec.elasticIPReference))
                 || (has(oldSelf.status.differingFields) && 'elasticIPReference' in oldSelf.status.differingFields)
-              message: 'elasticIPReference cannot be added or removed once the resource exists. If the cloud already has
-                the new value, wait until status.differingFields lists the field. Otherwise create another DBaaS with a
-                new name, and keep this object while you need it. Do not use --force: it deletes the cloud resource and
-                its data, unless deletion-protection is set'
+              message: elasticIPReference cannot be added or removed once the resource exists. Revert the edit, or create
+                another DBaaS with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.elasticIPReference

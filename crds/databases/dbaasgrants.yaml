@@ -166,7 +166,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -440,8 +441,7 @@ spec:
                 || (has(self.spec) && has(self.spec.role) && has(oldSelf.spec) && has(oldSelf.spec.role) && self.spec.role == oldSelf.spec.role)
                 || (!(has(self.spec) && has(self.spec.role)) && !(has(oldSelf.spec) && has(oldSelf.spec.role)))
                 || (has(oldSelf.status.differingFields) && 'role' in oldSelf.status.differingFields)
-              message: role cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise delete this DBaaSGrant and create it again. It holds no
-                data, but does not apply until it is created again
+              message: role cannot be changed once the resource exists. Revert the edit, or delete this DBaaSGrant, which
+                holds no data, and create it again
               reason: FieldValueForbidden
               fieldPath: .spec.role

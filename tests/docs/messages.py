@@ -38,7 +38,9 @@ This page has an example of `status.message` for each reason of a cloud object. 
 and the reason of the condition `Ready`. **Stalled** means that the condition `Stalled` is True: waiting does not help,
 and you must act.
 
-Braces give the name of the [advice](advice.md) that follows the text. `<id>` is the ID of a cloud resource,
+The status has the cause and the most likely next step. `kubectl aruba why` and `status.details` also have the other
+options, and only they show a command that destroys data. The tables list all options in their order: braces contain a
+step, or the name of an [advice](advice.md). `<id>` is the ID of a cloud resource,
 `<error>` the text of the API's response, and `<trace>` the trace ID that Aruba's support asks for. The tables omit
 `(seen at <time>)` after a failed read. A message that is shown with `[Rule]` first begins with `validation failed:`
 and ends with `Nothing was sent to the cloud`.
@@ -47,10 +49,7 @@ These placeholders stand for recurring sentences:
 
 """ + "".join(f"- `{name}`: `{text}`\n" for name, text in ENDINGS.items())
 SHARED = "Errors in several phases"
-SHARED_INTRODUCTION = (
-    "`<request>` is Create, Change or Delete. During a deletion, messages about credentials, permissions or an"
-    " unreachable API also have the advice `keep-resource`."
-)
+SHARED_INTRODUCTION = "`<request>` is Create, Change or Delete."
 
 
 class Section(NamedTuple):

@@ -10,6 +10,8 @@ from collections.abc import Awaitable, Callable, Mapping
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from hooks.aruba.model.remedies import MANUAL_STEP
+from hooks.common.advice import Message
 from hooks.common.advice.details import read_message
 from tests.support import kinds
 from tests.support.checks import condition
@@ -58,7 +60,10 @@ class Report(NamedTuple):
     message: str
     cause: str
     advice: tuple[str, ...]
-    """The names of the advice, which the message has after the cause."""
+    """The names of the advice that the message has after the cause, or the sentence of a manual step."""
+    stored_text: str
+    """`status.message`, which has only the first advice."""
+    parts: Message
 
 
 async def run_situation(situation: Situation) -> Report:
@@ -81,9 +86,9 @@ def report(item: Object) -> Report:
     reason = str(condition(item, "Ready").get("reason"))
     message = read_message(status, status.get("message", ""))
     texts = map(with_placeholders, (str(message), message.cause))
-    return Report(
-        str(status.get("phase")), reason, stalled, *texts, tuple(dict.fromkeys(a.name for a in message.advice))
-    )
+    labels = (advice.action if advice.name == MANUAL_STEP.name else advice.name for advice in message.advice)
+    advice = tuple(dict.fromkeys(map(with_placeholders, labels)))
+    return Report(str(status.get("phase")), reason, stalled, *texts, advice, status.get("message", ""), message)
 
 
 def with_placeholders(text: str) -> str:

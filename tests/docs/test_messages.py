@@ -7,6 +7,7 @@ import re
 import pytest
 
 from tests.docs.messages import CHAPTERS, PAGE, entry_for, group_rows, page  # a situation provokes one message
+from tests.docs.situation import Report
 
 ALL_SITUATIONS = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
 REASONS_THAT_NEED_A_NAME = (
@@ -33,6 +34,14 @@ INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not perm
 """A validation error that names the field or the requirement needs no further advice."""
 
 
+def assert_has_only_the_first_advice(report: Report) -> None:
+    """The status names `why` for any other advice, and never has advice that destroys data."""
+    advice = report.parts.advice
+    shown = [item for item in advice if str(item) in report.stored_text]
+    assert shown == [item for item in advice[:1] if not item.destroys_data], report.stored_text
+    assert ("kubectl aruba why" in report.stored_text) == (len(shown) < len(advice)), report.stored_text
+
+
 @pytest.mark.sweep
 @pytest.mark.core
 def test_the_page_is_up_to_date_and_each_message_has_a_next_step() -> None:
@@ -41,6 +50,7 @@ def test_the_page_is_up_to_date_and_each_message_has_a_next_step() -> None:
     for (_, situation), (_, report) in zip(ALL_SITUATIONS, entries, strict=True):
         assert situation.must_name in report.message, situation.title
         assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
+        assert_has_only_the_first_advice(report)
     assert page(group_rows(entries)) == PAGE.read_text()
 
 

@@ -90,9 +90,11 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         if name in references:  # a seed is a reference that only provides the initial data, so it may be removed
             end = "cannot be added" if CATALOG[kind].by_name[name].seed else "cannot be added or removed"
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
-        assert ("Do not use --force" in rule["message"]) == (kind != "DBaaSGrant")
-        assert ("and its data" in rule["message"]) == (not CATALOG[kind].recreate)  # not recreated: it has data
-        assert ("create another" in rule["message"]) == (kind != "DBaaSGrant"), "two grants cannot have one user"
+        if name == "kubernetesVersion":
+            assert rule["message"].endswith("Set it to status.kubernetesVersion")
+        elif "resizePolicy" not in rule["message"]:
+            assert "Revert the edit" in rule["message"]
+            assert ("create another" in rule["message"]) == (kind != "DBaaSGrant"), "two grants cannot have one user"
         assert rule["reason"] == "FieldValueForbidden"
 
 

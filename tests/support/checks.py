@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from itertools import combinations
 
+from hooks.common.advice.details import read_message
 from tests.support.system import System
 from tests.support.types import Object
 
@@ -66,6 +67,11 @@ def phase_conditions(item: Object) -> dict[str, Object]:
 def condition(item: Object, name: str) -> Object:
     conditions = item.get("status", {}).get("conditions", [])
     return next((c for c in conditions if c["type"] == name), {})
+
+
+def whole_message(status: Object) -> str:
+    """Returns the message of a status with all of its advice, as `why` shows it."""
+    return str(read_message(status, status.get("message", "")))
 
 
 def is_current(item: Object) -> bool:

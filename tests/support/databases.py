@@ -8,6 +8,7 @@ from typing import Any
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.model.marks import PASSWORD
 from tests.support import kinds
+from tests.support.checks import whole_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.system import System
 from tests.support.types import MERGE_PATCH_HEADERS, Object
@@ -78,4 +79,4 @@ async def until_reason_message(
     system: System, kind: str, reason: str, name: str = "shop", namespace: str = "default"
 ) -> str:
     """Waits until the object's condition Ready has this reason, and returns its message."""
-    return (await system.until_reason(kind, name, reason, namespace, within=900))["status"].get("message", "")
+    return whole_message((await system.until_reason(kind, name, reason, namespace, within=900))["status"])

@@ -10,7 +10,7 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from tests.kinds.data import kind_data
 from tests.support import tag_in_name
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.manifests import cloud_object
 from tests.support.system import SERVER_KINDS, System
 from tests.support.types import Object
@@ -122,7 +122,7 @@ async def subject_status(system: System, kind: str, namespace: str = "default") 
 
 
 async def subject_message(system: System, kind: str, namespace: str = "default") -> str:
-    return (await subject_status(system, kind, namespace)).get("message", "")
+    return whole_message(await subject_status(system, kind, namespace))
 
 
 async def until_message(system: System, kind: str, text: str, within: float | None = None) -> None:

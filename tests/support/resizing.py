@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -48,13 +48,13 @@ async def resize(system: System, flavor: str = NEW_FLAVOR, **spec: Any) -> None:
 async def until_server_has_reason(
     system: System, reason: str = "Available", name: str = "shop", text: str = ""
 ) -> Object:
-    """Returns the server's status once Ready has this reason, and `text` in its message, for the current spec."""
+    """Returns the server's status once Ready has this reason, and `text` in the message, for the current spec."""
 
     async def reached() -> bool:
         item = await system.get("CloudServer", name)
         found = condition(item, "Ready")
         same = (found.get("reason"), found.get("observedGeneration")) == (reason, item["metadata"]["generation"])
-        return same and text in found["message"]
+        return same and text in whole_message(item["status"])
 
     try:
         await system.until(reached, within=600, every=0.5)

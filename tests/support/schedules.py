@@ -6,6 +6,7 @@ import asyncio
 from datetime import datetime
 
 from tests.support import kinds
+from tests.support.checks import whole_message
 from tests.support.manifests import cloud_object, name_of
 from tests.support.system import System
 from tests.support.types import Object
@@ -61,4 +62,4 @@ def copy_names_of_days(*days: int, stem: str = "nightly") -> list[str]:
 async def reason_and_message(system: System, name: str = "nightly") -> tuple[str, str]:
     """Returns the reason of the condition Ready, and the message of the status."""
     status = await system.status(SCHEDULE, name)
-    return next(item["reason"] for item in status["conditions"] if item["type"] == "Ready"), status.get("message", "")
+    return next(item["reason"] for item in status["conditions"] if item["type"] == "Ready"), whole_message(status)

@@ -16,7 +16,7 @@ namedInSpec: []
 name:
   pattern: '[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]'
   rule: 'is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no hyphen at the start or end:
-    set another name in the annotation arubacloud.com/resource-name'
+    rename the object, or set another name in the annotation arubacloud.com/resource-name'
 tag:
   pattern: '[A-Za-z0-9-]{4,30}'
   rule: but the cloud accepts 4 to 30 letters, digits and hyphens

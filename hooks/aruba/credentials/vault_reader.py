@@ -102,7 +102,8 @@ class VaultReader:
         except SecretMissingError as error:
             return VaultLookup(LookupOutcome.MISSING, None, self._format_error(config, f": {error}"))
         except ReadDeniedError as error:
-            advice = "check the policy of the role, kv-mount and kv-prefix"
+            path = f"{config.kv_mount}/data/{config.secret_path(tenant)}"
+            advice = f"the policy of the role must allow {path}, and kv-mount must be a KV version 2 secrets engine"
             return VaultLookup(LookupOutcome.DENIED, None, self._format_error(config, f": {error}: {advice}"))
         except LoginRefusedError as error:
             return VaultLookup(LookupOutcome.REFUSED, None, self._format_error(config, f": {error}"))

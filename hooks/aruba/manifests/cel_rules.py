@@ -76,7 +76,7 @@ def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule |
         assert kind.resize is not None
         exemptions += _cel_resizes(kind.resize)
         opt_in = f"unless spec.{kind.resize.policy} is Replace, which replaces the server and keeps its volumes"
-        text = f"{name} cannot be changed once the resource exists, {opt_in}. {advice}"
+        text = f"{name} cannot be changed once the resource exists, {opt_in}"
         return _build_rule(_cel_or(NOT_CREATED, *_cel_unchanged(name), *exemptions), text, f".spec.{name}")
     if mutability is Mutability.BOUND:
         text = f"{name} cannot be changed once the resource exists. {advice}"
@@ -87,10 +87,11 @@ def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule |
         return _build_rule(_cel_or(NOT_CREATED, same, *exemptions), text, f".spec.{name}")
     if mutability is Mutability.GROWS:
         verb = "be raised" if field.version else "grow" if field.default is not None else "be turned on or raised"
-        hint = f"Set it to status.{name}. " if field.version else ""
+        if field.version:
+            advice = f"Set it to status.{name}"
         return _build_rule(
             _cel_or(NOT_CREATED, *_cel_not_decreased(field), *_cel_undo_increase(kind, name), *exemptions),
-            f"{name} can only {verb} once the resource exists. {hint}{advice}",
+            f"{name} can only {verb} once the resource exists. {advice}",
             f".spec.{name}",
         )
     return None
@@ -114,23 +115,13 @@ def _cel_resizes(resize: Resize) -> list[str]:
 
 
 def _edit_advice(kind: Kind, name: str) -> str:
-    """Returns the advice for a refused edit. kubectl, Flux and Argo CD offer to force it, which deletes the object."""
+    """Returns the advice for a refused edit."""
     if kind.invocation:
         return f"A {kind} runs only once. Create another {kind} with a new name"
-    intro = "If the cloud already has the new value, wait until status.differingFields lists the field. Otherwise"
     by_name = kind.collection.by_name
     if by_name and by_name.field != name and kind.recreate:  # a second one would have the same name in the cloud
-        return (
-            f"{intro} delete this {kind} and create it again. It holds no data, but does not apply until it is "
-            "created again"
-        )
-    then, data = (
-        ("delete this object", "") if kind.recreate else ("keep this object while you need it", " and its data")
-    )
-    return (
-        f"{intro} create another {kind} with a new name, and {then}. "
-        f"Do not use --force: it deletes the cloud resource{data}, unless deletion-protection is set"
-    )
+        return f"Revert the edit, or delete this {kind}, which holds no data, and create it again"
+    return f"Revert the edit, or create another {kind} with a new name"
 
 
 def _build_rule(rule: str, message: str, path: str) -> CelRule:

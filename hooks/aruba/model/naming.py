@@ -12,14 +12,15 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, raw_at
 
+MIN_NAME_LENGTH = 4
 MAX_NAME_LENGTH = 50
-NAME_PATTERN = re.compile(rf"[A-Za-z0-9][A-Za-z0-9-]{{2,{MAX_NAME_LENGTH - 2}}}[A-Za-z0-9]")
+NAME_PATTERN = re.compile(rf"[A-Za-z0-9][A-Za-z0-9-]{{{MIN_NAME_LENGTH - 2},{MAX_NAME_LENGTH - 2}}}[A-Za-z0-9]")
 TAG_PATTERN = re.compile(r"[A-Za-z0-9-]{4,30}")
 """The provider's pages disagree on the longest tag, 20 or 30 characters (api §4.1), so the longer limit applies."""
 NAME_LIMITS = (
     "is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no hyphen at the start or end"
 )
-NAME_RULE = f"{NAME_LIMITS}: set another name in the annotation {RESOURCE_NAME}"
+NAME_RULE = f"{NAME_LIMITS}: rename the object, or set another name in the annotation {RESOURCE_NAME}"
 """For a manifest that is not applied yet. The status has the advice `new-resource` instead."""
 SQL_NAME = "[a-z][a-z0-9_]*"
 """For a database or its user. Nobody knows whether the cloud tells `shop` from `Shop`, so new names are lower case."""

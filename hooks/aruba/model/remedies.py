@@ -8,6 +8,12 @@ from hooks.common.advice import Advice, Remedy, Subject, Tool
 _TOOLS = (Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD)
 CONFIRMED = "confirmed"
 """The annotation of a Secret whose new value lets an adopted resource take the Secret's value."""
+NEW_EMPTY_RESOURCE = "To create a new, empty resource"
+"""The purpose of `NEW_RESOURCE` if the user may expect existing data."""
+
+MANUAL_STEP = Remedy(
+    "manual-step", "One of several options needs no particular command, such as correcting a name", "{step}"
+)
 
 # Deletion
 
@@ -105,8 +111,8 @@ ADOPT_ABANDONED = Remedy(
 RESTORE_NAMESPACE = Remedy(
     "restore-namespace",
     "The resources belong to objects of a lost cluster",
-    "If that object no longer exists, for example after the loss of a cluster, restore the Namespace, and remove "
-    "the policy when all objects are Ready. To start",
+    "If that object no longer exists, for example after the loss of a cluster, give the Namespace the policy "
+    "restore until all objects are Ready. To do so",
     annotations={keys.ADOPTION_POLICY: "restore"},
     once=True,
 )
@@ -118,7 +124,7 @@ NAME_RESOURCE = Remedy(
 NEW_RESOURCE = Remedy(
     "new-resource",
     "A name is invalid or taken, or an existing resource is not available",
-    "To create a new, empty resource",
+    "{purpose}",
     annotations={
         keys.RESOURCE_NAME: "{new_name}",
         keys.RESOURCE_ID: None,
@@ -195,7 +201,7 @@ ADOPT_UNTAGGED = Remedy(
 RECREATE = Remedy(
     "recreate",
     "The resource was deleted in the cloud",
-    "To create a new resource, without any deleted data, now and while the annotation remains",
+    "To create a new, empty resource, now and after each later loss",
     annotations={keys.ON_EXTERNAL_DELETE: "recreate"},
     once=True,
 )
@@ -312,6 +318,11 @@ CONFIRM_SECRET = Remedy(
     "To give the resource the value of the Secret, so that its present value stops working",
     f"kubectl annotate {{object}} --overwrite {CONFIRMED}={{value}}",
 )
+
+
+def advise_step(sentence: str) -> Advice:
+    """Returns a step without a command as advice, so that it has its place among the other options of a message."""
+    return MANUAL_STEP.advise(step=sentence)
 
 
 def advise_removal(subject: Subject, purpose: str) -> Advice:

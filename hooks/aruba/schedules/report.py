@@ -9,6 +9,7 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import reconcile_at
 from hooks.aruba.model.moves import MOVED, moved_from
 from hooks.aruba.model.phases import Phase
+from hooks.aruba.model.status_text import stored_text
 from hooks.aruba.schedules.decide import (
     ScheduleRun,
     complete_copies,
@@ -52,8 +53,10 @@ def moved_status(parent: Parent, successor: str, now: datetime) -> Raw:
     """Returns the status of the old schedule of a rename. It has no times, so that no backup counts as overdue."""
     text = f"{SCHEDULE.kind} {parent.metadata.namespace}/{successor} has taken over the copies, and makes the new ones"
     message = Message(text, (remedies.advise_removal(subject_of(parent.metadata), "To remove this object"),))
-    conditions = [Condition("Ready", "False", MOVED, str(message))]
-    status = _common_fields(parent, Phase.ACTIVE, str(message), conditions, now) | {"details": details_of(message)}
+    conditions = [Condition("Ready", "False", MOVED, _text(parent, message))]
+    status = _common_fields(parent, Phase.ACTIVE, _text(parent, message), conditions, now) | {
+        "details": details_of(message)
+    }
     status["movedFrom"] = (parent.status or {}).get("movedFrom")
     return {name: value for name, value in status.items() if value}
 
@@ -84,14 +87,15 @@ def build_status(
     reason, problem = next(_find_problems(schedule, facts, outcome), (AVAILABLE, Message()))
     run_reason, run_problem = next(_find_run_problems(schedule, facts, outcome, overdue, now), ("", Message()))
     message = Message.join((problem, run_problem, *schedule_notes(schedule, facts, outcome.kept, now)), ". ").fitted()
-    conditions = [Condition("Ready", str(not problem), reason, str(problem))]
-    conditions += [Condition(LAST_RUN_FAILED, "True", run_reason, str(run_problem.fitted()))] * bool(run_problem)
+    conditions = [Condition("Ready", str(not problem), reason, _text(parent, problem))]
+    if run_problem:
+        conditions.append(Condition(LAST_RUN_FAILED, "True", run_reason, _text(parent, run_problem.fitted())))
     conditions += [Condition("Suspended", "True", "Suspended", pause_note(schedule, facts, now))] * paused
     last, last_complete = newest_copy(facts.copies, now), newest_copy(complete, now)
     handled = (run and run.requested) or handled_request(schedule, facts)
     phase = Phase.PENDING if facts.source_problem else Phase.ACTIVE
     status = {
-        **_common_fields(parent, phase, str(message), conditions, now),
+        **_common_fields(parent, phase, _text(parent, message), conditions, now),
         "details": details_of(message),
         **{name: format_time(time) for name, time in times.items() if time},
         "copies": len(complete),
@@ -101,6 +105,10 @@ def build_status(
         "movedFrom": _finished_rename(schedule, facts, outcome),
     }
     return {name: value for name, value in status.items() if value not in (None, "")}
+
+
+def _text(parent: Parent, message: Message) -> str:
+    return stored_text(message, SCHEDULE.kind, parent.metadata)
 
 
 def _overdue_time(schedule: Schedule, facts: ScheduleFacts, since: datetime, now: datetime) -> datetime:
@@ -138,7 +146,8 @@ def _find_problems(schedule: Schedule, facts: ScheduleFacts, outcome: ScheduleOu
     """Yields the reasons why the schedule is not Ready, each with its message, in the order of their importance."""
     if facts.source_problem:
         advice = f"check it, or correct spec.template.spec.{schedule.source.field}"
-        advice += ". A source in another Namespace needs a new schedule there"
+        if facts.source.handed_over:
+            advice += ". A source in another Namespace needs a new schedule there"
         yield (
             "WaitingForReferences",
             Message(f"No copy is created or deleted, because {facts.source_problem}: {advice}"),

@@ -120,6 +120,10 @@ def annotates(**annotations: str):
     return step
 
 
+async def has_taken_over_volume(problem: CloudProblem) -> bool:
+    return await is_ready(problem) and len(await problem.system.resources("BlockStorage")) == 1
+
+
 async def will_keep_resource(problem: CloudProblem) -> bool:
     """Deletes the object once it has the delete policy orphan. `CloudProblem` checks that no resource is lost."""
     live = await problem.live()
@@ -575,6 +579,13 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     ),
     CloudCase(remedies.NEW_RESOURCE, "backup", adopting.restored_from_backup, has_resources("VPC", count=2)),
     CloudCase(remedies.NEW_RESOURCE, "unknown ID", adopting.unknown_id, has_resources("VPC", count=1)),
+    CloudCase(
+        remedies.MANUAL_STEP,
+        "misspelt move",
+        adopting.renamed_from("shpo", "files"),
+        has_taken_over_volume,
+        annotates(moved_from="shop"),
+    ),
     CloudCase(remedies.NEW_RESOURCE, "invalid name", invalid_name, is_ready),
     CloudCase(
         remedies.NEW_RESOURCE, "misspelt move", adopting.renamed_from("shpo", "files"), has_resources("BlockStorage", 2)

@@ -158,7 +158,7 @@ async def test_a_403_to_a_password_change_is_reported_as_possibly_unsupported_by
         await system.set_quirks(noPasswordCall=403)  # the response to every change of a password
         await create_dbaas(system, dbaas_user())
         await set_password(system, valid_password(2))
-        assert "the cloud may lack this call" in await until_reason_message(system, "DBaaSUser", "Forbidden")
+        assert "does not support this change" in await until_reason_message(system, "DBaaSUser", "Forbidden")
 
 
 @pytest.mark.kinds("VPC")

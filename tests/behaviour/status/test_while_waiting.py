@@ -107,8 +107,6 @@ async def test_the_message_names_all_missing_references(kind: str) -> None:
         first = await subject_status(system, kind)
         fields = [field.name for field in kinds.KINDS[kind].references if kinds.subject(kind)["spec"].get(field.name)]
         advice = "Create the missing object, or correct " + ", ".join(f"spec.{field}" for field in fields)
-        if kinds.KINDS[kind].source:
-            advice += ". To adopt a copy without its source, set spec.projectReference"
         assert first["message"].endswith("; ".join(missing_reference_texts(kind)) + f". {advice}")
         await asyncio.sleep(1200)  # twice the setting phase-timeout
         live = await live_subject(system, kind)

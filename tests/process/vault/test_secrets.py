@@ -30,7 +30,7 @@ def test_a_missing_permission_is_reported(mounts: VaultMounts) -> None:
     lookup = reader.look_up("t-100")
     assert lookup.outcome is LookupOutcome.DENIED
     assert f"no permission to read {mounts.mount}/t-100" in lookup.text
-    assert "check the policy of the role, kv-mount and kv-prefix" in lookup.text
+    assert "kv-mount must be a KV version 2 secrets engine" in lookup.text
     assert other_tenant_works(reader)
 
 
@@ -91,7 +91,7 @@ def test_a_missing_mount_is_reported(mounts: VaultMounts) -> None:
     elsewhere = f"{mounts.mount}-elsewhere"
     denied = mounts.reader(kv_mount=elsewhere).look_up("t-100")
     assert denied.outcome is LookupOutcome.DENIED
-    assert f"no permission to read {elsewhere}/t-100: check the policy of the role, kv-mount" in denied.text
+    assert f"no permission to read {elsewhere}/t-100: the policy of the role must allow" in denied.text
     mounts.call("PUT", f"sys/policies/acl/{mounts.policy}", {"policy": 'path "*" {capabilities = ["read"]}'})
     missing = mounts.reader(kv_mount=elsewhere).look_up("t-100")
     assert missing.outcome is LookupOutcome.MISSING

@@ -179,7 +179,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -408,10 +409,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another BlockStorage with a new name, and
-                keep this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another BlockStorage
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -419,10 +418,8 @@ spec:
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
                 || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
-              message: 'zone cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another BlockStorage with a new name, and keep
-                this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: zone cannot be changed once the resource exists. Revert the edit, or create another BlockStorage
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.zone
             - rule: |-
@@ -431,10 +428,8 @@ spec:
                 || (has(self.spec) && has(self.spec.sizeGB) && self.spec.sizeGB >= oldSelf.spec.sizeGB)
                 || (has(self.spec) && has(self.spec.sizeGB) && has(oldSelf.status.sizeGB) && self.spec.sizeGB >= oldSelf.status.sizeGB)
                 || (has(oldSelf.status.differingFields) && 'sizeGB' in oldSelf.status.differingFields)
-              message: 'sizeGB can only grow once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another BlockStorage with a new name, and keep
-                this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: sizeGB can only grow once the resource exists. Revert the edit, or create another BlockStorage with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.sizeGB
             - rule: |-
@@ -442,10 +437,8 @@ spec:
                 || (has(self.spec) && has(self.spec.type) && has(oldSelf.spec) && has(oldSelf.spec.type) && self.spec.type == oldSelf.spec.type)
                 || (!(has(self.spec) && has(self.spec.type)) && !(has(oldSelf.spec) && has(oldSelf.spec.type)))
                 || (has(oldSelf.status.differingFields) && 'type' in oldSelf.status.differingFields)
-              message: 'type cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another BlockStorage with a new name, and keep
-                this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: type cannot be changed once the resource exists. Revert the edit, or create another BlockStorage
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.type
             - rule: |-
@@ -453,10 +446,8 @@ spec:
                 || (has(self.spec) && has(self.spec.bootable) && has(oldSelf.spec) && has(oldSelf.spec.bootable) && self.spec.bootable == oldSelf.spec.bootable)
                 || (!(has(self.spec) && has(self.spec.bootable)) && !(has(oldSelf.spec) && has(oldSelf.spec.bootable)))
                 || (has(oldSelf.status.differingFields) && 'bootable' in oldSelf.status.differingFields)
-              message: 'bootable cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another BlockStorage with a new name, and
-                keep this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+              message: bootable cannot be changed once the resource exists. Revert the edit, or create another BlockStorage
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.bootable
             - rule: |-
@@ -464,10 +455,8 @@ spec:
                 || (has(self.spec) && has(self.spec.image) && has(oldSelf.spec) && has(oldSelf.spec.image) && self.spec.image == oldSelf.spec.image)
                 || (!(has(self.spec) && has(self.spec.image)) && !(has(oldSelf.spec) && has(oldSelf.spec.image)))
                 || (has(oldSelf.status.differingFields) && 'image' in oldSelf.status.differingFields)
-              message: 'image cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another BlockStorage with a new name, and keep
-                this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: image cannot be changed once the resource exists. Revert the edit, or create another BlockStorage
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.image
             - rule: |-
@@ -475,10 +464,8 @@ spec:
                 || (has(self.spec) && has(self.spec.snapshotReference)) == (has(oldSelf.spec) && has(oldSelf.spec.snapshotReference))
                 || !has(self.spec.snapshotReference)
                 || (has(oldSelf.status.differingFields) && 'snapshotReference' in oldSelf.status.differingFields)
-              message: 'snapshotReference cannot be added once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another BlockStorage with a new name,
-                and keep this object while you need it. Do not use --force: it deletes the cloud resource and its data,
-                unless deletion-protection is set'
+              message: snapshotReference cannot be added once the resource exists. Revert the edit, or create another BlockStorage
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.snapshotReference
             - rule: |-
@@ -486,9 +473,7 @@ spec:
                 || (has(self.spec) && has(self.spec.backupReference)) == (has(oldSelf.spec) && has(oldSelf.spec.backupReference))
                 || !has(self.spec.backupReference)
                 || (has(oldSelf.status.differingFields) && 'backupReference' in oldSelf.status.differingFields)
-              message: 'backupReference cannot be added once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another BlockStorage with a new name,
-                and keep this object while you need it. Do not use --force: it deletes the cloud resource and its data,
-                unless deletion-protection is set'
+              message: backupReference cannot be added once the resource exists. Revert the edit, or create another BlockStorage
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.backupReference

@@ -274,7 +274,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -569,10 +570,8 @@ spec:
                 || (has(self.spec) && has(self.spec.tags) && has(oldSelf.spec) && has(oldSelf.spec.tags) && self.spec.tags == oldSelf.spec.tags)
                 || (!(has(self.spec) && has(self.spec.tags)) && !(has(oldSelf.spec) && has(oldSelf.spec.tags)))
                 || (has(oldSelf.status.differingFields) && 'tags' in oldSelf.status.differingFields)
-              message: 'tags cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another CloudServer with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: tags cannot be changed once the resource exists. Revert the edit, or create another CloudServer with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.tags
             - rule: |-
@@ -580,10 +579,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another CloudServer with a new name, and
-                keep this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another CloudServer
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -591,10 +588,8 @@ spec:
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
                 || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
-              message: 'zone cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another CloudServer with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: zone cannot be changed once the resource exists. Revert the edit, or create another CloudServer with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.zone
             - rule: |-
@@ -605,20 +600,16 @@ spec:
                 || (has(self.spec) && has(self.spec.resizePolicy) && self.spec.resizePolicy == 'Replace')
                 || (has(self.spec) && has(self.spec.flavorName) && has(oldSelf.status.flavorName) && self.spec.flavorName == oldSelf.status.flavorName)
                 || (has(self.spec) && has(self.spec.flavorName) && has(oldSelf.status.resize) && has(oldSelf.status.resize.previous) && self.spec.flavorName == oldSelf.status.resize.previous)
-              message: 'flavorName cannot be changed once the resource exists, unless spec.resizePolicy is Replace, which
-                replaces the server and keeps its volumes. If the cloud already has the new value, wait until status.differingFields
-                lists the field. Otherwise create another CloudServer with a new name, and keep this object while you need
-                it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection is set'
+              message: flavorName cannot be changed once the resource exists, unless spec.resizePolicy is Replace, which
+                replaces the server and keeps its volumes
               reason: FieldValueForbidden
               fieldPath: .spec.flavorName
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.keyPairReference)) == (has(oldSelf.spec) && has(oldSelf.spec.keyPairReference))
                 || (has(oldSelf.status.differingFields) && 'keyPairReference' in oldSelf.status.differingFields)
-              message: 'keyPairReference cannot be added or removed once the resource exists. If the cloud already has the
-                new value, wait until status.differingFields lists the field. Otherwise create another CloudServer with
-                a new name, and keep this object while you need it. Do not use --force: it deletes the cloud resource and
-                its data, unless deletion-protection is set'
+              message: keyPairReference cannot be added or removed once the resource exists. Revert the edit, or create
+                another CloudServer with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.keyPairReference
             - rule: |-
@@ -626,10 +617,8 @@ spec:
                 || (has(self.spec) && has(self.spec.userData) && has(oldSelf.spec) && has(oldSelf.spec.userData) && self.spec.userData == oldSelf.spec.userData)
                 || (!(has(self.spec) && has(self.spec.userData)) && !(has(oldSelf.spec) && has(oldSelf.spec.userData)))
                 || (has(oldSelf.status.differingFields) && 'userData' in oldSelf.status.differingFields)
-              message: 'userData cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another CloudServer with a new name, and
-                keep this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+              message: userData cannot be changed once the resource exists. Revert the edit, or create another CloudServer
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.userData
             - rule: |-
@@ -637,9 +626,7 @@ spec:
                 || (has(self.spec) && has(self.spec.userDataFrom) && has(self.spec.userDataFrom.secretKeyRef) && has(oldSelf.spec) && has(oldSelf.spec.userDataFrom) && has(oldSelf.spec.userDataFrom.secretKeyRef) && self.spec.userDataFrom.secretKeyRef == oldSelf.spec.userDataFrom.secretKeyRef)
                 || (!(has(self.spec) && has(self.spec.userDataFrom) && has(self.spec.userDataFrom.secretKeyRef)) && !(has(oldSelf.spec) && has(oldSelf.spec.userDataFrom) && has(oldSelf.spec.userDataFrom.secretKeyRef)))
                 || (has(oldSelf.status.differingFields) && 'userDataFrom.secretKeyRef' in oldSelf.status.differingFields)
-              message: 'userDataFrom.secretKeyRef cannot be changed once the resource exists. If the cloud already has the
-                new value, wait until status.differingFields lists the field. Otherwise create another CloudServer with
-                a new name, and keep this object while you need it. Do not use --force: it deletes the cloud resource and
-                its data, unless deletion-protection is set'
+              message: userDataFrom.secretKeyRef cannot be changed once the resource exists. Revert the edit, or create
+                another CloudServer with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.userDataFrom.secretKeyRef

@@ -205,7 +205,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -460,10 +461,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another ContainerRegistry with a new name,
-                and keep this object while you need it. Do not use --force: it deletes the cloud resource and its data,
-                unless deletion-protection is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another ContainerRegistry
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -471,10 +470,8 @@ spec:
                 || (has(self.spec) && has(self.spec.size) && has(oldSelf.spec) && has(oldSelf.spec.size) && self.spec.size == oldSelf.spec.size)
                 || (!(has(self.spec) && has(self.spec.size)) && !(has(oldSelf.spec) && has(oldSelf.spec.size)))
                 || (has(oldSelf.status.differingFields) && 'size' in oldSelf.status.differingFields)
-              message: 'size cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another ContainerRegistry with a new name, and
-                keep this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+              message: size cannot be changed once the resource exists. Revert the edit, or create another ContainerRegistry
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.size
             - rule: |-
@@ -482,9 +479,7 @@ spec:
                 || (has(self.spec) && has(self.spec.adminUsername) && has(oldSelf.spec) && has(oldSelf.spec.adminUsername) && self.spec.adminUsername == oldSelf.spec.adminUsername)
                 || (!(has(self.spec) && has(self.spec.adminUsername)) && !(has(oldSelf.spec) && has(oldSelf.spec.adminUsername)))
                 || (has(oldSelf.status.differingFields) && 'adminUsername' in oldSelf.status.differingFields)
-              message: 'adminUsername cannot be changed once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another ContainerRegistry with a new
-                name, and keep this object while you need it. Do not use --force: it deletes the cloud resource and its
-                data, unless deletion-protection is set'
+              message: adminUsername cannot be changed once the resource exists. Revert the edit, or create another ContainerRegistry
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.adminUsername

@@ -150,7 +150,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -411,10 +412,8 @@ spec:
                 || (has(self.spec) && has(self.spec.tags) && has(oldSelf.spec) && has(oldSelf.spec.tags) && self.spec.tags == oldSelf.spec.tags)
                 || (!(has(self.spec) && has(self.spec.tags)) && !(has(oldSelf.spec) && has(oldSelf.spec.tags)))
                 || (has(oldSelf.status.differingFields) && 'tags' in oldSelf.status.differingFields)
-              message: 'tags cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another DBaaSBackup with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: tags cannot be changed once the resource exists. Revert the edit, or create another DBaaSBackup with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.tags
             - rule: |-
@@ -422,10 +421,8 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another DBaaSBackup with a new name, and
-                keep this object while you need it. Do not use --force: it deletes the cloud resource and its data, unless
-                deletion-protection is set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another DBaaSBackup
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
@@ -433,9 +430,7 @@ spec:
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
                 || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
-              message: 'zone cannot be changed once the resource exists. If the cloud already has the new value, wait until
-                status.differingFields lists the field. Otherwise create another DBaaSBackup with a new name, and keep this
-                object while you need it. Do not use --force: it deletes the cloud resource and its data, unless deletion-protection
-                is set'
+              message: zone cannot be changed once the resource exists. Revert the edit, or create another DBaaSBackup with
+                a new name
               reason: FieldValueForbidden
               fieldPath: .spec.zone

@@ -195,7 +195,8 @@ spec:
                       description: The message without its advice. It is omitted if there is no advice.
                       type: string
                     advice:
-                      description: What a person can do. Advice that destroys data is last.
+                      description: What a person can do, beginning with the most likely step. Advice that destroys data
+                        is last.
                       type: array
                       items:
                         description: One thing that a person can do.
@@ -458,30 +459,24 @@ spec:
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
-              message: 'region cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another VPCPeeringRoute with a new name,
-                and delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is
-                set'
+              message: region cannot be changed once the resource exists. Revert the edit, or create another VPCPeeringRoute
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.region
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.localSubnetReference)) == (has(oldSelf.spec) && has(oldSelf.spec.localSubnetReference))
                 || (has(oldSelf.status.differingFields) && 'localCIDR' in oldSelf.status.differingFields)
-              message: 'localSubnetReference cannot be added or removed once the resource exists. If the cloud already has
-                the new value, wait until status.differingFields lists the field. Otherwise create another VPCPeeringRoute
-                with a new name, and delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection
-                is set'
+              message: localSubnetReference cannot be added or removed once the resource exists. Revert the edit, or create
+                another VPCPeeringRoute with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.localSubnetReference
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.remoteSubnetReference)) == (has(oldSelf.spec) && has(oldSelf.spec.remoteSubnetReference))
                 || (has(oldSelf.status.differingFields) && 'remoteCIDR' in oldSelf.status.differingFields)
-              message: 'remoteSubnetReference cannot be added or removed once the resource exists. If the cloud already
-                has the new value, wait until status.differingFields lists the field. Otherwise create another VPCPeeringRoute
-                with a new name, and delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection
-                is set'
+              message: remoteSubnetReference cannot be added or removed once the resource exists. Revert the edit, or create
+                another VPCPeeringRoute with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.remoteSubnetReference
             - rule: |-
@@ -489,10 +484,8 @@ spec:
                 || (has(self.spec) && has(self.spec.localCIDR) && has(oldSelf.spec) && has(oldSelf.spec.localCIDR) && self.spec.localCIDR == oldSelf.spec.localCIDR)
                 || (!(has(self.spec) && has(self.spec.localCIDR)) && !(has(oldSelf.spec) && has(oldSelf.spec.localCIDR)))
                 || (has(oldSelf.status.differingFields) && 'localCIDR' in oldSelf.status.differingFields)
-              message: 'localCIDR cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another VPCPeeringRoute with a new name,
-                and delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is
-                set'
+              message: localCIDR cannot be changed once the resource exists. Revert the edit, or create another VPCPeeringRoute
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.localCIDR
             - rule: |-
@@ -500,10 +493,8 @@ spec:
                 || (has(self.spec) && has(self.spec.remoteCIDR) && has(oldSelf.spec) && has(oldSelf.spec.remoteCIDR) && self.spec.remoteCIDR == oldSelf.spec.remoteCIDR)
                 || (!(has(self.spec) && has(self.spec.remoteCIDR)) && !(has(oldSelf.spec) && has(oldSelf.spec.remoteCIDR)))
                 || (has(oldSelf.status.differingFields) && 'remoteCIDR' in oldSelf.status.differingFields)
-              message: 'remoteCIDR cannot be changed once the resource exists. If the cloud already has the new value, wait
-                until status.differingFields lists the field. Otherwise create another VPCPeeringRoute with a new name,
-                and delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is
-                set'
+              message: remoteCIDR cannot be changed once the resource exists. Revert the edit, or create another VPCPeeringRoute
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.remoteCIDR
             - rule: |-
@@ -511,9 +502,7 @@ spec:
                 || (has(self.spec) && has(self.spec.billingPeriod) && has(oldSelf.spec) && has(oldSelf.spec.billingPeriod) && self.spec.billingPeriod == oldSelf.spec.billingPeriod)
                 || (!(has(self.spec) && has(self.spec.billingPeriod)) && !(has(oldSelf.spec) && has(oldSelf.spec.billingPeriod)))
                 || (has(oldSelf.status.differingFields) && 'billingPeriod' in oldSelf.status.differingFields)
-              message: 'billingPeriod cannot be changed once the resource exists. If the cloud already has the new value,
-                wait until status.differingFields lists the field. Otherwise create another VPCPeeringRoute with a new name,
-                and delete this object. Do not use --force: it deletes the cloud resource, unless deletion-protection is
-                set'
+              message: billingPeriod cannot be changed once the resource exists. Revert the edit, or create another VPCPeeringRoute
+                with a new name
               reason: FieldValueForbidden
               fieldPath: .spec.billingPeriod

@@ -170,7 +170,7 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
     put = assessment.kind.default_change
     if put is None or assessment.kind.owner is None or "default" not in refusal.text.lower():
         return None
-    with_advice = _or_keep(assessment, refusal._replace(text=f"{refusal.text}. Make another resource the default"))
+    with_advice = _or_keep(assessment, refusal._replace(advice="Make another resource the default"))
     owner = _owner_object(assessment)  # without an object, its resource may well stay
     if owner is None or not owner.deleting:
         return with_advice
@@ -232,8 +232,7 @@ async def _explain_refusal(refusal: Failure, assessment: Assessment, ports: Port
         return refusal
     names = [f"{row.meta('category.typology.name') or 'resource'} {row.name!r} ({row.id})" for row in contents]
     advice = "Delete these resources in the cloud, because no Kubernetes object manages them"
-    text = f"{refusal.text}. {advice}: {list_first(names)}"
-    return _or_keep(assessment, refusal._replace(cause=Cause.SEMANTIC, text=text))
+    return _or_keep(assessment, refusal._replace(cause=Cause.SEMANTIC, advice=f"{advice}: {list_first(names)}"))
 
 
 async def _list_contents(assessment: Assessment, ports: Ports, deadline: Deadline) -> AsyncIterator[Live]:

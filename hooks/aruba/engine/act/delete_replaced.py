@@ -33,7 +33,9 @@ async def delete_replaced(assessment: Assessment, ports: Ports, deadline: Deadli
 
 async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, deadline: Deadline) -> Outcome:
     if assessment.tenant_violations:
-        return Failure(Cause.FORBIDDEN, assessment.tenant_violations[0].text)
+        violation = assessment.tenant_violations[0]
+        advice = "The replaced resource is kept until the tenant is allowed"
+        return Failure(Cause.FORBIDDEN, violation.text, advice=advice, remedies=violation.advice)
     now = ports.clock.now()
     reading = await ports.cloud.get_resource(assessment.tenant, old.collection, old.id, now, deadline, proof=True)
     if isinstance(reading, Failure):

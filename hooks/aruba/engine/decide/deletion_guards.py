@@ -29,6 +29,7 @@ from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import AFFECT_ALL_REQUESTS
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import To
+from hooks.aruba.model.remedies import advise_step
 from hooks.common.advice import Advice
 from hooks.common.text import MAX_LISTED, list_first
 
@@ -108,7 +109,7 @@ def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
 def check_deleted_together(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
     """Keeps what is deleted together with an owner or a source until that one has found nothing to wait for."""
     if (owner := awaited_owner(ctx)) and _owner_policies_apply(ctx, facts):
-        cause = f"It was deleted together with {owner.object}, whose deletion has not begun: see that object's message"
+        cause = f"It was deleted together with {owner.object}, whose deletion has not begun"
         yield wait_for(ctx, owner.object, cause, WAITING_FOR_OWNER)
     if facts.awaited_source is None:
         return
@@ -117,7 +118,7 @@ def check_deleted_together(ctx: Context, facts: DeletionFacts) -> Iterator[Objec
         cause = "it was deleted together with its source, whose resource was then kept"
         yield ask_consent(ctx, cause, ctx.as_object, reason=WAITING_FOR_SOURCE)
     else:
-        wait = f"which is still used by {user}" if user else "whose deletion has not begun: see that object's message"
+        wait = f"which is still used by {user}" if user else "whose deletion has not begun"
         yield wait_for(ctx, source, f"It was deleted together with its source {source}, {wait}", WAITING_FOR_SOURCE)
 
 
@@ -174,7 +175,8 @@ def check_pending_move(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
     for claim in facts.claims:
         if claim.basis is ClaimBasis.MOVE and not claim.target.allows_deletion:
             cause = f"{claim.claimant} is taking over the resource of {claim.target}"
-            yield Objection(f"{cause}: if the takeover does not finish, see that object's message")
+            step = advise_step(f"If the takeover does not finish, see the message of {claim.claimant}")
+            yield Objection(cause, advice=(step,))
 
 
 def check_other_claimants(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
@@ -250,11 +252,13 @@ def check_blocked_descendants(ctx: Context, facts: DeletionFacts) -> Iterator[Ob
     yield from _object_to_users(ctx, facts, ctx.as_object, facts.outside_users)
     for descendant in facts.descendants:
         if descendant.stuck and not (descendant.keeps_resource or ctx.as_object.allows_deletion):
-            yield Objection(f"{descendant.object} cannot be deleted ({descendant.object.reason}): see its message")
+            step = advise_step(f"See the message of {descendant.object}")
+            yield Objection(f"{descendant.object} cannot be deleted ({descendant.object.reason})", advice=(step,))
     for descendant in _losing(facts):
         yield from _object_to_users(ctx, facts, descendant.object, descendant.outside_users)
         if descendant.managed_elsewhere:
-            yield Objection(f"another installation manages {descendant.object}: see the message of that object")
+            step = advise_step(f"See the message of {descendant.object}")
+            yield Objection(f"another installation manages {descendant.object}", advice=(step,))
         elif descendant.policies.suspended or (descendant.policies.observing and not ctx.policies.observing):
             state, key = ("suspended", SUSPEND) if descendant.policies.suspended else ("only observed", MODE)
             yield Objection(
@@ -269,8 +273,8 @@ def _object_to_users(
     own_copies = {copy.object.uid for copy in facts.copies}  # the object reports these as its own users
     users = tuple(user for user in users if user.uid not in own_copies)
     if remaining := [str(user) for user in users if facts.fates[user.uid] is UserFate.REMAINS]:
-        advice = "delete those objects first, or remove their references"
-        yield Objection(f"{used} is still used by {list_first(remaining)}: {advice}")
+        step = advise_step("Delete those objects first, or remove their references")
+        yield Objection(f"{used} is still used by {list_first(remaining)}", advice=(step,))
     waiting = tuple(user.object_name for user in users if facts.fates[user.uid] is UserFate.WAITS)
     if waiting and not ctx.as_object.allows_deletion:
         text = f"{used} is still used by {list_first([str(user) for user in waiting])}, whose deletion has not begun"
@@ -287,7 +291,7 @@ def check_copies_at_risk(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
             consent = ask_consent(ctx, text, hold.target, reason=hold.reason)
             yield consent if hold.is_uncertain else Objection(text, reason=hold.reason)
         elif hold.failure is not None and facts.deletes_others_first:  # otherwise it counts as a failure of the DELETE
-            text = f"{subject}cannot list its {hold.collection}: {hold.failure.text}. Wait for the next attempt"
+            text = f"{subject}cannot list its {hold.collection}: {hold.failure.text}"
             yield Objection(text, failure=hold.failure)
 
 
@@ -344,13 +348,13 @@ def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
         if found.rows:
             names = list_first([_describe_row(found, row) for row in found.rows])
             cause = f"{found.container} contains {names}, which no object manages"
-            yield Objection(f"{cause}: delete these resources in the cloud", advice=advice)
+            yield Objection(cause, advice=(advise_step("Delete these resources in the cloud"), *advice))
         elif found.users:
             names = list_first(["/".join(uri.rstrip("/").rsplit("/", 2)[-2:]) for uri in found.users])
             cause = f"{found.container} is used by {names}, which no object manages"
-            yield Objection(f"{cause}: detach it in the cloud", advice=advice)
+            yield Objection(cause, advice=(advise_step("Detach it in the cloud"), *advice))
         elif found.failure is not None and (has_data or ctx.previous.remembered.blocked):
-            text = f"cannot list the contents of {found.container}: {found.failure.text}. Wait for the next attempt"
+            text = f"cannot list the contents of {found.container}: {found.failure.text}"
             yield Objection(text, failure=found.failure, advice=advice if _is_only_listing(found) else ())
 
 

@@ -65,5 +65,6 @@ def ask_consent(ctx: Context, cause: str, target: OtherObject, *safe: Advice, re
 
 
 def wait_for(ctx: Context, other: OtherObject, cause: str, reason: str) -> Objection:
-    advice = (remedies.KEEP_RESOURCE.advise(ctx.subject), advise_deletion(ctx, ctx.as_object))
+    see_other = remedies.advise_step(f"See the message of {other}")
+    advice = (see_other, remedies.KEEP_RESOURCE.advise(ctx.subject), advise_deletion(ctx, ctx.as_object))
     return Objection(cause, ObjectionEffect.WAIT, reason, advice=advice, objects=(other.object_name,))

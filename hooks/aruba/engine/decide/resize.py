@@ -52,8 +52,7 @@ def find_request(ctx: Context, observation: Observation, diff: Diff) -> ResizeRe
     if not (current and is_allowed) or current.casefold() == wanted.strip().casefold():
         return None
     obstacles = (
-        *_check_policies(ctx, live),
-        *_check_value(ctx, resize),
+        *_check_value_and_policies(ctx, resize, live),
         *_check_differences(resize, diff),
         *(Message(item.problem, objects=(item.object_name,)) for item in ctx.references.objects if item.problem),
         *(
@@ -81,6 +80,16 @@ def _goes_back(ctx: Context, resize: Resize) -> bool:
     return record is not None and record.previous == ctx.parent.spec.get(resize.field)
 
 
+def _check_value_and_policies(ctx: Context, resize: Resize, live: Live) -> Iterator[Message]:
+    """Asks for a confirmation or another policy only if the resize is possible at all."""
+    referenced = {reference.field: reference.spec for reference in ctx.references.objects}
+    if problem := resize.check(ctx.references.spec, referenced):
+        yield Message(problem)
+        return
+    yield from _check_value(ctx, resize)
+    yield from _check_policies(ctx, live)
+
+
 def _check_policies(ctx: Context, live: Live) -> Iterator[Message]:
     if ctx.policies.protected:
         text = f"this object is protected{ctx.policies.invalid_remark(PROTECTION)}"
@@ -98,10 +107,8 @@ def _check_value(ctx: Context, resize: Resize) -> Iterator[Message]:
     confirmed = ctx.parent.metadata.annotations.get(ALLOW_FLAVOR) == wanted or _goes_back(ctx, resize)
     if wanted not in PUBLISHED[resize.field].values and not confirmed:
         text = dict(unpublished(ctx.parent.spec)).get(resize.field, f"the catalog spells spec.{resize.field} otherwise")
-        yield Message(f"{text}: check the value", (remedies.ALLOW_FLAVOR.advise(ctx.subject, value=wanted[:64]),))
-    referenced = {reference.field: reference.spec for reference in ctx.references.objects}
-    if problem := resize.check(ctx.references.spec, referenced):
-        yield Message(problem)
+        confirm = remedies.ALLOW_FLAVOR.advise(ctx.subject, value=wanted[:64])
+        yield Message(text, (remedies.advise_step("Check the value"), confirm))
 
 
 def _check_differences(resize: Resize, diff: Diff) -> Iterator[Message]:

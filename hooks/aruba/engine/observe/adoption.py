@@ -119,8 +119,9 @@ def _is_other_copy(ctx: Context, row: Live) -> bool:
 def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
     if not may_adopt(ctx, resource_id):  # the same message as for an ID that exists
         return refuse_adoption(ctx)
-    text = f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}: check the annotation {RESOURCE_ID}"
-    advice = (advise_new_resource(ctx, name_is_taken=False),)
+    text = f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}"
+    check = remedies.advise_step(f"Check the annotation {RESOURCE_ID}")
+    advice = (check, advise_new_resource(ctx, name_is_taken=False))
     return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text, advice=advice))
 
 
@@ -152,9 +153,11 @@ def refuse_empty_restore(ctx: Context) -> Observation | None:
         return None
     text = (
         f"The cloud has no {ctx.kind} for this object, and {ADOPTION_POLICY}: restore prevents the creation of an "
-        "empty one. Without that policy, the operator creates a new resource"
+        "empty one"
     )
+    steps = "remove that policy to get a new, empty resource"
     if seeds := [f"spec.{field.name}" for field in ctx.kind.references if field.seed]:
-        text += f". If the resource is lost, first name a copy of it in {' or '.join(seeds)}"
-    advice = () if ctx.kind.collection.by_name else (remedies.NAME_RESOURCE.advise(),)
+        steps = f"name a copy of it in {' or '.join(seeds)}, and then remove that policy"
+    if_lost = remedies.advise_step(f"If the resource is lost, {steps}")
+    advice = (if_lost,) if ctx.kind.collection.by_name else (remedies.NAME_RESOURCE.advise(), if_lost)
     return Observation(ResourceState.NOT_OURS, violation=Violation(NOT_RESTORED, text, NOT_RESTORED, advice))

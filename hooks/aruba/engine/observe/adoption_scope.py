@@ -37,7 +37,9 @@ from hooks.aruba.model.phases import Phase
 from hooks.common.advice import Advice, Message
 from hooks.common.times import parse_time
 
-START_AGAIN = "To get a new resource, delete this object without its resource, and create it again"
+START_AGAIN = remedies.advise_step(
+    "To get a new resource, delete this object without its resource, and create it again"
+)
 
 
 def restrict_to_scope(ctx: Context, found: Observation) -> Observation:
@@ -136,9 +138,9 @@ def refuse_adoption(ctx: Context, missing: Sequence[str] = ()) -> Observation:
     refusal = f"Namespace {ctx.parent.metadata.namespace} may not adopt it"
     if ctx.settings.adoption == "none":
         refusal += ", unless a cluster administrator changes the setting adoption-scope"
-    ways = Message(
-        advice=(*(() if ctx.move.predecessor else (remedies.NAME_OLD_OBJECT.advise(),)), *_advise_grant(ctx))
-    )
+    rename = () if ctx.move.predecessor else (remedies.NAME_OLD_OBJECT.advise(),)
+    may_be_rename = not (ctx.annotated_id or missing)
+    ways = Message(advice=(*rename, *_advise_grant(ctx)) if may_be_rename else (*_advise_grant(ctx), *rename))
     if ctx.previous.resource_id not in ("", ctx.previous.text_of("resourceID")):
         cause = f"the annotation {CREATED_ID} names a resource without this object's tag, and {refusal}"
         message = ways.with_cause(cause).with_advice(advise_new_resource(ctx, name_is_taken=True))
@@ -148,8 +150,8 @@ def refuse_adoption(ctx: Context, missing: Sequence[str] = ()) -> Observation:
         message = ways.with_cause(cause).with_advice(advise_new_resource(ctx, name_is_taken=True))
     elif missing or ctx.kind.collection.cloud_names:
         hidden = f" (the cloud does not show {', '.join(missing)})" if missing else ""
-        cause = f"a resource without tags may belong to this object{hidden}, and {refusal}. {START_AGAIN}"
-        message = ways.with_cause(cause).with_advice(remedies.KEEP_WHEN_DELETED.advise(ctx.subject))
+        cause = f"a resource without tags may belong to this object{hidden}, and {refusal}"
+        message = ways.with_cause(cause).with_advice(START_AGAIN, remedies.KEEP_WHEN_DELETED.advise(ctx.subject))
     else:
         message = with_other_name(ctx, ways.with_cause(f"a resource with this name already exists, and {refusal}"))
     violation = Violation("AdoptionMustBeAllowed", message.cause, "AdoptionNotAllowed", message.advice)

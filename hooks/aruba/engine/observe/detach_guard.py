@@ -34,8 +34,9 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadl
         reasons = await _find_protected(ctx, detached, kube, deadline)
         if isinstance(reasons, KubeFailure):
             return diff._replace(failure=reasons)
-        undo = f"so it is not detached. To keep it attached, add it to spec.{field.name} again"
-        messages += [message.with_cause(f"{message.cause}, {undo}") for message in reasons.values()]
+        undo = remedies.advise_step(f"To keep it attached, add it to spec.{field.name} again")
+        for reason in reasons.values():
+            messages.append(Message(f"{reason.cause}, so it is not detached", (undo, *reason.advice)))
         changes += _exclude_ids(pending._replace(detached=tuple(detached)), field, frozenset(reasons))
     return diff._replace(changes=tuple(changes), protected=tuple(messages))
 

@@ -29,7 +29,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.ports import CloudPort
-from hooks.aruba.model.remedies import DOWNLOAD_BACKUP
+from hooks.aruba.model.remedies import DOWNLOAD_BACKUP, advise_step
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.needs import missing_members
 from hooks.common.deadline import Deadline
@@ -107,9 +107,10 @@ async def _check_source(ctx: Context, cloud: CloudPort, deadline: Deadline) -> V
             shown = repr(actual[:64]) if actual else f"unknown ({missing} missing)"
             text = (
                 f"{copy} can be restored only into its own {field.to.kind if field.to else ''}, which is {shown} in "
-                f"the cloud, but spec.{field.name} names {named}: correct that field or spec.{copy.field}"
+                f"the cloud, but spec.{field.name} names {named}"
             )
-            return Violation("TargetMustBeSource", text, advice=(DOWNLOAD_BACKUP.advise(copy.subject),))
+            correct = advise_step(f"Correct spec.{field.name} or spec.{copy.field}")
+            return Violation("TargetMustBeSource", text, advice=(correct, DOWNLOAD_BACKUP.advise(copy.subject)))
     return None
 
 

@@ -35,7 +35,8 @@ async def find_predecessor_resource(ctx: Context, cloud: CloudPort, deadline: De
         return found
     return _refuse_move(
         f"The cloud does not have the resource {old.movable_id} of {old} at {path}, because a resource cannot change "
-        "its parent: correct the references in the spec, unless the resource is lost",
+        "its parent",
+        remedies.advise_step("Correct the references in the spec, unless the resource is lost"),
         advise_new_resource(ctx, name_is_taken=False),
     )
 
@@ -61,13 +62,18 @@ def refuse_empty_move(ctx: Context) -> Observation | None:
 
 def _refuse_unavailable(ctx: Context, old: OtherObject) -> Observation:
     """Returns the refusal. It does not reveal whether an object in another Namespace is missing or has not agreed."""
-    meta, advice = ctx.parent.metadata, [advise_new_resource(ctx, name_is_taken=False)]
-    if old.namespace != meta.namespace:
-        cause = "does not exist or does not allow the move"
-        advice.insert(0, remedies.ALLOW_MOVE.advise(Subject(old.object_name), new=meta.path))
+    meta = ctx.parent.metadata
+    if old.namespace == meta.namespace:
+        cause = "does not exist" if old.raw is None else "has no resource yet"
+        step = remedies.advise_step("Correct the name" if old.raw is None else "Check that object")
+    elif ctx.settings.adoption == "none":  # the consent of the old object would not help
+        cause = "is in another Namespace, and the setting adoption-scope forbids such a move"
+        step = remedies.advise_step("Ask a cluster administrator to change that setting")
     else:
-        cause = "does not exist: correct the name" if old.raw is None else "has no resource yet: check that object"
-    return _refuse_move(f"The annotation {MOVED_FROM} names {old}, which {cause}. Nothing was created", *advice)
+        cause = "does not exist or does not allow the move"
+        step = remedies.ALLOW_MOVE.advise(Subject(old.object_name), new=meta.path)
+    text = f"Nothing was created, because the annotation {MOVED_FROM} names {old}, which {cause}"
+    return _refuse_move(text, step, advise_new_resource(ctx, name_is_taken=False))
 
 
 def _refuse_move(text: str, *advice: Advice) -> Observation:

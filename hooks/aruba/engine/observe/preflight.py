@@ -11,7 +11,7 @@ from datetime import timedelta
 
 from hooks.aruba.engine.observe.holders import HoldFinder
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.overwrite_consent import check_consent, overwrite_target
+from hooks.aruba.engine.observe.overwrite_consent import NO_CONSENT, check_consent, overwrite_target
 from hooks.aruba.engine.observe.shared_advice import (
     advise_deletion,
 )
@@ -40,7 +40,9 @@ async def check_before_create(
     """Checks the other resources of the collection, and the resources that the spec names, before the first create."""
     target = overwrite_target(ctx) if ctx.goal is Goal.KEEP else None
     if target and (target.ready or ctx.create_mark is CreateMark.EXPIRED) and (refusal := check_consent(ctx, target)):
-        return Observation(ResourceState.NOT_OURS, violation=refusal)
+        lacks_reference = any(reference.raw is None for reference in ctx.references.objects)
+        if not (lacks_reference and refusal.reason == NO_CONSENT):  # a missing backup is reported before the consent
+            return Observation(ResourceState.NOT_OURS, violation=refusal)
     if not ctx.may_create or ctx.references.spec is None:
         return None
     if ctx.kind.needs_own_consent and (is_copy(ctx.parent.metadata) or ctx.earlier_uid) and not ctx.recreates_lost:

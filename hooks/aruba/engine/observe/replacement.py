@@ -63,8 +63,9 @@ def _with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
         text = "The cloud never deletes this preset: add another object, or restore the old value"
         return diff._replace(irreplaceable=Message(text))
     if keeps_resource(ctx.policies, ctx.origin):
-        text = "The operator may not delete it. To keep it as it is, restore the old value"
-        return diff._replace(irreplaceable=Message(text, (remedies.ALLOW_REPLACEMENT.advise(ctx.subject),)))
+        undo = remedies.advise_step("To keep it as it is, restore the old value")
+        advice = (undo, remedies.ALLOW_REPLACEMENT.advise(ctx.subject))
+        return diff._replace(irreplaceable=Message("The operator may not delete it", advice))
     return diff._replace(immutable=(), replaced=edited)
 
 

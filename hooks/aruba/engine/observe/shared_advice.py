@@ -26,13 +26,14 @@ def advise_take_over(new: Subject, old: ObjectName) -> Advice:
 def advise_new_resource(ctx: Context, *, name_is_taken: bool) -> Advice:
     """Returns how to get a new resource instead of the existing one that the annotations or the name lead to."""
     renames = name_is_taken and not ctx.kind.collection.by_name
-    return remedies.NEW_RESOURCE.advise(ctx.subject, new_name=unused_name(ctx.parent.metadata) if renames else "")
+    new_name = unused_name(ctx.parent.metadata) if renames else ""
+    return remedies.NEW_RESOURCE.advise(ctx.subject, purpose=remedies.NEW_EMPTY_RESOURCE, new_name=new_name)
 
 
 def with_other_name(ctx: Context, message: Message) -> Message:
     """Adds how to create a resource beside the one that has the name."""
     if by_name := ctx.kind.collection.by_name:
-        return message.with_cause(f"{message.cause}. To create a new, empty resource, change spec.{by_name.field}")
+        return message.with_advice(remedies.advise_step(f"{remedies.NEW_EMPTY_RESOURCE}, change spec.{by_name.field}"))
     return message.with_advice(advise_new_resource(ctx, name_is_taken=True))
 
 

@@ -43,7 +43,7 @@ async def read_secret(
     if found is None:
         text = f"{prefix}, but no such Secret has the type {secret_type} and the key {key.key!r}"
         retype = remedies.RETYPE_SECRET.advise(_secret_subject(namespace, key), patch=f'{{"type":"{secret_type}"}}')
-        return SecretRead(error=f"{text}: create the Secret, or add the key", advice=(retype,))
+        return SecretRead(error=text, advice=(remedies.advise_step("Create the Secret, or add the key"), retype))
     if isinstance(found, KubeFailure):
         if not found.permanent:
             return SecretRead(error=f"{prefix}, which cannot be read: {found.text}", failure=found)

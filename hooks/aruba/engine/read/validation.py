@@ -2,17 +2,33 @@
 
 from collections.abc import Collection, Iterator
 from datetime import datetime
+from functools import partial
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import MOVED_FROM, is_owner_tag, resource_name
+from hooks.aruba.model.annotations import (
+    CREATED_ID,
+    MOVED_FROM,
+    RESOURCE_ID,
+    RESOURCE_NAME,
+    is_owner_tag,
+    resource_name,
+)
 from hooks.aruba.model.fields import FieldSpec, value_at
 from hooks.aruba.model.kind import Kind, rule
 from hooks.aruba.model.long_form import omitted
 from hooks.aruba.model.moves import moved_from
-from hooks.aruba.model.naming import NAME_LIMITS, NAME_PATTERN, TAG_PATTERN, TAG_RULE, unused_name
+from hooks.aruba.model.naming import (
+    MAX_NAME_LENGTH,
+    MIN_NAME_LENGTH,
+    NAME_LIMITS,
+    NAME_PATTERN,
+    TAG_PATTERN,
+    TAG_RULE,
+    unused_name,
+)
 from hooks.aruba.model.phases import GROUP
 from hooks.common.advice import Advice, Message, Subject
 from hooks.common.kube_types.objects import Raw
@@ -212,9 +228,26 @@ def check_values(kind: Kind, references: ResolvedRefs, fields: Collection[str]) 
 def _check_name(kind: Kind, parent: Parent) -> Iterator[Violation]:
     name = resource_name(parent.metadata)
     if not NAME_PATTERN.fullmatch(name):
-        subject = Subject.of(GROUP, str(kind), parent.metadata.model_dump())
-        advice = remedies.NEW_RESOURCE.advise(subject, new_name=unused_name(parent.metadata))
-        yield Violation("NameFits", f"the name {name!r} {NAME_LIMITS}", advice=(advice,))
+        yield Violation("NameFits", f"the name {name!r} {NAME_LIMITS}", advice=_advise_valid_name(kind, parent, name))
+
+
+def _advise_valid_name(kind: Kind, parent: Parent, name: str) -> tuple[Advice, ...]:
+    """Returns how to get a valid name. Only an object that has never had a resource can simply be renamed."""
+    meta = parent.metadata
+    subject = Subject.of(GROUP, str(kind), meta.model_dump())
+    advise = partial(remedies.NEW_RESOURCE.advise, subject, new_name=unused_name(meta))
+    names_resource = any(key in meta.annotations for key in (RESOURCE_ID, MOVED_FROM, CREATED_ID))
+    if names_resource or (parent.status or {}).get("resourceID"):
+        return (advise(purpose=remedies.NEW_EMPTY_RESOURCE),)
+    if meta.annotations.get(RESOURCE_NAME):
+        return (advise(purpose="To give the cloud resource a valid name"),)
+    quality = "valid"
+    if len(name) < MIN_NAME_LENGTH:
+        quality = "longer"
+    elif len(name) > MAX_NAME_LENGTH:
+        quality = "shorter"
+    rename = remedies.advise_step(f"Give the object a {quality} name")
+    return rename, advise(purpose="To give only the cloud resource another name")
 
 
 def _check_tags(tags: Collection[str]) -> Iterator[tuple[str, Violation]]:

@@ -24,11 +24,14 @@ from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NA
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.remedies import advise_step
 from hooks.aruba.model.sent import read_attachments
 from hooks.aruba.needs import missing_members
 from hooks.common.advice import Message
 from hooks.common.reconcile import requeue
 from hooks.common.text import capitalize, one_line
+
+CHANGE_BACK = advise_step("To keep the value of the spec, change it back in the console if that is possible")
 
 
 def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
@@ -60,12 +63,13 @@ def report_without_effect(assessment: Assessment) -> PassReport | None:
         return None
     fields = ", ".join(f"spec.{name}" for name in change.fields)
     cause = f" ({live.failure_reason})" if live.failure_reason else ""
-    text = f"The cloud has accepted the change of {fields}, but has not applied it{cause}. To give up, revert the edit"
-    advice = remedies.SEND_AGAIN.advise(assessment.subject, value=assessment.previous.text_of("nextAttemptTime") or "1")
+    text = f"The cloud has accepted the change of {fields}, but has not applied it{cause}"
+    resend = remedies.SEND_AGAIN.advise(assessment.subject, value=assessment.previous.text_of("nextAttemptTime") or "1")
+    advice = (resend, advise_step("To give up, revert the edit"))
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
     after = next_poll(assessment)
     return PassReport(
-        phase, Reason.SYNCHRONIZING, text, str(phase), stalled=is_given_up, requeue_after=after, advice=(advice,)
+        phase, Reason.SYNCHRONIZING, text, str(phase), stalled=is_given_up, requeue_after=after, advice=advice
     )
 
 
@@ -144,10 +148,11 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
 def _describe_immutable(assessment: Assessment) -> Message:
     differences = ((field.field, _label_wanted(assessment, field), field.actual) for field in assessment.diff.immutable)
     way, resize = assessment.diff.irreplaceable or _immutable_advice(assessment), assessment.kind.resize
-    text = f"The cloud cannot change this: {_format_differences(differences)}. {way.cause}"
+    message = Message.join((Message(f"The cloud cannot change this: {_format_differences(differences)}"), way), ". ")
     if resize is not None and resize.field in assessment.diff.unresolved_fields:
-        text += f". Only a later edit resizes the server, and only with spec.{resize.policy}: Replace"
-    return way.with_cause(text)
+        later = f"Only a later edit resizes the server, and only with spec.{resize.policy}: Replace"
+        return message.with_advice(advise_step(later))
+    return message
 
 
 def _immutable_advice(assessment: Assessment) -> Message:
@@ -155,19 +160,17 @@ def _immutable_advice(assessment: Assessment) -> Message:
     fields = [assessment.kind.by_name[field.field] for field in assessment.diff.immutable]
     if all(field.to is not None for field in fields):
         removable = all(field.optional and not (field.inherited or field.supplies) for field in fields)
-        return Message(
-            f"This {assessment.kind} continues to use its current resource. Refer to the object that manages that "
-            f"resource{', or remove the reference' if removable else ''}. To use the other resource, create another "
-            f"{assessment.kind}"
-        )
-    text = "Set the spec to the cloud's value (this changes nothing in the cloud)"
+        undo = f"Refer to the object that manages that resource{', or remove the reference' if removable else ''}"
+        another = f"To use the other resource, create another {assessment.kind}"
+        cause = f"This {assessment.kind} continues to use its current resource"
+        return Message(cause, (advise_step(undo), advise_step(another)))
+    follow = advise_step("Set the spec to the cloud's value (this changes nothing in the cloud)")
     if assessment.origin is Origin.ADOPTED and not keeps_resource(assessment.policies, assessment.origin):
         keep = remedies.KEEP_WHEN_DELETED.advise(assessment.subject)
-        return Message(f"{text}. Deleting this object deletes the resource", (keep,))
+        return Message("Deleting this object deletes the resource", (follow, keep))
     if all(field.name in assessment.kind.replace.fields for field in fields):
-        return Message(f"{text}, or change it back in the console. Any other value in the spec replaces the resource")
-    adopted = assessment.origin is Origin.ADOPTED
-    return Message(text if adopted else f"{text}, or change it back in the console if that is possible")
+        return Message("A third value in the spec replaces the resource", (follow, CHANGE_BACK))
+    return Message(advice=(follow,) if assessment.origin is Origin.ADOPTED else (follow, CHANGE_BACK))
 
 
 def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:
@@ -182,8 +185,8 @@ def _describe_drift(assessment: Assessment) -> Message:
         cause = "By default, the operator does not correct resources that it took over from the Go operator"
     else:
         cause = f"The operator does not correct this, because {DRIFT_POLICY} is report"
-    text = f"Drift: {values}. {cause}. To keep the values of the cloud, change the spec"
-    return Message(text, (remedies.CORRECT_DRIFT.advise(assessment.subject),))
+    keep = advise_step("To keep the values of the cloud, change the spec")
+    return Message(f"Drift: {values}. {cause}", (keep, remedies.CORRECT_DRIFT.advise(assessment.subject)))
 
 
 def _describe_differences(assessment: Assessment, names: Iterable[str]) -> str:

@@ -16,7 +16,7 @@ from hooks.aruba.engine.read.remembered import (
     Remembered,
 )
 from hooks.aruba.engine.read.status import PreviousStatus
-from hooks.aruba.engine.report.progress import PassReport, condition_message
+from hooks.aruba.engine.report.progress import PassReport, condition_message, report_text
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.common.kube_types.conditions import Condition, with_transition_time
 from hooks.common.kube_types.objects import Raw
@@ -34,7 +34,7 @@ def build_conditions(assessment: Assessment, report: PassReport, ended: datetime
     by_type = {name: _past_phase_condition(report, previous, name, observed) for name in past_phases}
     error = report.error if report.reason is Reason.FAILED and report.error else condition_message(report)
     by_type[report.phase] = Condition(report.phase, "True", report.reason, error, generation)
-    text = str(report.full_message)
+    text = report_text(assessment, report)
     message = text or condition_message(report)
     by_type["Ready"] = Condition("Ready", report.ready, report.ready_reason, message, generation)
     by_type["Stalled"] = (
@@ -43,7 +43,7 @@ def build_conditions(assessment: Assessment, report: PassReport, ended: datetime
         else Condition("Stalled", "False", "NotStalled", "", generation)
     )
     if report.ready_reason == "ChangeRefused" or "ChangeRefused" in previous.conditions:
-        by_type["ChangeRefused"] = _change_refused_condition(report, generation)
+        by_type["ChangeRefused"] = _change_refused_condition(report, text, generation)
     if report.ready_reason == "Suspended" or "Suspended" in previous.conditions:
         suspension = text if report.ready_reason == "Suspended" else ""
         by_type["Suspended"] = _build_suspended(suspension, generation)
@@ -65,9 +65,9 @@ def _past_phase_condition(report: PassReport, previous: PreviousStatus, name: st
     return Condition(name, "False", reason, message, int(before.get("observedGeneration") or 0))
 
 
-def _change_refused_condition(report: PassReport, generation: int) -> Condition:
+def _change_refused_condition(report: PassReport, text: str, generation: int) -> Condition:
     if report.ready_reason == "ChangeRefused":
-        return Condition("ChangeRefused", "True", "FieldsFixed", str(report.full_message), generation)
+        return Condition("ChangeRefused", "True", "FieldsFixed", text, generation)
     return Condition("ChangeRefused", "False", "NothingRefused", "", generation)
 
 

@@ -22,10 +22,10 @@ def report_not_ours(assessment: Assessment, live: Live) -> PassReport:
         message = describe_ambiguity(assessment, live)
         if collection.cloud_names:
             keep = remedies.KEEP_WHEN_DELETED.advise(assessment.subject)
-            message = message.with_cause(f"{message.cause}. {START_AGAIN}").with_advice(keep)
+            message = message.with_advice(START_AGAIN, keep)
         else:
             step = "delete this object" if collection.by_name else "rename it in the cloud"
-            message = message.with_cause(f"{message.cause}. If it is somebody else's, {step}")
+            message = message.with_advice(remedies.advise_step(f"If it is somebody else's, {step}"))
     elif assessment.previous.resource_id:
         owner = assessment.conflict_owner
         ownership = f"belongs to {owner}" if owner else "has the tag of another object"
@@ -74,7 +74,7 @@ def _describe_name_conflict(assessment: Assessment, live: Live) -> Message:
     if has_other_source(assessment, live):
         source = source_noun(assessment)
         text = f"{intro}, but is not known to be a copy of this {source}. Nothing was changed"
-        return Message(f"{text}. To keep that copy, refer to its {source}")
+        return Message(text, (remedies.advise_step(f"To keep that copy, refer to its {source}"),))
     if is_copy(assessment.parent.metadata):
         return Message(f"{intro}. Nothing was changed. This manifest was copied from another object", (restore,))
     if any(map(is_owner_tag, live.tags)):

@@ -14,7 +14,6 @@ from hooks.aruba.engine.observe.shared_advice import (
 )
 from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
 from hooks.aruba.engine.read.status import Origin
-from hooks.aruba.engine.report.messages import source_noun
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME, PassReport, next_poll
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import RESOURCE_ID, is_copy
@@ -27,6 +26,8 @@ from hooks.common.times import format_time, parse_time
 from hooks.common.webhook_api.replies import RetryLater
 
 CREATE_FAILED = "Create failed: "
+ADOPTING = ("if-unowned", "always")
+"""The adoption policies with which an object asks for an existing resource."""
 LOOKUP_NOTICE = "The operator looks for the resource. If there is none, it"
 
 
@@ -43,9 +44,9 @@ def report_waiting_for_references(assessment: Assessment) -> PassReport:
     source = next(iter(assessment.references.for_field(field.name)), None) if field else None
     if source is not None and source.deleting:
         text = f"No copy is created, because {source} is being deleted"
-        text += f". To keep the {source_noun(assessment)}, leave its protection on"
         message = Message(text, (remedies.advise_undelete(source.subject),), (source.object_name,))
-    if source is not None and source.raw is None and assessment.path is None:
+    adopts = assessment.annotated_id or assessment.policies.restoring or assessment.policies.adoption in ADOPTING
+    if adopts and source is not None and source.raw is None and assessment.path is None:
         message = message.with_cause(f"{message.cause}. To adopt a copy without its source, set spec.projectReference")
     return PassReport(Phase.PENDING, Reason.SYNCHRONIZED, "", reason).with_message(message)
 

@@ -3,7 +3,7 @@
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.objections import DELAYED, ObjectionEffect
+from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect
 from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deleted_together import awaited_owner, outermost_deleting
@@ -17,7 +17,7 @@ from hooks.aruba.engine.read.remembered import BLOCKED, WAITING_FOR_SOURCE
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.report.conflicts import describe_ambiguity
 from hooks.aruba.engine.report.errors import describe_lookup_failure, report_kubernetes_refusal
-from hooks.aruba.engine.report.messages import ORPHANED_PREFIX
+from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, failure_digest
 from hooks.aruba.engine.report.progress import (
     MESSAGE_HOLD_TIME,
     PassReport,
@@ -29,8 +29,9 @@ from hooks.aruba.engine.report.progress import (
 from hooks.aruba.model import remedies
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.remedies import advise_step
 from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
-from hooks.common.advice import Message, Tool
+from hooks.common.advice import Advice, Message, Tool
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
@@ -46,6 +47,9 @@ ONE_USER_ADVICE = "it first, or remove the reference from its spec"
 COPIES_ADVICE = "these first, if you no longer need their data"
 """The reference of a copy to its source cannot be removed."""
 RESTORES_ADVICE = "these first, if you no longer need them"
+RESTORE_CREDENTIALS = advise_step("Restore the API key or the access to it, so that the deletion can continue")
+WAIT_FOR_RETRY = advise_step("Wait for the next attempt")
+REPAIR = advise_step("Repair the resource in the cloud")
 OWNER_HEAD_START = 0.25
 """Seconds in which an owner usually checks its tree and stores the result."""
 OWNER_CHECK_TIMEOUT = 10.0
@@ -162,14 +166,19 @@ def _warn_of_data_loss(assessment: Assessment, report: PassReport) -> PassReport
 def with_revert_warning(assessment: Assessment, report: PassReport) -> PassReport:
     """Warns the users of a tool, who may expect that reverting the prune cancels a deletion that still waits."""
     waits = report.stalled or report.ready_reason in (WAITING_FOR_OWNER, WAITING_FOR_SOURCE, "Suspended")
-    can_cancel = report.reason is Reason.SHALL_SYNCHRONIZE and not assessment.previous.deletion_sent
-    if not (waits and can_cancel and _is_pruned_data(assessment)) or report.ready_reason == PAUSED:
+    if not (waits and _is_pruned_data(assessment) and _can_cancel(assessment, report)) or report.ready_reason == PAUSED:
         return report
-    facts = assessment.deletion_facts
-    if assessment.managed_by or (facts is not None and facts.claims):
-        return report  # another object or installation is meant to have the resource
     text = f"{report.message}. Reverting the commit does not cancel the deletion"
     return _or_undelete(assessment, report._replace(message=text))
+
+
+def _can_cancel(assessment: Assessment, report: PassReport) -> bool:
+    """Whether `undelete` is possible, and no other object or installation is meant to have the resource."""
+    facts = assessment.deletion_facts
+    if assessment.managed_by or (facts is not None and facts.claims):
+        return False
+    is_unsent = report.reason is Reason.SHALL_SYNCHRONIZE and not assessment.previous.deletion_sent
+    return is_unsent and assessment.goal is Goal.DELETE
 
 
 def _is_pruned_data(assessment: Assessment) -> bool:
@@ -178,11 +187,16 @@ def _is_pruned_data(assessment: Assessment) -> bool:
 
 
 def _or_undelete(assessment: Assessment, report: PassReport) -> PassReport:
-    """Puts `undelete` before the other advice, unless the object cannot be created again in its Namespace."""
+    """Puts `undelete` before the other advice, unless the object cannot be created again in its Namespace.
+
+    Missing credentials come first, because the object cannot use its resource without them either.
+    """
     _, namespace = assessment.namespaces_used[0]
     if raw_at(namespace, "metadata.deletionTimestamp"):
         return report
     undelete = remedies.advise_undelete(outermost_deleting(assessment).subject)
+    if RESTORE_CREDENTIALS in report.advice:
+        return report._replace(advice=(RESTORE_CREDENTIALS, undelete, *report.advice))
     return report._replace(advice=(undelete, *report.advice))
 
 
@@ -216,9 +230,9 @@ def _report_cloud_failure(assessment: Assessment) -> PassReport:
     elapsed = (assessment.now - requested_at).total_seconds()
     backoff = requeue.backoff(elapsed, assessment.parent.metadata.uid, MAX_RESEND_BACKOFF)
     wait = max(requeue.CHANGE_VISIBLE_AFTER, backoff)
-    text = f"{_describe_cloud_failure(assessment)}. Repair the resource in the cloud"
+    text = _describe_cloud_failure(assessment)
     report = _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "CloudFailed", after=requeue.MAX_WAIT)
-    return _or_keep(assessment, report._replace(stalled=True, backoff=wait, show_retry_time=True))
+    return _or_keep(assessment, report._replace(stalled=True, backoff=wait, show_retry_time=True, advice=(REPAIR,)))
 
 
 def _report_accepted(assessment: Assessment) -> PassReport:
@@ -227,9 +241,9 @@ def _report_accepted(assessment: Assessment) -> PassReport:
     if not _has_started(assessment) or assessment.previous.condition("Ready").get("reason") != "CloudFailed":
         return _report(assessment, Reason.SYNCHRONIZING, DELETING_MESSAGE, "Deleting", restart=True, after=after)
     cause = _describe_cloud_failure(assessment)
-    text = f"{cause}. The operator sent the deletion again. Repair the resource in the cloud"
+    text = f"{cause}. The operator sent the deletion again"
     report = _report(assessment, Reason.SYNCHRONIZING, text, "CloudFailed", restart=True, after=after)
-    return _or_keep(assessment, report._replace(stalled=True))
+    return _or_keep(assessment, report._replace(stalled=True, advice=(REPAIR,)))
 
 
 def _describe_cloud_failure(assessment: Assessment) -> str:
@@ -267,7 +281,7 @@ def _report(
 
 def _report_objections(assessment: Assessment) -> PassReport:
     """Reports why nothing is deleted. Changes of an owner start no pass, so the first requeues are short."""
-    first, causes = assessment.objections[0], Message.join(objection.message for objection in assessment.objections)
+    first, causes = assessment.objections[0], _describe_objections(assessment.objections)
     if first.effect is ObjectionEffect.ORPHAN:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, f"{ORPHANED_PREFIX}{first.text}", "Deleting", after=0.05)
     if first.effect is ObjectionEffect.PAUSE:
@@ -275,7 +289,7 @@ def _report_objections(assessment: Assessment) -> PassReport:
         return report.with_message(causes)._replace(stalled=True)
     if first.effect is ObjectionEffect.DELAY:
         until = max(objection.until or assessment.now for objection in assessment.objections)
-        text = f"The deletion is delayed until {format_time(until)}, because {causes.cause}. No action is needed"
+        text = f"The deletion is delayed until {format_time(until)}, because {causes.cause}"
         delay = (until - assessment.now).total_seconds() + (OWNER_HEAD_START if awaited_owner(assessment) else 0.01)
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, first.reason, after=delay)
     if first.effect is ObjectionEffect.WAIT:
@@ -288,7 +302,31 @@ def _report_objections(assessment: Assessment) -> PassReport:
     after = status_retry_delay(assessment)
     report = _report(assessment, Reason.SHALL_SYNCHRONIZE, "", first.reason, restart=progressed, after=after)
     report = report.with_message(causes.with_cause(f"The deletion is blocked: {causes.cause}"))
+    if not causes.brief.advice and _can_cancel(assessment, report):  # a guard protects data from a likely mistake
+        report = _or_undelete(assessment, report)
     return _or_keep(assessment, report._replace(stalled=True))
+
+
+def _describe_objections(objections: tuple[Objection, ...]) -> Message:
+    """Joins the objections. If several reads have failed for the same cause, only the first of them is named."""
+    messages: list[Message] = []
+    seen_failures: set[str] = set()
+    for objection in objections:
+        if objection.failure is None:
+            messages.append(objection.message)
+            continue
+        digest = failure_digest(objection.failure.text)
+        cause = "" if digest in seen_failures else objection.text
+        seen_failures.add(digest)
+        messages.append(Message(cause, (_advise_on_failure(objection.failure), *objection.advice), objection.objects))
+    return Message.join(messages)
+
+
+def _advise_on_failure(failure: Failure) -> Advice:
+    """Returns the step that lets the deletion continue. It precedes `keep-resource`, which leaves a billed resource."""
+    if advice := failures.rule_for(failure, deleting=True).advice:
+        return advise_step(advice)
+    return RESTORE_CREDENTIALS if failure.cause is Cause.CREDENTIALS else WAIT_FOR_RETRY
 
 
 def _report_other_deletion(assessment: Assessment, message: Message, reason: str) -> PassReport:
@@ -367,7 +405,12 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
         show_retry_time=True,
         advice=failure.remedies,
     )
-    return _or_keep(assessment, report) if failure.cause in UNREACHABLE_CAUSES else report
+    if failure.cause in UNREACHABLE_CAUSES:
+        report = _or_keep(assessment, report)
+    if report.advice and (rule.advice or failure.cause in UNREACHABLE_CAUSES):
+        advice = (_advise_on_failure(failure), *report.advice)
+        report = report._replace(message=f"Delete failed: {failure.text}", advice=advice)
+    return report
 
 
 def _report_unreachable(assessment: Assessment, failure: Failure) -> PassReport:
@@ -376,10 +419,10 @@ def _report_unreachable(assessment: Assessment, failure: Failure) -> PassReport:
     return PassReport(
         Phase.DELETING,
         Reason.SYNCHRONIZING if accepted else Reason.SHALL_SYNCHRONIZE,
-        describe_lookup_failure(assessment, failure, rule),
+        describe_lookup_failure(assessment, failure, rule._replace(advice="")),
         rule.reason,
         failure=failure,
         restart_clock=not _has_started(assessment),
         requeue_after=min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL),
-        advice=(remedies.KEEP_RESOURCE.advise(assessment.subject),),
+        advice=(_advise_on_failure(failure), remedies.KEEP_RESOURCE.advise(assessment.subject)),
     )

@@ -29,8 +29,10 @@ from hooks.aruba.model.annotations import (
     CreateMark,
 )
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.kind import Kind, Rotate
 from hooks.aruba.model.phases import TIMED, Phase, Reason
-from hooks.common.advice import Message, Tool
+from hooks.aruba.model.remedies import advise_step
+from hooks.common.advice import Advice, Message, Tool
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.text import MAX_LISTED, capitalize, list_first
@@ -55,7 +57,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
     if creating and failure.cause is Cause.SEMANTIC and _TAGS_ERROR.search(failure.text):
         failure = _explain_tags(assessment, failure)
         rule = rule._replace(advice=failure.advice)
-    if advice := advice or _assumption_advice(assessment, failure):
+    if advice := advice or _assumption_advice(assessment, failure) or _rotation_advice(assessment, failure):
         rule = rule._replace(advice=advice)
     text = rule.append_advice(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
     unknown = creating and failure.sent
@@ -103,6 +105,14 @@ def _assumption_advice(assessment: Assessment, failure: Failure) -> str:
         return ""
     advice = "if the console shows other values, restore the assumed ones in the console"
     return f"The cloud does not show spec.{name}, so the operator assumes {format_value(live.known[name])}: {advice}"
+
+
+def _rotation_advice(assessment: Assessment, failure: Failure) -> str:
+    """Explains a 403 to a new password. The cloud also responds in this way if it does not offer the request."""
+    is_rotation = bool(assessment.diff.changes) and isinstance(assessment.diff.changes[0].change, Rotate)
+    if not is_rotation or failure.cause is not Cause.FORBIDDEN or failure.advice or failures.exceeds_quota(failure):
+        return ""
+    return "Either the API key lacks a permission, or the cloud does not support this change"
 
 
 def _explain_tags(assessment: Assessment, failure: Failure) -> Failure:
@@ -201,6 +211,8 @@ def report_blocked(assessment: Assessment) -> PassReport:
     if (obstacle := assessment.observation.violation) is not None and obstacle.reason in _NON_SPEC_REASONS:
         wait, text = requeue.MAX_WAIT, ". ".join(filter(None, (previous_create_error(assessment), obstacle.text)))
         report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, text, obstacle.reason, stalled=True, requeue_after=wait)
+        if obstacle.reason == "ExternallyDeleted":
+            report = report._replace(reason=Reason.FAILED, error=text)
         return report._replace(advice=obstacle.advice)
     if assessment.observation.violation is not None:
         violation = assessment.observation.violation
@@ -240,7 +252,7 @@ def _report_lost(assessment: Assessment) -> PassReport:
         cause = "its data or address would be lost"
     text = f"The resource {assessment.previous.resource_id} {event}"
     text += f". The operator does not create a new one, because {cause}"
-    report = PassReport(Phase.FAILED, Reason.SYNCHRONIZED, "", "ExternallyDeleted", stalled=True)
+    report = PassReport(Phase.FAILED, Reason.FAILED, "", "ExternallyDeleted", stalled=True, error=text)
     return report._replace(requeue_after=requeue.MAX_WAIT).with_message(_advise_on_loss(assessment, text))
 
 
@@ -249,17 +261,24 @@ def _advise_on_loss(assessment: Assessment, text: str) -> Message:
     if held := [other for other in assessment.references.objects if other.deleting]:
         text += f". If this object is deleted or gets a new resource, {list_first(list(map(str, held)))} is deleted too"
         return Message(text, tuple(remedies.advise_undelete(other.subject) for other in held[:MAX_LISTED]))
-    if any(user.source for user in assessment.catalog.users(assessment.kind)):
-        text += ". If it has a backup, restore the data from there"
-        if assessment.kind.collection.by_name:  # such a backup can only overwrite an existing resource
-            text += ": suspend its BackupSchedule, note the name of a good copy, and create a new resource for it"
-            text += ". If its server is lost too, download the copy instead"
-        elif seeds := [f"spec.{field.name}" for field in assessment.kind.references if field.seed]:
-            text += f": create a {assessment.kind} with another name, and name the copy in {' or '.join(seeds)}"
-        else:
-            text += f": download the backup, because it cannot be restored into a new {assessment.kind}"
+    was_used = assessment.situation.history is not History.CREATED
+    has_copies = any(user.source for user in assessment.catalog.users(assessment.kind))
+    restore = _advise_restore(assessment.kind) if was_used and has_copies and assessment.kind.owner else ()
     removal = "delete the object" if assessment.subject.applier.tool is Tool.HAND else "remove its manifest"
-    return Message(f"{text}. If you no longer need it, {removal}", (remedies.RECREATE.advise(assessment.subject),))
+    give_up = advise_step(f"If you no longer need it, {removal}")
+    return Message(text, (*restore, remedies.RECREATE.advise(assessment.subject), give_up))
+
+
+def _advise_restore(kind: Kind) -> tuple[Advice, ...]:
+    """Returns how to get the data of a lost resource back from a backup."""
+    if kind.collection.by_name:  # such a backup can only overwrite an existing resource
+        steps = "suspend its BackupSchedule, note the name of a good copy, and create a new resource to restore it into"
+        download = advise_step("If its server is lost too, download the copy instead")
+        return advise_step(f"If it has a backup, {steps}"), download
+    if seeds := [f"spec.{field.name}" for field in kind.references if field.seed]:
+        steps = f"create a {kind} with another name, and name the copy in {' or '.join(seeds)}"
+        return (advise_step(f"If it has a backup, {steps}"),)
+    return (advise_step(f"If it has a backup, download the backup, because it cannot be restored into a new {kind}"),)
 
 
 def _report_invalid(assessment: Assessment, message: Message, reason: str) -> PassReport:

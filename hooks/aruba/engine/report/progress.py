@@ -13,6 +13,7 @@ from hooks.aruba.engine.observe.freshness import poll_times
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, classify_state
+from hooks.aruba.model.status_text import stored_text
 from hooks.common.advice import Advice, Message, ObjectName
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile import requeue
@@ -60,6 +61,11 @@ class PassReport(NamedTuple):
 
     def with_message(self, message: Message) -> Self:
         return self._replace(message=message.cause, advice=message.advice, objects=message.objects)
+
+
+def report_text(assessment: Assessment, report: PassReport) -> str:
+    """Returns the text of `status.message` and of the conditions that repeat it."""
+    return stored_text(report.full_message, assessment.kind.names.kind, assessment.parent.metadata)
 
 
 def next_attempt(report: PassReport, ended: datetime) -> str | None:

@@ -12,6 +12,7 @@ from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unc
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.phases import Phase, Reason
+from hooks.aruba.model.remedies import advise_step
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile import requeue
@@ -73,10 +74,10 @@ def _report_delete_not_shown(assessment: Assessment) -> PassReport:
 def _report_blocked(assessment: Assessment, request: ResizeRequest, cause: Message) -> PassReport:
     assert assessment.kind.resize is not None
     undo = f"To cancel the resize, set spec.{assessment.kind.resize.field} to {request.current}"
-    text = f"The server is not resized to {request.wanted}: {cause.cause}. {undo}"
+    text = f"The server is not resized to {request.wanted}: {cause.cause}"
     phase = Phase.FAILED if assessment.situation.resource is ResourceState.FAILED else Phase.ACTIVE
     report = PassReport(phase, Reason.SYNCHRONIZED, "", RESIZE_BLOCKED, stalled=True, requeue_after=requeue.MAX_WAIT)
-    return report.with_message(cause.with_cause(text))
+    return report.with_message(cause.with_cause(text).with_advice(advise_step(undo)))
 
 
 def _report_failure(assessment: Assessment, request: ResizeRequest, failure: Failure) -> PassReport | RetryLater:

@@ -29,7 +29,7 @@ from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED,
 from hooks.aruba.engine.report.conditions import build_conditions
 from hooks.aruba.engine.report.hand_over import inherited_status
 from hooks.aruba.engine.report.messages import failure_digest
-from hooks.aruba.engine.report.progress import CHANGING_PHASES, PassReport, has_progressed, next_attempt
+from hooks.aruba.engine.report.progress import CHANGING_PHASES, PassReport, has_progressed, next_attempt, report_text
 from hooks.aruba.engine.report.resizing import resize_fields
 from hooks.aruba.model.annotations import NOTHING_PENDING
 from hooks.aruba.model.by_name import strip_id_suffix
@@ -78,7 +78,8 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status.update(resize_fields(step, assessment, outcome))
     status.update(_time_fields(assessment, report, ended, changed=change is not None))
     status["phase"] = str(report.phase)
-    status |= {"message": str(report.full_message), "details": details_of(report.full_message), "readFailure": None}
+    status["message"] = report_text(assessment, report)
+    status |= {"details": details_of(report.full_message), "readFailure": None}
     status |= _cause_fields(step, assessment, outcome, report)
     status["observedGeneration"] = assessment.parent.metadata.generation
     status["conditions"] = build_conditions(assessment, report, ended, observed=live is not None)
@@ -378,7 +379,8 @@ def _time_fields(assessment: Assessment, report: PassReport, ended: datetime, ch
     due = next_attempt(report, ended)
     lookup_failed = report.failure is not None and not assessment.retry_due
     change_waits = assessment.previous.last_change and report.phase in CHANGING_PHASES and not changed
-    if due is None and (lookup_failed or change_waits or report.reason is Reason.FAILED):
+    timed_out = report.reason is Reason.FAILED and report.ready_reason != "ExternallyDeleted"
+    if due is None and (lookup_failed or change_waits or timed_out):
         due = before.get("nextAttemptTime")
     return {
         "phaseStartTime": phase_start,
