@@ -590,7 +590,7 @@ spec:
         variables.adopts || variables.objectName == variables.oldObjectName ||
         variables.objectName.matches('^[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]$')
       messageExpression: >-
-        object.kind + " " + object.metadata.name + ": the name '" + variables.objectName + "' is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no hyphen at the start or end: set another name in the annotation arubacloud.com/resource-name"
+        object.kind + " " + object.metadata.name + ": the name '" + variables.objectName + "' is invalid in the cloud, which accepts 4 to 50 letters, digits and hyphens, with no hyphen at the start or end: rename the object, or set another name in the annotation arubacloud.com/resource-name"
     - expression: "(variables.adopts && oldObject == null) || size(variables.wrongTags) == 0"
       messageExpression: >-
         object.kind + " " + object.metadata.name + ": spec.tags has '" + variables.wrongTags[0] + "', but the cloud accepts 4 to 30 letters, digits and hyphens"

@@ -34,7 +34,7 @@ from tests.docs import situations_creating as creating
 from tests.docs import situations_deleting as deleting
 from tests.support import databases, kinds, resizing, schedules, shop
 from tests.support.adoption import adopt_subject, create_foreign_resource, create_orphaned_resources
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.faults import FaultyKubernetes, respond_with_status
 from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
@@ -271,7 +271,7 @@ async def lost_server_with_deleted_volume(system):
     await system.delete("BlockStorage", "shop")
     await system.until_reason("BlockStorage", "shop", "InUse")
     await asyncio.sleep(10)
-    assert "recreate" not in (await system.status("CloudServer", "shop"))["message"]
+    assert "recreate" not in whole_message(await system.status("CloudServer", "shop"))
     return "CloudServer"
 
 

@@ -115,7 +115,7 @@ async def test_an_id_to_adopt_that_does_not_exist_is_reported_and_nothing_is_cre
             await system.admin("POST", "resources", {"kind": "Project", "name": "another-one"})
         await system.until(lambda: is_stalled(system, kind, "IntentionValidationFailed"))
         message = await subject_message(system, kind)
-        assert "check the annotation arubacloud.com/resource-id" in message
+        assert "Check the annotation arubacloud.com/resource-id" in message
         await annotate_subject(system, kind, resource_id=ids[kind, kinds.name(kind)])
         await system.until(system.all_active)
         assert await system.writes(since) == []

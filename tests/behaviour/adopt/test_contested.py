@@ -248,7 +248,7 @@ async def test_an_id_that_belongs_to_another_parent_is_not_adopted(kind: str) ->
         await system.apply(with_resource_id(item, resource))
         await system.until(lambda: has_ready_reason(system, kind, "IntentionValidationFailed"))
         assert resource in await subject_message(system, kind)
-        assert "check the annotation arubacloud.com/resource-id" in await subject_message(system, kind)
+        assert "Check the annotation arubacloud.com/resource-id" in await subject_message(system, kind)
         assert await system.writes(since) == []
 
 

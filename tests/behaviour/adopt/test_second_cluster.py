@@ -11,7 +11,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.adoption import adopt_subject
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.console import last_call_number
 from tests.support.kinds import delete_subject, subject_message
 from tests.support.second_cluster import apply_saved_objects, restore_etcd_snapshot, second_cluster
@@ -45,7 +45,7 @@ async def test_a_restored_etcd_in_a_second_cluster_changes_nothing_until_it_is_h
             await second.delete("Project", "shop")
             await second.until(lambda: all_have_reason(second, "ManagedElsewhere"), within=100)
             assert await first.writes(since) == []
-            assert "arubacloud.com/installation=this" in (await second.list("Project"))[0]["status"]["message"]
+            assert "arubacloud.com/installation=this" in whole_message((await second.list("Project"))[0]["status"])
             await annotate_all(second, installation="this")  # hands the objects to the second installation
             await second.until(second.all_gone, within=200)
             assert await first.resources() == []

@@ -15,6 +15,7 @@ from hooks.common.http import Response
 from tests.support import kinds
 from tests.support.adoption import with_annotations
 from tests.support.apply_and_delete import until_all_deleted
+from tests.support.checks import whole_message
 from tests.support.cloud_commands import run_command
 from tests.support.databases import create_dbaas, database, dbaas_user, grant
 from tests.support.manifests import project, vpc
@@ -260,7 +261,7 @@ async def test_a_pruned_volume_in_use_warns_of_lost_data_and_is_saved_by_undelet
         await system.patch("BlockStorage", "shop", {"metadata": {"labels": flux}})
         await system.delete("BlockStorage", "shop")
         await system.until_reason("BlockStorage", "shop", "InUse")
-        message = (await system.status("BlockStorage", "shop"))["message"]
+        message = whole_message(await system.status("BlockStorage", "shop"))
         assert "deleted with its data" in message
         assert "kubectl aruba undelete" in message
         writes = await system.writes()

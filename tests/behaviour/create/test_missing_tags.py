@@ -8,6 +8,7 @@ import pytest
 
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
+from tests.support.checks import whole_message
 from tests.support.edits import is_up_to_date
 from tests.support.kinds import apply_with_create_fault, delete_subject, subject_status
 from tests.support.second_cluster import apply_saved_objects, second_cluster
@@ -168,7 +169,7 @@ async def test_following_the_advice_for_an_existing_rule_adopts_it_and_deletes_i
         await system.apply(item)
         await system.until(lambda: kinds.has_ready_reason(system, RULE, "AlreadyExists"))
         advice = f"arubacloud.com/resource-id={earlier} arubacloud.com/delete-policy=delete"
-        assert advice in (await system.status(RULE, RULE_NAME))["message"]
+        assert advice in whole_message(await system.status(RULE, RULE_NAME))
         await system.annotate(RULE, RULE_NAME, resource_id=earlier, delete_policy="delete")
         await system.until(system.all_active)
         await delete_subject(system, RULE)

@@ -13,7 +13,10 @@ import pytest
 
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
-from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
+from tests.support.checks import (
+    assert_no_rejected_writes,  # rejected by the cloud
+    whole_message,
+)
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.faults import DelayedEvents
 from tests.support.manifests import cloud_object, ref
@@ -49,7 +52,7 @@ async def restore_requests(system):
 
 async def until_restore_has_reason(system, reason, name="undo", namespace="default"):
     """Waits until the restore has this reason, and returns its message."""
-    return (await system.until_reason(KIND, name, reason, namespace, within=LONG_WAIT))["status"].get("message", "")
+    return whole_message((await system.until_reason(KIND, name, reason, namespace, within=LONG_WAIT))["status"])
 
 
 async def run_restore(system):

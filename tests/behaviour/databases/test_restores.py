@@ -10,7 +10,10 @@ from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
-from tests.support.checks import assert_no_rejected_writes  # rejected by the cloud
+from tests.support.checks import (
+    assert_no_rejected_writes,  # rejected by the cloud
+    whole_message,
+)
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.databases import allow_any_adoption, create_in_console, delete_in_console
 from tests.support.manifests import cloud_object, ref
@@ -49,7 +52,7 @@ async def restore_requests(system):
 
 async def until_object_has_reason(system, reason, name="undo", kind=KIND):
     """Waits until the restore, or another object, has this reason, and returns its message."""
-    return (await system.until_reason(kind, name, reason, within=400))["status"].get("message", "")
+    return whole_message((await system.until_reason(kind, name, reason, within=400))["status"])
 
 
 async def run_restore(system):

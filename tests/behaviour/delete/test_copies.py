@@ -10,6 +10,7 @@ import yaml
 from tests.kinds.samples import sample, sample_with_dependencies
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready
+from tests.support.checks import whole_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.pages import steps
 from tests.support.second_cluster import apply_saved_objects, second_cluster
@@ -36,7 +37,7 @@ async def create_volume_with_copies(system: System) -> None:
 
 async def until_object_has_reason(system: System, key: tuple[str, str], reason: str) -> str:
     """Waits until the condition Ready of the object has this reason. Returns the object's message."""
-    return str((await system.until_reason(*key, reason, within=400))["status"]["message"])
+    return str(whole_message((await system.until_reason(*key, reason, within=400))["status"]))
 
 
 async def delete_in_console(system: System, key: tuple[str, str]) -> str:

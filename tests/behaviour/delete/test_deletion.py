@@ -12,7 +12,7 @@ from hooks.fakes.aruba_cloud import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterReads
 from tests.kinds.data import kind_data
 from tests.support import kinds
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.console import last_call_number
 from tests.support.kinds import delete_subject, has_ready_reason, is_subject_gone, live_subject
 from tests.support.manual_calls import manual_calls
@@ -183,7 +183,7 @@ async def is_waiting_for_children(system: System) -> bool:
     ready = condition(project, "Ready")
     if ready.get("reason") != "ChildrenExist":
         return False
-    message = project["status"]["message"]
+    message = whole_message(project["status"])
     assert project["status"]["phase"] == "Deleting"
     assert 1 <= message.count("/") <= 5  # it names up to five objects
     return "CloudServer team-green/shop" in message

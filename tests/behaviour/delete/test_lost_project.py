@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.console import last_call_number
 from tests.support.kinds import has_ready_reason, is_subject_gone, live_subject, subject_message
 from tests.support.system import ALL_EVENTS, System, running_system
@@ -84,7 +84,7 @@ async def test_a_deletion_waits_while_the_project_responds_with_403_and_the_reso
         await asyncio.sleep(600)
         item = await live_subject(system, kind)
         assert item["status"]["resourceID"]
-        assert ORPHAN_ADVICE in item["status"]["message"]
+        assert ORPHAN_ADVICE in whole_message(item["status"])
         reads = [row for row in await system.calls(since) if kinds.KINDS[kind].collection.name in row["path"]]
         assert 3 <= len(reads) <= 65  # it keeps trying, with pauses
         assert await system.writes(since) == []

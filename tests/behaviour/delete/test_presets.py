@@ -10,7 +10,7 @@ import pytest
 from hooks.aruba.model.annotations import DELETE_POLICY
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.importing import run_import  # `take_over` also adopts resources that have an owner tag
 from tests.support.system import System, running_system
 
@@ -61,5 +61,5 @@ async def test_a_default_vpc_is_not_deleted_if_the_object_of_its_project_is_gone
         await system.patch("Project", "shop", {"metadata": {"finalizers": None}})
         await system.delete("VPC", "shop")
         await asyncio.sleep(120)
-        assert "Make another resource the default" in (await system.status("VPC", "shop"))["message"]
+        assert "Make another resource the default" in whole_message(await system.status("VPC", "shop"))
         assert await system.calls(method="PUT") == []

@@ -8,7 +8,7 @@ import pytest
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.console import last_call_number
 from tests.support.faults import forbid, has_label_selector, matching
 from tests.support.kinds import delete_subject, has_ready_reason, is_subject_gone, live_subject, subject_message
@@ -43,7 +43,7 @@ async def assert_deletion_is_blocked(system: System, parent: str, since: int, *t
     item = await live_subject(system, parent)
     assert (item["status"]["phase"], condition(item, "Stalled")["status"]) == ("Deleting", "True")
     for text in texts:
-        assert text in item["status"]["message"]
+        assert text in whole_message(item["status"])
     assert {item["metadata"]["uid"] for item in await system.objects()} == before
     assert [i for i in await system.objects() if i["metadata"].get("deletionTimestamp") and i["kind"] != parent] == []
     assert await system.writes(since) == []

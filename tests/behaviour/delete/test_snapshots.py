@@ -63,7 +63,8 @@ async def test_snapshots_on_a_later_page_block_the_deletion() -> None:
         assert condition(item, "Ready")["reason"] == "SnapshotsExist"
         assert condition(item, "Stalled")["status"] == "True"
         named = ", ".join(f"{name!r} ({snapshot_ids[name]})" for name in sorted(snapshot_ids, reverse=True))
-        assert f"it still has snapshots: {named}. Delete these first" in first["message"]
+        assert f"it still has snapshots: {named}." in first["message"]
+        assert "Delete the listed resources first" in first["message"]
         events = await system.events(reason="SnapshotsExist")
         assert [event["type"] for event in events] == ["Warning"]
         assert await system.writes(since) == []

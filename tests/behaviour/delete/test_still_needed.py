@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.console import last_call_number
 from tests.support.edits import is_up_to_date, objects_for_edits
 from tests.support.manifests import ref
@@ -76,7 +76,7 @@ async def assert_waits_for_first_server(system: System, field: str, holder_id: s
     ready, stalled = condition(item, "Ready"), condition(item, "Stalled")
     assert (ready["status"], ready["reason"], stalled["status"]) == ("False", "DependencyInUse", "False")
     expected = f"{KIND_BY_FIELD[field]} default/{contested_name(field)} is in use by cloudServers 'shop' ({holder_id})"
-    assert expected in item["status"]["message"]
+    assert expected in whole_message(item["status"])
 
 
 async def is_resource_free(system: System, field: str) -> bool:

@@ -15,6 +15,7 @@ from hooks.aruba.engine.observe import claimants
 from tests.behaviour.adopt.test_lost_cluster import create_sample_secrets
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
+from tests.support.checks import whole_message
 from tests.support.console import last_call_number
 from tests.support.databases import create_dbaas, database, until_reason_message
 from tests.support.samples import all_samples
@@ -128,7 +129,7 @@ async def test_data_is_not_deleted_while_another_object_asks_for_it(kind, by):
         await delete_objects(system, [old])
         message = await until_reason_message(system, kind, "DeletionBlocked")
         assert "/store -n default --overwrite arubacloud.com/moved-from=shop" in message
-        advice = (await system.status(kind, "store"))["message"]  # it must name the safe step first
+        advice = whole_message(await system.status(kind, "store"))  # it must name the safe step first
         assert advice.index("moved-from") < advice.index("empty resource")
         await system.annotate(kind, "store", moved_from="shop")
         await until_all_ready(system)

@@ -18,7 +18,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.tenant import is_valid_tenant
 from tests.support import kinds
 from tests.support.adoption import with_annotations
-from tests.support.checks import assert_no_leftovers, condition
+from tests.support.checks import assert_no_leftovers, condition, whole_message
 from tests.support.console import last_call_number
 from tests.support.edits import try_patch
 from tests.support.faults import inject, matching, respond_with_status
@@ -130,8 +130,8 @@ async def test_a_forged_tenant_annotation_gives_no_access(kind: str) -> None:
         assert_refused(await until_subject_has_reason(system, kind, NOT_ALLOWED), NOT_ALLOWED)
         await system.delete(kind, kinds.name(kind))
         item = await until_subject_has_reason(system, kind, "DeletionBlocked")
-        assert f"'{OTHER_TENANT}' is not allowed" in item["status"]["message"]
-        assert "delete-policy=orphan" in item["status"]["message"]
+        assert f"'{OTHER_TENANT}' is not allowed" in whole_message(item["status"])
+        assert "delete-policy=orphan" in whole_message(item["status"])
         await asyncio.sleep(60)
         later = await requests_since(system, since)  # the subject's prerequisites are still read periodically
         assert {(call["method"], call["clientId"]) for call in later} <= {("GET", "one")}

@@ -15,7 +15,7 @@ from hooks.common.settings import CommonSettings
 from hooks.common.times import format_duration
 from hooks.component.settings import Settings as ComponentSettings
 from tests.support import kinds
-from tests.support.checks import assert_no_leftovers, condition
+from tests.support.checks import assert_no_leftovers, condition, whole_message
 from tests.support.kinds import live_subject
 from tests.support.manifests import cloud_object
 from tests.support.shop import resource_ids
@@ -55,7 +55,7 @@ async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> 
         reads = len(system.vault.reads)  # the secrets read so far
         await system.delete(kind, kinds.name(kind))
         item = await until_subject_has_reason(system, kind, UNAVAILABLE_REASON)
-        message = item["status"]["message"]
+        message = whole_message(item["status"])
         assert f"tenant {OWN_TENANT}" in message
         assert f"kv/{OWN_TENANT}" in message
         assert "delete-policy=orphan" in message

@@ -8,7 +8,7 @@ from copy import deepcopy
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object, references
 from tests.support.shop import resource_ids
 from tests.support.system import System, running_system
@@ -64,7 +64,7 @@ async def test_a_reference_without_permission_is_rejected(kind: str) -> None:
 
 
 def message_of(item: Object) -> str:
-    return str(item["status"]["message"])
+    return str(whole_message(item["status"]))
 
 
 @pytest.mark.sample(1)

@@ -9,6 +9,7 @@ import pytest
 from hooks.aruba.kinds.dbaas import to_request
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_resource_id
+from tests.support.checks import whole_message
 from tests.support.edits import cloud_value, create_for_edits, edit, is_up_to_date
 from tests.support.importing import run_import
 from tests.support.manifests import ref
@@ -68,7 +69,7 @@ async def test_only_the_annotation_of_the_object_itself_recreates_a_lost_resourc
         await system.admin("DELETE", f"resources/{resource_id}")
         await system.until(lambda: kinds.has_ready_reason(system, kind, "ExternallyDeleted"), within=200)
         await asyncio.sleep(120)
-        assert "on-external-delete=recreate" in (await system.status(kind, "shop"))["message"]
+        assert "on-external-delete=recreate" in whole_message(await system.status(kind, "shop"))
         assert len(await kinds.create_requests(system, kind)) == 1
         await system.annotate(kind, "shop", on_external_delete="recreate")
         await system.until(system.all_active)

@@ -8,7 +8,7 @@ import pytest
 
 from tests.behaviour.errors.test_recovery import phase_reason_and_stalled  # Stalled is a condition
 from tests.support import kinds
-from tests.support.checks import is_active_and_ready
+from tests.support.checks import is_active_and_ready, whole_message
 from tests.support.edits import is_up_to_date
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -75,7 +75,7 @@ async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
         await system.admin("DELETE", f"resources/{old}")
         await until_status(system, "CloudServer", "Active", "ChangeRefused", stalled=True, within=120)
         new = (await system.status("KeyPair", "shop"))["resourceID"]
-        assert (await system.status("CloudServer", "shop"))["message"] == (
+        assert whole_message(await system.status("CloudServer", "shop")) == (
             f"The cloud cannot change this: spec.keyPairReference is {new} (KeyPair default/shop), the cloud has {old}"
             ". This CloudServer continues to use its current resource. Refer to the object that manages "
             "that resource, or remove the reference. To use the other resource, create another CloudServer"

@@ -12,7 +12,7 @@ import pytest
 
 from hooks.aruba.model.annotations import DELETE_POLICY, REPLACED, RESOURCE_ID
 from tests.support import kinds
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.cloud_plans import plan_report
 from tests.support.faults import inject, matching
 from tests.support.kinds import delete_subject
@@ -401,7 +401,7 @@ async def test_an_adopted_rule_is_replaced_only_if_it_may_be_deleted() -> None:
         await system.apply(item)
         await until_rule_has_reason(system)
         await edit(system, port=443)
-        assert f"{DELETE_POLICY}=delete" in (await until_rule_has_reason(system, "ChangeRefused"))["message"]
+        assert f"{DELETE_POLICY}=delete" in whole_message(await until_rule_has_reason(system, "ChangeRefused"))
         await system.annotate(*RULE, delete_policy="delete")
         await system.until(lambda: has_second_rule(system), every=0.05)
         await system.annotate(*RULE, resource_id=old_id)  # a GitOps tool applies the old ID again

@@ -16,6 +16,7 @@ import pytest
 from hooks.aruba.model.marks import USER_DATA
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, with_resource_id
+from tests.support.checks import whole_message
 from tests.support.cloud_commands import run_command
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.console import change_attachments, stored_resource
@@ -96,7 +97,7 @@ async def test_an_obstacle_keeps_the_server(name: str) -> None:
             await system.annotate(*SERVER, reconcile_at="now")  # triggers a read of the cloud
         await resize(system)
         status = await until_server_has_reason(system, "ResizeBlocked", text=text)
-        assert f"To cancel the resize, set spec.flavorName to {OLD_FLAVOR}" in status["message"]
+        assert f"To cancel the resize, set spec.flavorName to {OLD_FLAVOR}" in whole_message(status)
         assert (status["phase"], [server.id for server in servers(system)]) == ("Active", [old_id])
         assert await kinds.deleted_paths(system, "CloudServer") == []
 

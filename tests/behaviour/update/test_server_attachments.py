@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.support import kinds
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.console import change_attachments, last_call_number
 from tests.support.edits import (
     ACTION_BY_REFERENCE_FIELD,
@@ -149,7 +149,7 @@ async def test_an_additional_resource_is_reported_and_stays(field: str) -> None:
         await until_message(system, SERVER, uri.rpartition("/")[2], within=20)
         await asyncio.sleep(30)
         item = await live_subject(system, SERVER)
-        message = item["status"]["message"]
+        message = whole_message(item["status"])
         assert message.startswith(
             f"The cloud also has {uri.rpartition('/')[2]} at spec.{field}, which the operator did not attach: "
             "add it to the spec, or detach it in the cloud"

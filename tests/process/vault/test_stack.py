@@ -16,7 +16,7 @@ from hooks.fakes.aruba_cloud import token_path
 from tests.process.vault.bao import OpenBao
 from tests.process.vault.mounts import VaultMounts
 from tests.process.vault.proxy import FakeResponse, Proxy
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.console import last_call_number
 from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.system import HOOKS, System, running_system
@@ -42,7 +42,7 @@ def vpc_in_project(name: str, project_name: str, tenant: str, **annotations: str
 async def read_state(system: System, kind: str, name: str) -> tuple[str, str, str]:
     """Returns the phase, the reason of Ready and the message."""
     status = await system.status(kind, name)
-    return status.get("phase", ""), await read_ready_reason(system, kind, name), status.get("message", "")
+    return status.get("phase", ""), await read_ready_reason(system, kind, name), whole_message(status)
 
 
 async def read_ready_reason(system: System, kind: str, name: str) -> str:

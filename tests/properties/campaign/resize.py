@@ -15,7 +15,7 @@ from tests.properties.campaign.plan import draw_plan
 from tests.properties.campaign.user import User
 from tests.properties.driver.result import Result, run_concurrently
 from tests.properties.driver.traffic import WRITE_MOMENTS
-from tests.support.checks import condition
+from tests.support.checks import whole_message
 from tests.support.console import call, stored_resource
 from tests.support.manifests import cloud_object, ref
 from tests.support.resizing import ATTACHED, OLD_FLAVOR, SERVER, data_resource_ids, servers, stack
@@ -60,8 +60,8 @@ class ResizingUser(User):
     async def follow_advice(self) -> None:
         """Also goes back to the old flavor if the message says so."""
         await super().follow_advice()
-        ready = condition(await self._system.get(*SERVER) or {}, "Ready")
-        if "may not use" in ready.get("message", "") and f"set spec.flavorName to {OLD_FLAVOR}" in ready["message"]:
+        message = whole_message(await self._system.status(*SERVER))
+        if "may not use" in message and f"set spec.flavorName to {OLD_FLAVOR}" in message:
             await self.set_flavor(OLD_FLAVOR)
 
 

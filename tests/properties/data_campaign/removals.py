@@ -16,7 +16,7 @@ from tests.properties.data_campaign.repository import (
 )
 from tests.properties.data_campaign.situations import CONTAINER_KINDS, ORPHAN
 from tests.properties.driver.result import ViolationError
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.databases import valid_password
 
 
@@ -151,6 +151,6 @@ async def _delete_in_console(harness: DataHarness, entry: Entry) -> None:
     if not in_the_way:
         await console.delete(harness, entry)
     for other in (other for other in in_the_way if other.has_manifest):
-        ready = condition(objects.get(identity(git.manifest(other)), {}), "Ready")
-        if f"allow-delete={other.name}" in ready.get("message", ""):
+        status = objects.get(identity(git.manifest(other)), {}).get("status", {})
+        if f"allow-delete={other.name}" in whole_message(status):
             await harness.cluster.annotate(git.manifest(other), {"allow-delete": other.name})

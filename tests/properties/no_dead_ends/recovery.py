@@ -68,7 +68,7 @@ def _named_ids(state: State) -> list[str]:
 
 
 def _correct_spec(state: State) -> None:
-    if f"check the annotation {RESOURCE_ID}" in state.message:
+    if f"Check the annotation {RESOURCE_ID}" in state.message:
         _remove_resource_id(state)
         return
     if "NameFits" in state.message:

@@ -17,7 +17,7 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.phases import GROUP
 from hooks.common.times import format_time
 from hooks.common.webhook_api.controller import finalizer_name
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.time import EPOCH
 from tests.support.types import Object
 
@@ -99,7 +99,7 @@ class State:
 
     @property
     def message(self) -> str:
-        return str(self.status.get("message"))
+        return whole_message(self.status)
 
     @property
     def deleting(self) -> bool:

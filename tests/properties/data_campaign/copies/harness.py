@@ -11,7 +11,7 @@ from tests.properties.data_campaign.copies.repository import Schedule, Scheduled
 from tests.properties.data_campaign.harness import DataHarness
 from tests.properties.data_campaign.repository import Entry, identity
 from tests.support import schedules
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.system import GROUP
 from tests.support.types import Object
 
@@ -57,7 +57,7 @@ class CopiesHarness(DataHarness):
         return next((item for item in self.live_schedules() if identity(item) == wanted), {})
 
     def messages(self) -> str:
-        return "\n".join(item.get("status", {}).get("message", "") for item in self.live_schedules())
+        return "\n".join(whole_message(item.get("status", {})) for item in self.live_schedules())
 
     async def copy_objects(self) -> dict[str, Object]:
         """Returns the objects of the copies by the IDs of their resources."""
