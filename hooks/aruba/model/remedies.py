@@ -201,7 +201,7 @@ ADOPT_UNTAGGED = Remedy(
 RECREATE = Remedy(
     "recreate",
     "The resource was deleted in the cloud",
-    "To create a new, empty resource, now and after each later loss",
+    "To create a new resource, now and after each later loss",
     annotations={keys.ON_EXTERNAL_DELETE: "recreate"},
     once=True,
 )

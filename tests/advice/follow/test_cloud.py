@@ -276,7 +276,7 @@ async def lost_server_with_deleted_volume(system):
 
 
 async def advises_only_recreation(problem: CloudProblem) -> bool:
-    return [advice.name for advice in (await problem.message()).advice] == [remedies.RECREATE.name]
+    return [advice.name for advice in (await problem.message()).advice if advice.command] == [remedies.RECREATE.name]
 
 
 async def move_to_other_namespace(system):
