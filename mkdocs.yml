@@ -93,6 +93,7 @@ nav:
           - apps/other-cluster.md
       - Change safely:
           - apps/preview.md
+          - apps/pipeline.md
           - apps/rollback.md
           - apps/drift.md
           - apps/protect-data.md

@@ -40,6 +40,12 @@ spec:
           type: string
           jsonPath: .status.conditions[?(@.type=="Ready")].message
           priority: 1
+        - name: Revision
+          type: string
+          jsonPath: .status.shortRevisions.applied
+        - name: Attempted
+          type: string
+          jsonPath: .status.shortRevisions.attempted
       schema:
         openAPIV3Schema:
           description: Manifests that the operator applies to a cluster, keeps in sync and deletes.
@@ -893,6 +899,40 @@ spec:
                 staleSource:
                   description: The source fails, so its last version is used.
                   type: boolean
+                sinceReady:
+                  description: Set while the Component is not Ready, for its notifications.
+                  type: object
+                  properties:
+                    source:
+                      description: Digest of the source with which the Component stopped being Ready, or last changed an
+                        object.
+                      type: string
+                    changed:
+                      description: Objects whose manifest has changed.
+                      type: array
+                      items:
+                        type: string
+                    added:
+                      description: Objects that are new in the manifests.
+                      type: array
+                      items:
+                        type: string
+                    removed:
+                      description: Objects that the manifests no longer have.
+                      type: array
+                      items:
+                        type: string
+                    ran:
+                      description: Helm hooks that were started.
+                      type: array
+                      items:
+                        type: string
+                    reported:
+                      description: Identifies the failure or other lasting state of the last notification.
+                      type: string
+                    reportedFor:
+                      description: Revision of the source with which that state was last seen.
+                      type: string
                 state:
                   description: Overall state.
                   type: string
@@ -1052,6 +1092,10 @@ spec:
                         description: Digest of the Component when this Job or hook failed. It runs again when the digest
                           changes.
                         type: string
+                      changedIn:
+                        description: 'For a child Component: the revision of the operation that last changed its manifest.'
+                        type: integer
+                        format: int64
                       carried:
                         description: Set while a StatefulSet is replaced.
                         type: object
@@ -1203,6 +1247,17 @@ spec:
                 lastAppliedRevision:
                   description: Revision of the source with which all objects were last ready.
                   type: string
+                shortRevisions:
+                  description: The applied and the attempted revision, as kubectl get shows them.
+                  type: object
+                  properties:
+                    applied:
+                      description: The revision with which all objects were last ready, or to which a person has rolled
+                        back.
+                      type: string
+                    attempted:
+                      description: The revision that the operator has read last, if it is another one.
+                      type: string
               default:
                 observedGeneration: -1
               x-kubernetes-map-type: atomic

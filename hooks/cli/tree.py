@@ -20,6 +20,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Phase
 
 MAX_HISTORIES = 20
 """With more Components, their histories are not read, because each needs a request."""
@@ -51,8 +52,8 @@ async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> 
         }
         print(json.dumps(report, indent=2))
     elif nodes:
-        print(*_format_rows(_mark_edited(nodes, edits), namespace), "", sep="\n")
-        for message in (*_summarize(nodes, elsewhere), *_describe_edits(edits)):
+        print(*_format_rows(_mark_dropped(_mark_edited(nodes, edits)), namespace), "", sep="\n")
+        for message in (*_summarize(nodes, elsewhere), *_describe_attempts(nodes), *_describe_edits(edits)):
             print_message(for_cluster(message, args))
     elif not (problems and listing.incomplete):
         noun = "Components" if is_component_plugin(args) else "readable objects" if problems else "objects"
@@ -122,6 +123,28 @@ def _mark_edited(nodes: list[TreeNode], edits: dict[ObjectKey, LiveEdits]) -> li
     ]
 
 
+def _mark_dropped(nodes: list[TreeNode]) -> list[TreeNode]:
+    """Gives a reason to the Components and cloud objects that look healthy, but that their Component has dropped."""
+    components = (node.item for node in nodes if isinstance(node.item, ObjectView) and node.item.key.is_component)
+    dropped = {entry.key for obj in components for entry in inventory_of(obj) if entry.is_dropped}
+    return [
+        node._replace(item=node.item._replace(reason=Phase.SCHEDULED_FOR_DELETION))
+        if node.item.ready and node.item.key in dropped
+        else node
+        for node in nodes
+    ]
+
+
+def _describe_attempts(nodes: list[TreeNode]) -> Iterator[Message]:
+    """Names the revisions that are not applied yet. A row has no room for two revisions."""
+    names: dict[str, list[str]] = {}
+    for obj in (node.item for node in nodes if isinstance(node.item, ObjectView)):
+        if attempted := obj.revisions.shortened().attempted:
+            names.setdefault(attempted, []).append(str(obj.key))
+    for revision, keys in names.items():
+        yield Message(f"Revision {revision} is attempted, but not yet applied, by {list_first(keys)}.")
+
+
 def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:
     for key, found in edits.items():
         if found.edits:
@@ -133,7 +156,9 @@ def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:
 
 def _node_as_json(node: TreeNode, edits: LiveEdits | None) -> Raw:
     obj = node.item
-    state = {"phase": obj.phase, "ready": obj.ready, "reason": obj.reason, "message": str(obj.message)}
+    state: Raw = {"phase": obj.phase, "ready": obj.ready, "reason": obj.reason, "message": str(obj.message)}
+    if isinstance(obj, ObjectView) and obj.key.is_component:
+        state["revisions"] = obj.revisions._asdict()
     state |= {"liveEdits": edits.as_json()} if edits else {}
     return obj.key.as_json() | state | {"parent": node.parent and node.parent.as_json(), "depth": node.depth}
 
@@ -161,5 +186,7 @@ def _format_row(node: TreeNode) -> tuple[str, ...]:
     trunks = ["   " if last else "│  " for last in node.is_last[:-1]]
     lines = "".join([*trunks, *("└─ " if last else "├─ " for last in node.is_last[-1:])])
     message = obj.message.cause or (f"in the cluster {key.cluster}" if key.cluster else "")
+    if isinstance(obj, ObjectView) and (applied := obj.revisions.shortened().applied):
+        message = f"[{applied}] {message}"  # in the last column, so that the others keep their positions
     name = lines + one_line(f"{key.kind}/{key.name}")
     return one_line(key.namespace), name, one_line(obj.phase), str(obj.ready), one_line(obj.reason), message

@@ -58,7 +58,7 @@ class Settings(CommonSettings):
     watched: tuple[str, ...] = field(default=(), metadata=parsed_by(_parse_resources))
     """Resources whose changes start a pass of their Component, in addition to workloads."""
     events: str = field(default="changes", metadata=parsed_by(one_of("all", "changes")))
-    """With `all`, each step of a Component and each write to one of its objects gets an Event."""
+    """With `all`, each step of a Component gets an Event and a notification, and each write to an object an Event."""
     events_address: str = field(default="", metadata=parsed_by(_parse_exact_url))
     """URL of the Flux notification controller. If empty, the operator sends no notifications."""
     cross_namespace_dependencies: bool = field(default=True, metadata=parsed_by(flag, protects=True))

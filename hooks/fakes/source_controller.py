@@ -57,6 +57,10 @@ class SourceController:
         self._archive = b""
         self._digest = ""
         self._failure = ""
+        self._is_settled = False
+        """The stored files are those that the last round has read."""
+        self._requests: set[str] = set()
+        """The requests for a fetch that were known before that round."""
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         is_current = scope["path"].endswith(f"/{self._digest}.tar.gz")
@@ -70,9 +74,11 @@ class SourceController:
                 files = await asyncio.to_thread(self._read_files)
             except OSError as error:
                 self._failure = f"cannot read {error.filename}: {error.strerror}"
+                self._is_settled = True
             else:
                 # An editor or Git may be in the middle of a change, and a missing file would prune its objects.
-                if files == previous:
+                self._is_settled = files == previous
+                if self._is_settled:
                     await self._store(files)
                 previous = files
             if self._digest or self._failure:
@@ -87,7 +93,8 @@ class SourceController:
         self._failure = ""
 
     async def _update_statuses(self, url: str) -> None:
-        for source in (await self._kube.get(f"{_API}/{PLURAL}")).raise_for_status().json()["items"]:
+        sources = (await self._kube.get(f"{_API}/{PLURAL}")).raise_for_status().json()["items"]
+        for source in sources:
             meta, live = source["metadata"], source.get("status") or {}
             time = next((item["lastTransitionTime"] for item in live.get("conditions") or ()), "")
             if not (source.get("spec") or {}).get("suspend") and live != live | self._status(meta, url, time):
@@ -97,6 +104,7 @@ class SourceController:
                     json={"status": status},
                     headers={"Content-Type": "application/merge-patch+json"},
                 )
+        self._requests = {_request_of(source["metadata"]) for source in sources}
 
     def _status(self, meta: Object, url: str, time: str) -> Object:
         """Returns the fields to write. As in Flux, a failure leaves the last artifact in the status."""
@@ -110,13 +118,17 @@ class SourceController:
             "lastTransitionTime": time,
         }
         status: Object = {"conditions": [ready]}
-        if request := (meta.get("annotations") or {}).get(_FETCH_REQUEST):
+        if (request := _request_of(meta)) and request in self._requests and self._is_settled:
             status["lastHandledReconcileAt"] = request
         if self._failure:
             return status
         path = f"gitrepository/{meta['namespace']}/{meta['name']}/{self._digest}.tar.gz"
         artifact = {"url": f"{url}/{path}", "path": path, "digest": f"sha256:{self._digest}", "revision": revision}
         return status | {"observedGeneration": meta["generation"], "artifact": artifact | {"lastUpdateTime": time}}
+
+
+def _request_of(meta: Object) -> str:
+    return str((meta.get("annotations") or {}).get(_FETCH_REQUEST, ""))
 
 
 def _pack(files: Mapping[str, bytes]) -> bytes:

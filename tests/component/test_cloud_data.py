@@ -544,7 +544,7 @@ async def test_a_rollback_keeps_the_current_database_password_also_in_the_secret
         await asyncio.sleep(120)  # time for the cloud to get the new password
         since = len(await platform.system.calls())
         message = await platform.roll_back()
-        assert "Secret default/app keeps the present password in url" in message
+        assert "Secret default/app keeps the current value of the key url" in message
         assert "example-" not in message
         data = {key: b64decode(text) for key, text in (await platform.user.live("Secret", "app"))["data"].items()}
         assert data == {"url": b"mysql://shop:New-example-34!@db", "note": b"Old"}  # `note` has no password
@@ -557,7 +557,7 @@ async def test_a_rollback_keeps_the_password_of_a_database_user_in_another_compo
         await platform.deploy(*first_secrets, **HISTORY)
         await platform.deploy(*NETWORK, dbaas(), database_user, name="server")
         await platform.deploy(*user_with_secrets("New-example-34!")[:-1], **HISTORY)
-        assert "Secret default/login keeps the present password" in await platform.roll_back()
+        assert "Secret default/login keeps the current value of the key" in await platform.roll_back()
 
 
 async def test_a_rollback_warns_if_it_restores_a_secret_with_another_name_and_an_earlier_password() -> None:

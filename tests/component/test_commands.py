@@ -96,7 +96,7 @@ async def test_suspending_a_child_component_lasts_although_its_parent_applies_it
     inner = yaml.safe_dump_all([blueprint("inner", config_map("a")), component("inner")])
     kubectl = Commands(user)
     await user.install(inner)
-    assert await kubectl("aruba suspend inner") == "Component default/inner is Pending (Suspended)\n"
+    assert (await kubectl("aruba suspend inner")).startswith("Component default/inner is Pending (Suspended)\n")
     await user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
     assert "kubectl component resume inner -n default" in await kubectl("component reconcile --all", code=1)
     assert (await user.live("Component", "inner"))["spec"]["suspend"] is True

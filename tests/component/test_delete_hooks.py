@@ -67,7 +67,7 @@ async def test_the_delete_hooks_of_the_last_upgrade_run(user, runs) -> None:
 async def test_a_failed_delete_hook_blocks_the_deletion_and_the_message_says_how_to_skip_it(user, runs, event) -> None:
     await user.install_files(chart(a=config_map("a"), hook=hook_job("hook", event, "hook-failed", takes="failed")))
     await user.delete("Component", "app")
-    assert (await user.until_status("Deleting/DeletionBlocked", " failed (")).endswith(SKIP_HOOKS_ADVICE)
+    assert (await user.until_status("Deleting/DeletionBlocked", " failed: ")).endswith(SKIP_HOOKS_ADVICE)
     await asyncio.sleep(40)
     await start_new_revision(user)  # a change of the Component runs the failed hook again
     await asyncio.sleep(40)

@@ -37,8 +37,8 @@ async def test_kubectl_shows_the_state(cluster, user) -> None:
     await user.install(config_map("hello"))
     table = (await cluster.client.get(COMPONENTS_PATH, headers={"Accept": ACCEPT_TABLE})).json()
     columns = [column["name"] for column in table["columnDefinitions"]]
-    assert columns == ["Name", "State", "Reason", "Age", "Message"]
-    name, state, reason, _age, message = table["rows"][0]["cells"]
+    assert columns[:5] == ["Name", "State", "Reason", "Age", "Message"]
+    name, state, reason, _age, message = table["rows"][0]["cells"][:5]
     assert (name, state, reason) == ("app", "Ready", "Ready")
     assert message.startswith("All objects are ready")
 

@@ -190,7 +190,7 @@ async def test_a_failed_hook_runs_again_after_a_correction(cluster, user, runs, 
         account=account, early=hook_job("early", "pre-install"), init=init, a=config_map_template(".Release.IsInstall")
     )
     await user.deploy_files(files, values={"takes": "failed"})
-    message = await user.until_status("Error", "The pre-install hook Job default/init failed (")
+    message = await user.until_status("Error", "The pre-install hook Job default/init failed: ")
     assert "backoff limit" in message
     assert "kubectl component reconcile" in message
     await asyncio.sleep(320)  # several retries, none of which runs the hook again
@@ -211,7 +211,7 @@ async def test_a_failed_hook_runs_again_after_a_correction(cluster, user, runs, 
 
 async def test_a_failed_hook_runs_again_when_a_person_deletes_it(user, runs) -> None:
     await user.deploy_files(chart(init=hook_job("init", "pre-install", takes="failed")))
-    await user.until_status("Error", " failed (")
+    await user.until_status("Error", " failed: ")
     await user.delete("Job", "init")
     await asyncio.sleep(70)  # time for the next retry
     assert runs.take_started() == ["init", "init"]
@@ -326,7 +326,7 @@ async def test_a_plain_job_with_a_time_to_live_runs_once_for_each_manifest(user,
 async def test_a_failed_plain_job_with_a_time_to_live_waits_for_a_change(user, runs, ttl) -> None:
     await user.deploy(with_ttl(job("once", ready_after="failed"), ttl))
     await asyncio.sleep(70)
-    await user.until_status("Processing", "Job default/once failed", within=0)
+    await user.until_status("Error", "Job default/once failed", within=0)
     await start_new_revision(user)
     await asyncio.sleep(15)
     assert runs.take_started() == ["once", "once"]

@@ -118,7 +118,7 @@ async def test_a_suspended_component_keeps_edits_and_deletions_until_it_is_resum
     await as_manager(user, "kubectl-edit").patch("ConfigMap", "a", {"data": {"text": "edited"}})
     await user.delete("ConfigMap", "b")
     text = in_one_line(await kubectl("component why app"))
-    assert "kubectl-edit set data.text. It is not reverted while the Component is suspended." in text
+    assert "kubectl-edit changed data.text. It is not reverted while the Component is suspended." in text
     assert "ConfigMap default/b was deleted. It is not created again while" in text
     assert (text.count("kubectl component resume"), "reconcile" in text) == (1, False)
     await kubectl("component resume app")

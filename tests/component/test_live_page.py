@@ -64,7 +64,7 @@ async def test_the_details_show_the_revisions_and_the_manual_edits_but_no_secret
         await user.until_ready(revision=2)
         details = await read("details", "default/app")
         assert [(item["revision"], item["inUse"]) for item in details["history"]["items"]] == [(2, True), (1, False)]
-        assert details["edits"] == {"items": [], "note": "Nobody has edited the objects.", "advice": []}
+        assert details["edits"] == {"items": [], "note": "No edits were found.", "advice": []}
 
         person = User(user.client, user.clock, manager="kubectl-edit")
         await person.patch("Secret", "login", {"data": {"password": b64encode(b"example-2").decode()}})

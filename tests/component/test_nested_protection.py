@@ -29,7 +29,7 @@ async def test_a_confirmation_does_not_apply_to_a_child_that_was_created_again(u
     await user.install(child, other)
     await user.patch("Widget", "w", {"metadata": {"annotations": {f"{GROUP}/protected": "yes"}}})
     await user.set_manifests(other)  # removes the child from the manifests of the parent, `app`
-    await user.until_status("Error", "the child Component then asks again")
+    await user.until_status("Error", "the child Component asks you to confirm too")
     await confirm(user, "app")
     await user.until_state("Deleting", "child", "is protected")
     await confirm(user, "child")

@@ -56,11 +56,11 @@ async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) 
     assert first["core.cs.sap.com/token"] != second["core.cs.sap.com/token"]
 
 
-async def test_flux_is_also_notified_of_states_that_get_no_kubernetes_event(cluster, user) -> None:
-    receiver = enable_notifications(cluster, event_level="changes")  # the setting `events`: no Event for each step
+@pytest.mark.parametrize(("event_level", "expected"), [("changes", ["Ready"]), ("all", ["Processing", "Ready"])])
+async def test_the_steps_of_a_rollout_are_sent_only_with_the_setting_all(cluster, user, event_level, expected) -> None:
+    receiver = enable_notifications(cluster, event_level=event_level)
     await user.install(config_map("a"))
-    assert await reasons(user, "Component") == ["Ready"]
-    assert [body["reason"] for body in receiver.bodies] == ["Processing", "Ready"]
+    assert await reasons(user, "Component") == [body["reason"] for body in receiver.bodies] == expected
 
 
 @pytest.mark.parametrize(

@@ -61,10 +61,10 @@ async def test_secret_values_are_hidden_in_the_status_but_fixed_words_of_an_advi
     assert "hunter2" not in str(await user.status())
 
 
-async def test_an_event_omits_an_advised_command_rather_than_truncating_it(user) -> None:
-    objects = [config_map(f"existing-{number}") for number in range(5)]
+async def test_an_event_shortens_the_cause_rather_than_the_advice(user) -> None:
+    objects = [config_map(f"{'long-' * 48}{number}") for number in range(5)]
     await user.apply(*objects)
     await user.deploy(*objects, adoptionPolicy="Never")
-    assert "kubectl patch" in await user.until_status("Error")
+    await user.until_status("Error")
     (warning,) = await user.event_messages(event_type="Warning")
-    assert warning.endswith("use another name")
+    assert warning.endswith("…. To keep the existing object, use another name")

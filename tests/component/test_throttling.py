@@ -146,7 +146,7 @@ async def test_another_replica_honours_the_retry_after_of_a_source_and_reports_t
     throttled.remove()
     await user.restart_hooks()
     await asyncio.sleep(90)  # just under the 100 seconds of Retry-After
-    assert await user.status() == before
+    assert await user.status() | {"sinceReady": {}} == before  # the wait has been reported meanwhile
     await user.until_status("Ready", within=15)
 
 

@@ -284,7 +284,7 @@ async def test_a_workload_is_pruned_early_if_its_successor_cannot_run_beside_it(
 async def test_a_renamed_workload_replaces_the_old_one_early_only_if_its_pods_cannot_be_created(user) -> None:
     await deploy(user, "app", workload("old"), timeout="5s")
     await user.set_manifests(workload("new", ready_after="never"))
-    await user.until_status("Error/Timeout", "Still running until then: Deployment default/old")
+    await user.until_status("Error/Timeout", "scale Deployment default/old to 0")
     # As if a ResourceQuota refused the new Pods.
     quota = {"type": "ReplicaFailure", "status": "True", "reason": "FailedCreate"}
     await user.set_status("Deployment", "new", conditions=[quota])

@@ -59,7 +59,7 @@ async def test_readiness_is_seen_soon_after_the_timeout(user) -> None:
 @pytest.mark.component_scenario(44)
 async def test_a_failed_job_stops_its_wave(user) -> None:
     await user.deploy(job("migrate", ready_after="failed"), config_map("later", apply_order=1), timeout="1m")
-    await user.until_status("Processing/Processing")
+    await user.until_status("Error/Error")
     await user.until_status("Error/Timeout", within=80)
     assert "Job default/migrate" in await user.message()
     assert await user.get("ConfigMap", "later") is None

@@ -131,7 +131,7 @@ async def test_a_component_has_its_own_view_with_its_own_url(new_reader, tmp_pat
         )
         await page.until_text("#history", r"^Revision \d+ .* in use .*Revision 1 ")
         assert "zebra" not in await page.until_text("#events", "Component hello")
-        await page.until_text("#edits-note", "^Nobody has edited")
+        await page.until_text("#edits-note", "^No edits were found")
 
         new_reader.run(EDIT_SECRET)
         await page.until_text("#edits", "^Secret default/hello <img src=x .* changed data.password It will be reverted")

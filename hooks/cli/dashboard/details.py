@@ -28,7 +28,7 @@ def _edits_section(found: LiveEdits) -> Raw:
         {"object": str(edit.key), "change": edit.summary or "deleted", "fate": edit.fate.text, "drift": edit.is_drift}
         for edit in found.edits
     ]
-    notes = found.unknown if items or found.unknown else ["Nobody has edited the objects."]
+    notes = found.doubts if items or found.doubts else ["No edits were found."]
     return _section(items, *notes) | {"advice": advice_for_page(found.advice)}
 
 

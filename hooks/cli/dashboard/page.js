@@ -54,7 +54,7 @@ function objectRow(object) {
     object.tone,
     ["quiet", object.kind],
     ["name", object.name],
-    ["quiet", object.place],
+    ["quiet", [object.place, object.revision].filter(Boolean).join(", ")],
     ["phase", [object.phase, object.words].filter(Boolean).join(", ")],
     ["message", object.message],
   );

@@ -38,6 +38,8 @@ class BoardRow(NamedTuple):
     advice: tuple[Advice, ...] = ()
     failing: bool = False
     """Whether the object has a problem of its own, by the rule of `why`. This is possible in any phase."""
+    revision: str = ""
+    """The applied revision of a Component's source, and the attempted one if it differs."""
 
     @property
     def style(self) -> str:
@@ -112,7 +114,9 @@ def _to_row(nodes: Sequence[TreeNode], index: int) -> BoardRow:
     if obj.deleting and dig(obj.raw, "status", "waits"):
         below = takewhile(lambda node: node.depth > depth, islice(nodes, index + 1, None))
         row = row._replace(message=_describe_deletion(obj, [node.item for node in below]) or row.message)
-    return row._replace(component=f"{obj.key.namespace}/{obj.key.name}")
+    applied, attempted = obj.revisions.shortened()
+    revision = ", ".join(filter(None, (applied, attempted and f"attempted {attempted}")))
+    return row._replace(component=f"{obj.key.namespace}/{obj.key.name}", revision=revision)
 
 
 def _describe_deletion(component: ObjectView, below: Sequence[ObjectView | InventoryEntry]) -> str:

@@ -37,6 +37,7 @@ from hooks.cli.shared.cluster import ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.formatting import print_message, print_stderr, report_failure
+from hooks.cli.shared.live_edits import LiveEdits, find_live_edits
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.remedies import EXPLAIN, RUN_TESTS
@@ -235,13 +236,26 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
     if code:
         _print_stderr(for_cluster(message.with_advice(key.advise(EXPLAIN)), args))
         return code
-    print_message(for_cluster(message, args))
     live = await cluster.get(component_path(namespace, bundle.name))
+    edits = await find_live_edits(cluster, live) if isinstance(live, dict) else LiveEdits()
+    _print_result(message, edits, args)
     if isinstance(live, dict) and (note := history.describe_unstored(live)):
         _print_stderr(f"note: {note}")
     if has_tests(bundle.files):
         _print_stderr(for_cluster(Message("note: the chart has tests", (key.advise(RUN_TESTS),)), args))
     return 0
+
+
+def _print_result(message: Message, found: LiveEdits, args: Namespace) -> None:
+    """An upgrade writes only the objects whose manifest has changed, so Ready does not mean that all objects match."""
+    edits = found._replace(edits=tuple(edit for edit in found.edits if edit.is_drift))
+    if not edits.edits:
+        print_message(for_cluster(message, args))
+        return
+    print_message(for_cluster(message.with_cause(f"{message.cause}. Some differ from their manifests:"), args))
+    *first, last = (Message(f"  {paragraph}") for paragraph in edits.describe())
+    for paragraph in (*first, last.with_advice(*edits.advice)):
+        print_message(for_cluster(paragraph, args))
 
 
 def _report_secrets(secrets: Mapping[str, str], bundle: Bundle) -> None:

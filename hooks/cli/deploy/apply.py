@@ -19,6 +19,7 @@ from hooks.cli.deploy.writes import (
 )
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deployed import GIT_REPOSITORY, note_appliers, waits_for_users
+from hooks.cli.shared.fetching import FETCH_REQUEST
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
@@ -28,8 +29,6 @@ from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.sources import secret_files
 from hooks.kube.transport import path_of
 
-FETCH_REQUEST = "reconcile.fluxcd.io/requestedAt"
-"""An annotation of a Flux source. Each new value makes Flux fetch at once."""
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 _BLUEPRINT_FIELDS = ("files", "binaryFiles", "secretFilesDigest", "archive")
 Notify = Callable[[str], None]

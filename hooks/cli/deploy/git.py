@@ -4,16 +4,13 @@ import re
 from argparse import Namespace
 from urllib.parse import urlsplit
 
-from hooks.cli.deploy import remedies
-from hooks.cli.deploy.apply import FETCH_REQUEST
 from hooks.cli.deploy.bundle import Bundle
-from hooks.cli.deploy.waiting import SourceState
 from hooks.cli.deploy.writes import collection_path
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deployed import GIT_REPOSITORY
-from hooks.common.advice import Message, Subject
-from hooks.common.kube_types.conditions import ready_condition
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.cli.shared.fetching import SourceState, fetch_state
+from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import resolve_path
@@ -77,15 +74,4 @@ async def read_fetched(cluster: ApiClient, namespace: str, name: str) -> SourceS
         return SourceState(message=Message(live.text))
     if live is None:
         return SourceState(message=Message(f"{source} was deleted"), failed=True)
-    if dig(live, "spec", "suspend"):
-        resume = remedies.RESUME_SOURCE.advise(Subject.of(GIT_REPOSITORY.group, GIT_REPOSITORY.kind, live["metadata"]))
-        return SourceState(message=Message(f"{source} is suspended", (resume,)), failed=True)
-    request = dig(live, "metadata", "annotations", FETCH_REQUEST)
-    ready = ready_condition(live)
-    if dig(live, "status", "lastHandledReconcileAt") != request or ready.get("status") not in ("True", "False"):
-        return SourceState(message=Message(f"Flux's source controller has not fetched {source} yet"))
-    if ready["status"] == "False":
-        return SourceState(
-            message=Message(f"Flux cannot fetch {source}, and keeps trying: {ready.get('message')}"), failed=True
-        )
-    return SourceState(dig(live, "status", "artifact", "digest"))
+    return fetch_state(live)

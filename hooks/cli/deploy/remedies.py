@@ -2,12 +2,6 @@
 
 from hooks.common.advice import Remedy
 
-RESUME_SOURCE = Remedy(
-    "resume-source",
-    "A GitRepository is suspended.",
-    "To let Flux fetch it again",
-    'kubectl patch {object} --type=merge -p {{"spec":{{"suspend":false}}}}',
-)
 LOG_IN_TO_REGISTRY = Remedy(
     "log-in-to-registry", "A registry needs a login.", "To store the login", "helm registry login {host} {flags}"
 )

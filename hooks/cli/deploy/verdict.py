@@ -9,7 +9,8 @@ from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_undo, is_upgrading
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.status import Readiness, Reason, State
+from hooks.component.model.kinds import JOB
+from hooks.component.model.status import Phase, Readiness, Reason, State
 
 DEFAULT_WAIT = timedelta(minutes=5)
 
@@ -36,6 +37,8 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
     if _needs_remediation(component):
         # If no retry or rollback is left, the operator says why after its grace period. Wait for that explanation.
         return not _can_remediate(component) and unchanged_for >= 2 * min(FAILURE_GRACE, component.timeout)
+    if _has_failed_job(component):
+        return True
     # An object that still starts may be the webhook that refuses another one.
     starting = any(item.status is Readiness.IN_PROGRESS for item in component.status.inventory)
     return reason == Reason.TIMEOUT or (unchanged_for >= FAILURE_GRACE and not starting)
@@ -53,6 +56,15 @@ def _was_rejected(component: Component) -> bool:
     """Whether the operator has fetched the inputs but started no operation, as after a render or validation error."""
     digest, operation = component.status.processingDigest, component.status.operation
     return digest is not None and not (operation and operation.processingDigest == digest)
+
+
+def _has_failed_job(component: Component) -> bool:
+    """Whether a Job or a Helm hook has failed in this attempt. Such a failure does not end by itself."""
+    attempt = component.status.operation.version if component.status.operation else ""
+    jobs = (item for item in component.status.inventory if item.key[:2] == JOB and item.is_needed)
+    written = (item for item in jobs if item.phase is not Phase.SCHEDULED_FOR_APPLICATION)
+    has_failed_hook = any(item.failedIn == attempt and not item.is_test for item in component.hooks)
+    return has_failed_hook or any(item.status is Readiness.FAILED for item in written)
 
 
 def _needs_remediation(component: Component) -> bool:

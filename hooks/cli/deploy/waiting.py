@@ -2,12 +2,12 @@
 
 from collections.abc import Awaitable, Callable, Iterator
 from datetime import timedelta
-from typing import NamedTuple
 
 from hooks.cli.deploy.verdict import has_failed, rollback_is_next
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.components import component_path
+from hooks.cli.shared.fetching import SourceState
 from hooks.cli.shared.formatting import print_line, print_message
 from hooks.cli.shared.views import message_of, parse_component
 from hooks.common.advice import Message
@@ -27,14 +27,6 @@ _PENDING_PHASES = (None, Phase.SCHEDULED_FOR_APPLICATION, Phase.SCHEDULED_FOR_CO
 
 InventoryRows = dict[Key, tuple[str, str, str]]
 """The wave, the phase and the version of each object."""
-
-
-class SourceState(NamedTuple):
-    """The digest of the files that another controller has fetched, or else a message about the wait or the failure."""
-
-    digest: str | None = None
-    message: Message = Message()
-    failed: bool = False
 
 
 class _ProgressPrinter:

@@ -7,10 +7,10 @@ from hooks.cli.shared.cluster import ApiClient, meta
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.setup.steps import describe_pods, read_log
 from hooks.cli.shared.workloads import Workload
-from hooks.cli.why.pod import PULL_ERRORS, blocks_workload, find_problem
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.observe.pods import PULL_ERRORS, blocks_workload, find_problem
 from hooks.kube.transport import path_of
 
 POLL_INTERVAL = 1.0

@@ -19,6 +19,7 @@ from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.cli.usage.options import NAME_FORMS
 from hooks.common.text import list_first
 from hooks.component.model.resources import COMPONENT
+from hooks.component.sources import flux
 from hooks.kube.kubeconfig import KubeconfigError
 from hooks.kube.transport import path_of
 
@@ -36,7 +37,7 @@ def run_with_objects(
             raise KubeconfigError(f"--namespace {namespace!r} is not a valid namespace name") from None
         catalog = await cluster.served_kinds(discover())
         try:
-            return await action(ObjectClient(cluster, catalog, getattr(args, "timeout", 0.0)), namespace, args)
+            return await action(ObjectClient(cluster, catalog, getattr(args, "timeout", None) or 0.0), namespace, args)
         except CommandError as error:
             raise CommandError(for_cluster(error.message, args)) from None
 
@@ -86,6 +87,8 @@ def parse_object_names(catalog: Catalog, arguments: Sequence[str], default: str 
             if other := _resolve_kind(discover(), prefix):
                 group = SCHEDULE_GROUP if other == SCHEDULE.kind else discover()[other].group
                 raise CommandError(f"the cluster has no kind {other}: {missing_group_hint(group)}")
+            if prefix.lower() in {word for kind in flux.KINDS for word in (kind.name.lower(), kind.plural)}:
+                raise CommandError(f"{prefix!r} is a source: name its Component. `reconcile --with-source` fetches it")
             raise CommandError(
                 f"{prefix!r} is not a kind of these operators: use {NAME_FORMS}, and -n for the namespace"
             )

@@ -21,6 +21,8 @@ class InventoryEntry(NamedTuple):
     message: Message
     started: bool
     """Whether the operator has written or deleted the object. Otherwise it waits for its wave."""
+    is_dropped: bool = False
+    """The manifests no longer have the object."""
 
 
 def inventory_of(component: ObjectView) -> list[InventoryEntry]:
@@ -50,7 +52,8 @@ def _parse_entry(item: Raw, cluster: str, messages: dict[ObjectKey, str]) -> Inv
         phase = state
     message = "" if ready else dig(item, "hook", "message") or messages.get(key, "")
     reason = "Hook" if item.get("hook") else "" if ready or state == phase else state if started else item.get("phase")
-    return InventoryEntry(key._replace(cluster=cluster), phase, ready, reason or "", Message(message), started)
+    key, is_dropped = key._replace(cluster=cluster), bool(item.get("since"))
+    return InventoryEntry(key, phase, ready, reason or "", Message(message), started, is_dropped)
 
 
 def summary_of(component: ObjectView) -> str:

@@ -107,6 +107,12 @@ class LiveEdits(NamedTuple):
         )
         return self._replace(edits=tuple(edits))
 
+    @property
+    def doubts(self) -> tuple[str, ...]:
+        """What a report must say was not checked. Without a history, most Components would always have the caveat."""
+        has_history = self.component is not None and bool(self.component.status.history)
+        return self.unknown if self.edits or has_history else self.unread
+
     def describe(self) -> list[str]:
         """Returns a paragraph for each of the first edits."""
         more = [f"{len(self.edits) - MAX_SHOWN} more edits are listed by -o json."] * (len(self.edits) > MAX_SHOWN)

@@ -136,13 +136,14 @@ def is_reconciled(obj: ObjectView) -> bool:
 
     A Component takes several passes. It is done when it is no longer Processing, or only waits for its objects.
     """
-    if not _is_request_handled(obj):
+    if not is_request_handled(obj):
         return False
     busy = obj.key.is_component and obj.phase == State.PROCESSING
     return not busy or (obj.reason != Reason.RESTARTING and bool(dig(obj.raw, "status", "processingSince")))
 
 
-def _is_request_handled(obj: ObjectView) -> bool:
+def is_request_handled(obj: ObjectView) -> bool:
+    """Whether the operator has seen the last request for a reconcile, and for a Component also its current spec."""
     handled = dig(obj.raw, "status", "lastHandledReconcileAt") or ""
     requested = obj.annotations.get(_reconcile_annotation_key(obj.key), "")
     return handled == requested and not (obj.key.is_component and obj.is_outdated)
@@ -155,11 +156,11 @@ def _reconcile_annotation_key(key: ObjectKey) -> str:
 def _lacks_access(obj: ObjectView) -> bool:
     """Whether the operator cannot confirm a request, because it does so only after it has read the cloud."""
     cannot_read = obj.reason in _ACCESS_FAILURES and bool(dig(obj.raw, "status", "readFailure"))
-    return cannot_read and not obj.is_outdated and not _is_request_handled(obj)
+    return cannot_read and not obj.is_outdated and not is_request_handled(obj)
 
 
 def _timeout_error(obj: ObjectView, cause: str) -> CommandError:
     """An old message of a Component is left out: it does not explain the delay."""
-    if obj.message and (not obj.key.is_component or _is_request_handled(obj)):
+    if obj.message and (not obj.key.is_component or is_request_handled(obj)):
         return CommandError(obj.message.with_cause(f"{cause}. Its status says: {obj.message.cause}"))
     return CommandError(cause, obj.key.advise(remedies.CHECK_OPERATOR))

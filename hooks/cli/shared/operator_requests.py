@@ -12,7 +12,7 @@ from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.lookup import find_named_objects, list_installed
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.shared.object_tree import sort_owners_first
-from hooks.cli.shared.views import ObjectView, format_state
+from hooks.cli.shared.views import ObjectView, format_revisions, format_state
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.resources import COMPONENT
 
@@ -47,6 +47,17 @@ def build_patch(objects: ObjectClient, obj: ObjectView, *, suspend: bool | None)
     return {"metadata": {"annotations": annotations}}
 
 
+async def send_patches(objects: ObjectClient, selected: list[ObjectView], *, suspend: bool | None = None) -> None:
+    for obj in selected:
+        await objects.patch(obj, lambda live: build_patch(objects, live, suspend=suspend), FIELD_MANAGER)
+
+
+def print_state(obj: ObjectView, args: Namespace) -> None:
+    message = "" if obj.suspended else for_cluster(obj.message, args)
+    lines = (format_state(obj), *wrap_message(format_revisions(obj.revisions)), *wrap_message(message))
+    print(*lines, sep="\n", flush=True)
+
+
 async def patch_and_wait(
     objects: ObjectClient,
     selected: list[ObjectView],
@@ -56,14 +67,12 @@ async def patch_and_wait(
     suspend: bool | None = None,
 ) -> int:
     """Patches all objects, and prints the state of each as soon as `is_done` is true. Returns the exit code."""
-    for obj in selected:
-        await objects.patch(obj, lambda live: build_patch(objects, live, suspend=suspend), FIELD_MANAGER)
+    await send_patches(objects, selected, suspend=suspend)
     for obj in selected:
         if args.no_wait:
             print(f"{obj.key} {'patched' if obj.key.is_component else 'annotated'}")
         elif live := await objects.wait_until(obj.key, is_done):
-            message = "" if live.suspended else for_cluster(live.message, args)
-            print(format_state(live), *wrap_message(message), sep="\n", flush=True)
+            print_state(live, args)
         else:
             print(f"{obj.key} was deleted")
     return 0

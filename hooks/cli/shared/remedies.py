@@ -32,6 +32,12 @@ RESUME_APPLIED = Remedy(
     first="remove {field} from {manifests} if it is set there",
     shown_for=APPLYING_TOOLS,
 )
+RESUME_SOURCE = Remedy(
+    "resume-source",
+    "A source of Flux is suspended.",
+    "To let Flux fetch it again",
+    'kubectl patch {object} --type=merge -p {{"spec":{{"suspend":false}}}}',
+)
 KEEP_EDIT = Remedy(
     "keep-edit",
     "A live edit will be reverted.",

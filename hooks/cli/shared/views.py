@@ -18,6 +18,7 @@ from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import one_line
 from hooks.component.model.resources import COMPONENT
+from hooks.component.model.source_revisions import SourceRevisions, source_revisions
 from hooks.component.model.status import Reason as ComponentReason
 from hooks.component.model.status import State
 
@@ -122,6 +123,11 @@ class ObjectView(NamedTuple):
     @property
     def is_healthy(self) -> bool:
         return self.ready and not (self.suspended or self.deleting or self.is_outdated)
+
+    @property
+    def revisions(self) -> SourceRevisions:
+        """The revisions of a Component's source. They are empty for a cloud object."""
+        return source_revisions(dict_at(self.raw.get("status")) if self.key.is_component else {})
 
     @property
     def uid(self) -> str:
@@ -239,3 +245,11 @@ def format_state(obj: ObjectView) -> str:
     """Returns for example `VPC shop/main is Pending (WaitingForReferences)`."""
     reason = "" if obj.reason == obj.phase else f" ({obj.reason or 'no status yet'})"
     return one_line(f"{obj.key} is {obj.phase}{reason}")
+
+
+def format_revisions(revisions: SourceRevisions) -> str:
+    """Returns sentences with the applied revision of a Component, and the attempted one if it differs."""
+    applied, attempted = revisions.shortened()
+    if attempted:
+        return f"Applied revision: {applied or 'none'}. Attempted revision: {attempted}."
+    return f"Applied revision: {applied}." if applied else ""

@@ -11,6 +11,7 @@ NAME_FORMS = "NAME, KIND/NAME or KIND NAME"
 COMPONENT_NAME_FORMS = "NAME, component/NAME or component NAME"
 OPERATORS = ("aruba", "component")
 DEFAULT_OPERATOR = OPERATORS[0]
+DEFAULT_TIMEOUT = "2m"
 BOTH = "both"
 """The two operators in one cluster."""
 
@@ -42,21 +43,25 @@ def add_output(parser: ArgumentParser) -> None:
     parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help=help_text)
 
 
-def add_timeout(parser: ArgumentParser) -> None:
+def add_timeout(parser: ArgumentParser, computed_default: str = "") -> None:
+    """With `computed_default`, the default is None, and that text describes what the command uses instead."""
+
     def duration(text: str) -> float:
         return parse_duration(text).total_seconds()
 
-    parser.add_argument("--timeout", type=duration, default="2m", help="time to wait for the operator (default: 2m)")
+    default, help_text = None if computed_default else DEFAULT_TIMEOUT, "time to wait for the operator"
+    help_text += f" (default: {computed_default or DEFAULT_TIMEOUT})"
+    parser.add_argument("--timeout", type=duration, default=default, help=help_text)
 
 
-def add_selection(parser: ArgumentParser) -> None:
+def add_selection(parser: ArgumentParser, computed_timeout: str = "") -> None:
     """Adds the arguments of the commands that send a request to the operator."""
     selection = parser.add_mutually_exclusive_group(required=True)
     selection.add_argument("names", nargs="*", default=[], metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
     help_text = "select all cloud objects in the namespace, or all Components with `kubectl component`"
     selection.add_argument("--all", action="store_true", help=help_text)
     parser.add_argument("--no-wait", action="store_true", help="do not wait for the operator")
-    add_timeout(parser)
+    add_timeout(parser, computed_timeout)
     add_scope(parser)
 
 

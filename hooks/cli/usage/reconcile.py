@@ -1,15 +1,29 @@
 """The help and options of `reconcile`."""
 
-from argparse import ArgumentParser
+from argparse import ArgumentParser, ArgumentTypeError
 
-from hooks.cli.usage.options import add_selection
+from hooks.cli.usage.options import DEFAULT_TIMEOUT, add_selection
 
 EXAMPLES = """
 %(prog)s component/shop
+%(prog)s component/shop --with-source --wait
+%(prog)s component/shop --with-source --revision 0a1b2c3d
 %(prog)s cloudserver/web1
 %(prog)s --all -n shop
 """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    add_selection(parser)
+    add_selection(parser, f"{DEFAULT_TIMEOUT}; with --wait or --revision 5m, or long enough for an automatic rollback")
+    parser.add_argument("--with-source", action="store_true", help="make Flux fetch the source of a Component first")
+    help_text = "wait until the object is Ready, and a Component's children too; exit with 1 and the cause if it fails"
+    parser.add_argument("--wait", action="store_true", help=help_text)
+    help_text = "like --wait, for this revision of a Component's source: a commit, a tag or a chart version"
+    parser.add_argument("--revision", type=_revision, metavar="REVISION", help=help_text)
+
+
+def _revision(text: str) -> str:
+    """An empty variable in a pipeline must not turn into a wait for any revision."""
+    if not text.strip():
+        raise ArgumentTypeError("it is empty: give a commit, a tag or a chart version")
+    return text.strip()

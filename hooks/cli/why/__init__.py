@@ -16,6 +16,7 @@ from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey, parse_object
 from hooks.cli.why import cloud, component, output, workload
 from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext
+from hooks.cli.why.sync_errors import with_sync_error
 
 
 def run(args: Namespace) -> int:
@@ -40,6 +41,17 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
     return 0
 
 
+async def describe_causes(objects: ObjectClient, key: ObjectKey, args: Namespace) -> list[str]:
+    """Returns the lines that `why` prints for an object, for a command that has waited for it in vain."""
+    reader = CachedReader(objects)
+    if not isinstance(raw := await reader.get(key), dict):
+        return []
+    diagnoses = await find_root_causes(SearchContext(reader), [Candidate(key, raw)])
+    if diagnoses[key].is_fine:  # the command has waited for something else, such as a revision
+        return []
+    return list(output.as_text([key], diagnoses, partial(with_cluster_flags, args=args)))
+
+
 async def find_root_causes(context: SearchContext, candidates: list[Candidate]) -> dict[ObjectKey, Diagnosis]:
     """Examines each object once, so that shared causes cost nothing more and cycles end."""
     diagnoses: dict[ObjectKey, Diagnosis] = {}
@@ -57,4 +69,5 @@ async def _diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
     if not objects.supports(obj.key):
         return await workload.diagnose(context, obj)
     diagnose = component.diagnose if obj.key.is_component else cloud.diagnose
-    return await diagnose(context, parse_object(objects.catalog, *obj))
+    view = parse_object(objects.catalog, *obj)
+    return await with_sync_error(context, view, await diagnose(context, view))

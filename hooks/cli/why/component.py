@@ -16,6 +16,7 @@ from hooks.cli.why.diagnosis import (
     not_processed,
     unreadable_diagnosis,
 )
+from hooks.cli.why.unseen_inputs import find_unseen_inputs
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
@@ -43,6 +44,8 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     steps = _way_out(obj, component, causes) if isinstance(component, Component) else None
     if steps is None:
         steps = Message() if causes else _next_steps(obj)
+    if obj.is_healthy and not (steps or causes) and isinstance(component, Component):
+        steps = await find_unseen_inputs(context, obj, component)
     diagnosis = diagnosis_of(obj, steps, causes)._replace(summary=summary_of(obj))
     if not obj.is_healthy:
         return diagnosis

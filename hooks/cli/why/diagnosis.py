@@ -14,6 +14,7 @@ from hooks.common.advice import Advice, Message, Subject, Tool
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.model.source_revisions import SourceRevisions
 
 NOT_FOUND, NOT_READY, UNREADABLE = "NotFound", "NotReady", "Unreadable"
 OUTDATED = "Outdated"
@@ -51,6 +52,8 @@ class Diagnosis(NamedTuple):
     """Nobody has to do anything, for this object or for one below it."""
     despite_causes: bool = False
     """The causes are problems below the object, which its own state does not show."""
+    revisions: SourceRevisions | None = None
+    """Set for a Component."""
 
     @property
     def remark(self) -> str:
@@ -67,7 +70,8 @@ Cause = Diagnosis | Candidate
 
 
 def diagnosis_of(obj: ObjectView, steps: Message, causes: list[Cause]) -> Diagnosis:
-    return Diagnosis(obj.key, obj.phase, obj.reason, obj.message, steps, tuple(causes), obj.is_healthy)
+    diagnosis = Diagnosis(obj.key, obj.phase, obj.reason, obj.message, steps, tuple(causes), obj.is_healthy)
+    return diagnosis._replace(revisions=obj.revisions) if obj.key.is_component else diagnosis
 
 
 def not_processed(obj: ObjectView) -> Message:

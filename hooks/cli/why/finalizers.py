@@ -5,12 +5,13 @@ import json
 from hooks.cli.shared.cluster import meta
 from hooks.cli.shared.deployed import is_deployed, waits_for_users
 from hooks.cli.shared.views import ObjectKey
-from hooks.cli.why import pod, remedies
+from hooks.cli.why import remedies
 from hooks.cli.why.diagnosis import Candidate, Diagnosis, SearchContext
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.engine.observe.pods import pvcs
 from hooks.component.model.names import FINALIZERS
 
 PVC_PROTECTION = "kubernetes.io/pvc-protection"
@@ -29,7 +30,7 @@ async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
         pods = await context.reader.list_collection(ObjectKey("Pod", obj.key.namespace, "", ""))
         if isinstance(pods, KubeFailure):
             return diagnosis._replace(message=Message(f"{message}. Cannot look for the Pods that use it: {pods.text}"))
-        users = {key: raw for key, raw in (pods or {}).items() if (obj.key.kind, obj.key.name) in pod.pvcs(raw)}
+        users = {key: raw for key, raw in (pods or {}).items() if (obj.key.kind, obj.key.name) in pvcs(raw)}
         if users:
             return diagnosis._replace(causes=tuple(_diagnose_user(key, raw) for key, raw in users.items()))
     return diagnosis._replace(steps=advise(obj.key, finalizers, finalizers))

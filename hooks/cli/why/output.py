@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared.formatting import wrap_message
 from hooks.cli.shared.live_edits import LiveEdits
-from hooks.cli.shared.views import ObjectKey
+from hooks.cli.shared.views import ObjectKey, format_revisions
 from hooks.cli.why.diagnosis import NOT_FOUND, NOT_READY, UNREADABLE, Diagnosis
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.details import advice_as_json
@@ -31,6 +31,7 @@ def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], w
             "remedies": [advice_as_json(with_flags(advice)) for advice in _all_advice(item)],
         }
         | {"causes": [cause.key.as_json() for cause in item.causes]}
+        | ({"revisions": item.revisions._asdict()} if item.revisions else {})
         | ({"liveEdits": item.live_edits.as_json()} if item.live_edits else {})
         for item in diagnoses.values()
     ]
@@ -51,7 +52,7 @@ def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], w
         advised |= dict.fromkeys(new)
         edits = item.live_edits or LiveEdits()
         # Below a failure, what could not be checked would only distract from the cause.
-        paragraphs = (item.remark, *edits.describe(), *(edits.unknown if item.ready or edits.edits else ()))
+        paragraphs = (item.remark, *edits.describe(), *(edits.doubts if item.ready or edits.edits else ()))
         yield from (line for paragraph in paragraphs for line in wrap_message(paragraph, indent))
         for advice in (advice for advice in new if not advice.destroys_data):
             yield from wrap_message(Message("", (with_flags(advice),)), indent)
@@ -88,6 +89,7 @@ def _walk(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> 
             same_causes.append(str(key))
             continue
         yield f"{indent}{conjunction}{_format_headline(item)}"
+        yield from wrap_message(format_revisions(item.revisions) if item.revisions else "", f"{indent}  ")
         yield from wrap_message(item.summary if causes else item.message.cause, f"{indent}  ")
         if nothing_new:
             yield f"{indent}  {'but' if item.despite_causes else 'because of'} {one_line(str(causes[0]))}: see above"

@@ -5,7 +5,7 @@ import re
 from hooks.cli.shared.cluster import meta
 from hooks.cli.shared.setup.remedies import READ_LOG
 from hooks.cli.shared.views import ObjectKey
-from hooks.cli.why import finalizers, pod, remedies
+from hooks.cli.why import finalizers, remedies
 from hooks.cli.why.diagnosis import (
     NOT_FOUND,
     NOT_READY,
@@ -22,6 +22,16 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.observe.pods import (
+    NOT_CREATED_REASONS,
+    PULL_ERRORS,
+    blocks_workload,
+    event_time,
+    find_problem,
+    pull_secrets,
+    pvcs,
+    required_config,
+)
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.model.status import Readiness
 from hooks.component.sources import flux
@@ -93,7 +103,7 @@ async def _with_manual_update(context: SearchContext, obj: Candidate, diagnosis:
     else:
         revision = status.get("updateRevision")
         outdated = (raw for raw in pods if dig(raw, "metadata", "labels", "controller-revision-hash") != revision)
-        pods = [raw for raw in outdated if pod.blocks_workload(raw, job=False) and not is_deleting(raw)]
+        pods = [raw for raw in outdated if blocks_workload(raw, job=False) and not is_deleting(raw)]
         # Below a partition, a deleted Pod would come back with the same revision.
         if not revision or not pods or dig(obj.raw, "spec", "updateStrategy", "rollingUpdate", "partition"):
             return diagnosis
@@ -145,15 +155,15 @@ async def _pod_causes(context: SearchContext, obj: Candidate) -> list[Cause] | K
         return owned
     similar: dict[tuple[str, str], list[Candidate]] = {}
     for raw in sorted(owned, key=lambda raw: meta(raw).get("creationTimestamp") or "", reverse=True):
-        if pod.blocks_workload(raw, job=job):
-            problem = pod.find_problem(raw)
+        if blocks_workload(raw, job=job):
+            problem = find_problem(raw)
             candidate = Candidate(collection._replace(name=meta(raw)["name"]), raw)
             similar.setdefault((problem.reason, problem.container), []).append(candidate)
     return [await _diagnose_pod(context, first, others) for first, *others in similar.values()]
 
 
 async def _diagnose_pod(context: SearchContext, obj: Candidate, similar: list[Candidate]) -> Diagnosis:
-    key, problem = obj.key, pod.find_problem(obj.raw)
+    key, problem = obj.key, find_problem(obj.raw)
     texts = [problem.text]
     if problem.event_pattern:
         messages = (str(event.get("message")) for event in await _list_events(context, obj))
@@ -174,12 +184,12 @@ async def _diagnose_pod(context: SearchContext, obj: Candidate, similar: list[Ca
 
 async def _reference_causes(context: SearchContext, obj: Candidate, reason: str, message: str) -> list[Cause]:
     """Returns the Pod's missing or unready references, as far as they can explain its state."""
-    if reason in pod.PULL_ERRORS:
-        refs = pod.pull_secrets(obj.raw) if _DENIED.search(message) else []
+    if reason in PULL_ERRORS:
+        refs = pull_secrets(obj.raw) if _DENIED.search(message) else []
     elif reason == "Unschedulable":
-        refs = pod.pvcs(obj.raw) if "persistentvolumeclaim" in message.lower() else []
+        refs = pvcs(obj.raw) if "persistentvolumeclaim" in message.lower() else []
     else:
-        refs = pod.required_config(obj.raw) if reason in pod.NOT_CREATED_REASONS else []
+        refs = required_config(obj.raw) if reason in NOT_CREATED_REASONS else []
     causes: list[Cause] = []
     for kind, name in dict.fromkeys(refs):
         key = ObjectKey(kind, obj.key.namespace, name, "")
@@ -196,9 +206,4 @@ async def _list_events(context: SearchContext, obj: Candidate, *, only_warnings:
     """Returns the Events about an object, the newest first. They only add detail, so a failed list is ignored."""
     found = await context.reader.list_related(ObjectKey("Event", obj.key.namespace or "default", "", ""), obj.raw)
     events = [] if isinstance(found, KubeFailure) else found
-    return sorted((obj for obj in events if obj.get("type") == "Warning" or not only_warnings), key=_event_time)[::-1]
-
-
-def _event_time(event: Raw) -> str:
-    times = (dig(event, "series", "lastObservedTime"), event.get("lastTimestamp"), event.get("eventTime"))
-    return str(next(filter(None, times), meta(event).get("creationTimestamp")))
+    return sorted((obj for obj in events if obj.get("type") == "Warning" or not only_warnings), key=event_time)[::-1]

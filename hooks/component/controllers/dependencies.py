@@ -209,7 +209,10 @@ def check_dependencies(component: Component, live: LiveDependencies, artifact: A
     """Returns an outcome if a dependency is unmet. Without `artifact`, their source revisions are not compared."""
     reasons = {name: unmet_reason(component.raw, raw, artifact) for name, raw in live.items()}
     unmet = [Message(f"dependency {name} {why}", objects=(name.object_name,)) for name, why in reasons.items() if why]
-    return retrying(join_messages(unmet), component.retry_after) if unmet else None
+    if not unmet:
+        return None
+    all_exist = all(raw and not raw["metadata"].get("deletionTimestamp") for raw in live.values())
+    return retrying(join_messages(unmet), component.retry_after)._replace(waits_for_dependencies=all_exist)
 
 
 def _describe_cycle(cycle: list[ComponentName]) -> str:

@@ -76,6 +76,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason, SourceStatus
 from hooks.component.monitoring.recorder import Recorder
 from hooks.component.sources.registry import source_objects
+from hooks.component.sources.source import Fetch
 
 
 async def reconcile_component(
@@ -234,9 +235,9 @@ async def _apply_source(
             result = await _run_in_cluster(component, target, ports, offer)
     result = result or await _run_in_cluster(component, target, ports, apply)
     assert result is not None, "only a rollback ends without one"
-    if isinstance(result, Outcome) and (stale := inputs.source.stale):
+    if isinstance(result, Outcome) and (stale := inputs.source.stale) and stale.fetch is not Fetch.ROUTINE:
         cause = Message(stale.text, objects=source_objects(component.namespace, component.spec.sourceRef))
-        result = with_stale_source(result, cause, stale.revision, stale.outdated)
+        result = with_stale_source(result, cause, stale.revision, stale.outdated, stale.fetch is Fetch.FAILED)
     attempt = Attempt(inputs.digest, inputs.source.status)
     return result._replace(attempt=attempt) if isinstance(result, Outcome) else result
 

@@ -10,6 +10,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.chart_tests import handle_test_request
+from hooks.component.controllers.config_users import wake_config_users
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.handover import OfferReader
 from hooks.component.controllers.ports import Ports
@@ -32,6 +33,7 @@ from hooks.component.engine.report.outcome import (
     fault_result,
     hook_outcome,
     rollout_outcome,
+    with_waiting_removals,
 )
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import TEST, annotations_of
@@ -49,6 +51,7 @@ async def roll_out(
         found = await ports.health.build_check(component, deadline, live)
         return found if isinstance(found, Fault | KubeFailure) else ports.wrap_readiness(found)
 
+    component = component._replace(is_chart=desired.rendered.crds is not None)
     if isinstance(error := await evaluate_readiness({}), Fault | KubeFailure):  # before a hook runs
         return fault_result(error)
     listener, attempt_id = ports.steps.new_listener(component, target), desired.operation.version
@@ -66,6 +69,8 @@ async def roll_out(
     await offers.wake_givers()
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome
+    if component.spec and not component.spec.kubeConfig:
+        await wake_config_users(component.status.inventory, outcome.inventory, desired.objects, ports, deadline)
     drift_keys = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
     outcome = outcome._replace(follows_config=any(dependent.restarts for dependent in desired.objects.values()))
     return outcome._replace(location=target.location, corrects_drift=drift_keys, fingerprint=desired.seed_fingerprint)
@@ -87,8 +92,8 @@ async def _admit_new_objects(
         foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
         unmanaged = {key: new[key]._replace(unmanaged=True) for key in foreign if not new[key].is_chart_crd}
         desired = desired._replace(objects=desired.objects | unmanaged)
-    is_new, is_chart = not component.status.inventory, desired.rendered.crds is not None
-    losses = await replaced.find_losses(desired.objects, existing.live, is_chart) if is_new else []
+    is_new = not component.status.inventory
+    losses = await replaced.find_losses(desired.objects, existing.live, component.is_chart) if is_new else []
     if isinstance(losses, KubeFailure):
         return losses
     checked = await check_takeover(component, desired.operation, desired.rendered, existing, rollout, losses)
@@ -113,6 +118,8 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
     component, operation = stages.component, stages.operation
     outcome = outcome._replace(inventory=component.status.inventory, hooks=component.hooks, operation=operation)
     outcome = outcome._replace(workloads=stages.workloads)
+    if not stages.has_pruned:
+        outcome = with_waiting_removals(outcome)
     if operation.stage is not OperationStage.DONE:
         return outcome
     settled = (item for item in component.hooks if is_settled(item) and (item.kind, item.name) in desired.hook_names)
@@ -199,6 +206,7 @@ class _StageRunner:
         self.component = component
         self.operation = operation
         self.workloads: Mapping[Key, str] | None = None
+        self.has_pruned = False
         self._desired = desired
         self._rollout = rollout
         self._pre, self._post = (self._hook_event(operation.hook_event(moment)) for moment in ("pre", "post"))
@@ -265,6 +273,7 @@ class _StageRunner:
         if isinstance(plan, Plan):
             self.component = self.component.with_inventory(plan.inventory)
             self.workloads = plan.workloads
+            self.has_pruned = self.has_pruned or plan.prunes
         return plan
 
     async def _run_hooks(self, event: HookEvent) -> Result | None:

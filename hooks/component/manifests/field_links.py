@@ -64,6 +64,7 @@ FIELD_LINKS = {
     "status.details": "../../advice.md",
     "status.unconfirmed": "../deletion.md#confirming-a-deletion",
     "status.staleSource": "../states.md#a-stale-source",
+    "status.sinceReady": "../notifications.md#what-is-reported",
     "status.state": "../states.md",
     "status.cluster": "../permissions.md#remote-clusters",
     "status.clusterID": "../permissions.md#if-the-cluster-is-unreachable-or-replaced",

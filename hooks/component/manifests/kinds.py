@@ -30,6 +30,9 @@ def served_kinds() -> tuple[ServedKind, ...]:
             printer_column("Reason", '.status.conditions[?(@.type=="Ready")].reason'),
             _AGE,
             printer_column("Message", '.status.conditions[?(@.type=="Ready")].message', priority=1),
+            # Scripts select a column by its position, also with -o wide, so new columns come last.
+            printer_column("Revision", ".status.shortRevisions.applied"),
+            printer_column("Attempted", ".status.shortRevisions.attempted"),
         ],
         spec=strip_keyword(structural_schema(ComponentSpec), "default"),
         status=_component_status(),

@@ -27,6 +27,7 @@ class Advisor(NamedTuple):
     """When the current wait for the objects times out."""
     has_stored_manifests: bool = False
     """The manifests are those of a rollback, which no edit of the source and no patch can change."""
+    is_chart: bool = False
 
     @property
     def _subject(self) -> Subject:
@@ -35,6 +36,11 @@ class Advisor(NamedTuple):
     @property
     def _spec(self) -> Mapping[str, Any]:
         return self.component.get("spec") or {}
+
+    @property
+    def _annotation_place(self) -> str:
+        """A chart must not set the operator's annotations itself."""
+        return "spec.postBuild.patches" if self.is_chart else "the source"
 
     def has_same_files(self, other: Mapping[str, Any]) -> bool:
         """Says whether another Component of this Namespace renders the same folder of the same source."""
@@ -60,9 +66,12 @@ class Advisor(NamedTuple):
         return self.for_component(remedy, tokens=",".join((*by_step.values(), *of_objects)), **values)
 
     def annotate_manifests(
-        self, remedy: Remedy, keys: Sequence[Key], annotation: str, value: object, **values: object
+        self, remedy: Remedy, keys: Sequence[Key], annotation: str, value: object, goal: str = ""
     ) -> Message:
-        """Returns advice to annotate the manifests of the first objects. A deletion renders nothing, and gets none."""
+        """Returns advice to annotate the manifests of the first objects. A deletion renders nothing, and gets none.
+
+        The command of `remedy` adds a patch, and is long. With a `goal`, a sentence without a command precedes it.
+        """
         if self._subject.deleting:
             return Message()
         keys, post_build = keys[:MAX_LISTED], self._spec.get("postBuild")
@@ -74,14 +83,17 @@ class Advisor(NamedTuple):
             patch = [{"op": "add", "path": "/spec/postBuild/patches", "value": entries}]
         else:
             patch = [{"op": "add", "path": "/spec/postBuild/patches/-", "value": entry} for entry in entries]
-        names = ", ".join(map(str, keys))
-        message = self.for_component(remedy, patch, objects=names, annotation=f"{annotation}={value}", **values)
-        return Message(advice=message.advice, objects=tuple(key.object_name for key in keys))
+        values = {"objects": ", ".join(map(str, keys)), "annotation": f"{annotation}={value}"}
+        advice = self.for_component(remedy, patch, **values).advice
+        if goal:
+            advice = (remedies.ANNOTATE_MANIFEST.advise(goal=goal, place=self._annotation_place, **values), *advice)
+        return Message(advice=advice, objects=tuple(key.object_name for key in keys))
 
     def change_wave(self, kind: str, candidates: Sequence[Key], order: int, now: datetime) -> Message:
         """Returns advice for a wait that may be a deadlock. Most end by themselves, so commands follow the timeout."""
         if self.timeout_at is None or now < self.timeout_at:
-            return self.for_component(remedies.CHANGE_WAVE, kind=kind, annotation=f"{APPLY_ORDER}={order}")
+            annotation, place = f"{APPLY_ORDER}={order}", self._annotation_place
+            return self.for_component(remedies.CHANGE_WAVE, kind=kind, annotation=annotation, place=place)
         goal = f"apply it in wave {order} if an object that is not ready needs it"
         keys = candidates[:_MAX_WAVE_COMMANDS]
         return Message.join(

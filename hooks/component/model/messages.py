@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from hooks.common.advice import Message, Remedy
+from hooks.common.advice import Advice, Message, Remedy
 from hooks.common.text import MAX_LISTED, capitalize
 from hooks.component.model.status import Key
 
@@ -29,8 +29,8 @@ def without_advice(message: Message, *remedies: Remedy) -> Message:
     return replace(message, advice=tuple(advice for advice in message.advice if advice.name not in names))
 
 
-def object_wait(key: Key, cause: str, state: str) -> ObjectWait:
-    return ObjectWait(cause, (), (key.object_name,), state)
+def object_wait(key: Key, cause: str, state: str, *advice: Advice) -> ObjectWait:
+    return ObjectWait(cause, advice, (key.object_name,), state)
 
 
 def as_message(part: Message | str) -> Message:

@@ -8,30 +8,37 @@ _MERGE = "kubectl patch {object} --type=merge -p {patch}"
 _CONFIRMATION = {CONFIRM: "{tokens}"}
 
 
-def _annotates_manifests(name: str, when: str, purpose: str, first: str = "", destroys_data: bool = False) -> Remedy:
+def _adds_patch(name: str, when: str, action: str, destroys_data: bool = False) -> Remedy:
     """Policies are read from the manifests, so the command adds a patch to the Component. That also fits a chart."""
-    action = f"{purpose}, {first}annotate {{objects}} with {{annotation}}. A chart needs a patch. To add one"
     command = "kubectl patch {object} --type=json -p {patch}"
     return Remedy(name, when, action, command, edits_spec=True, destroys_data=destroys_data)
 
 
 # Annotations of manifests
 
-SET_UPDATE_POLICY = _annotates_manifests("set-update-policy", "An update needs another update policy", "To {goal}")
-SET_ORDER = _annotates_manifests("set-order", "An object is in the wrong wave", "To {goal}")
-ADOPT = _annotates_manifests(
-    "overwrite-object", "An object exists already", "To overwrite the existing data", destroys_data=True
+_AS_PATCH = "To add a patch that gives {objects} the annotation {annotation}"
+
+ANNOTATE_MANIFEST = Remedy(
+    "annotate-manifest", "A manifest needs an annotation", "To {goal}, annotate {objects} with {annotation} in {place}"
 )
-KEEP_OWN_NAMESPACE = _annotates_manifests(
-    "keep-own-namespace",
-    "The Component's Namespace would be pruned",
-    "To remove it from the manifests later",
-    first="add it again, and ",
+SET_UPDATE_POLICY = _adds_patch("set-update-policy", "The same, for an update policy", _AS_PATCH)
+SET_ORDER = _adds_patch("set-order", "The same, for a wave", _AS_PATCH)
+KEEP_OWN_NAMESPACE = _adds_patch("keep-own-namespace", "The same, to keep the Component's Namespace", _AS_PATCH)
+ADOPT = _adds_patch(
+    "overwrite-object",
+    "A ConfigMap or Secret exists already",
+    "To overwrite the data of {objects} with the manifests, use {annotation}. To add it with a patch",
+    destroys_data=True,
+)
+TAKE_OWNERSHIP = _adds_patch(
+    "take-ownership",
+    "Another object exists already",
+    "To adopt {objects} and apply the manifests, use {annotation}. To add it with a patch",
 )
 CHANGE_WAVE = Remedy(
     "change-wave",
     "Objects are held back",
-    "If an object needs one of them, annotate that {kind} with {annotation} (for a chart, in spec.postBuild.patches)",
+    "If an object needs one of them, annotate that {kind} with {annotation} in {place}",
 )
 MOVE = Remedy(
     "move-object",
@@ -130,7 +137,7 @@ REMOVE_FINALIZER = Remedy(
 RETRY = Remedy(
     "retry-job",
     "A Job or hook has failed",
-    "Correct the source or the values. To try again after you have fixed another cause",
+    "Correct the cause. To run it again without a change of the source",
     "kubectl component reconcile {name} -n {namespace}",
 )
 UNDO_ROLLBACK = Remedy(
@@ -165,7 +172,7 @@ CONFIRM_TAKEOVER = Remedy(
 KEEP_NEEDED = Remedy(
     "keep-needed",
     "An object blocks a deletion",
-    "To keep {objects} with everything needed, and delete the rest",
+    "To delete everything except {objects} and what {needs}",
     annotations=_CONFIRMATION,
     once=True,
 )
@@ -270,7 +277,7 @@ MINIFY_KUBECONFIG = Remedy(
 )
 
 MANIFEST_EDITS = (
-    *(SET_UPDATE_POLICY, SET_ORDER, ADOPT, KEEP_OWN_NAMESPACE, CHANGE_WAVE),
+    *(ANNOTATE_MANIFEST, SET_UPDATE_POLICY, SET_ORDER, ADOPT, TAKE_OWNERSHIP, KEEP_OWN_NAMESPACE, CHANGE_WAVE),
     *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS, NAME_PREDECESSOR, KEEP_RELEASE_NAME, REPEAT_RENAME),
 )
 """The advice that a rollback omits: a stored revision cannot be edited, and a patch would end the rollback instead."""

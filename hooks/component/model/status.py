@@ -234,6 +234,8 @@ class Item(ApiModel):
     """Set for a Helm hook, which is neither repaired nor pruned."""
     failedIn: str | None = None
     """Digest of the Component when this Job or hook failed. It runs again when the digest changes."""
+    changedIn: int | None = None
+    """For a child Component: the revision of the operation that last changed its manifest."""
     carried: CarriedFields | None = None
     """Set while a StatefulSet is replaced."""
     statefulSet: StatefulSetRecord | None = None
@@ -466,6 +468,34 @@ class Waits(ApiModel):
     """What the message says besides that."""
 
 
+class ShortRevisions(ApiModel):
+    """The revisions of the source with abbreviated hashes, for the columns of kubectl get."""
+
+    applied: str | None = None
+    """The revision with which all objects were last ready, or to which a person has rolled back."""
+    attempted: str | None = None
+    """The revision that the operator has read last, if it is another one."""
+
+
+class SinceReady(ApiModel):
+    """What has happened since the Component was last Ready. Each list has only the first objects."""
+
+    source: str | None = None
+    """Digest of the source with which the Component stopped being Ready, or last changed an object."""
+    changed: tuple[str, ...] = ()
+    """Objects whose manifest has changed."""
+    added: tuple[str, ...] = ()
+    """Objects that are new in the manifests."""
+    removed: tuple[str, ...] = ()
+    """Objects that the manifests no longer have."""
+    ran: tuple[str, ...] = ()
+    """Helm hooks that were started."""
+    reported: str | None = None
+    """Identifies the failure or other lasting state of the last notification."""
+    reportedFor: str | None = None
+    """Revision of the source with which that state was last seen."""
+
+
 class ComponentCondition(ApiModel):
     """A standard Kubernetes condition."""
 
@@ -530,6 +560,8 @@ class ComponentStatus(ApiModel):
     """Values for the confirm annotation, for the first objects whose deletion needs it."""
     staleSource: bool = False
     """The source fails, so its last version is used."""
+    sinceReady: SinceReady | None = None
+    """Set while the Component is not Ready, for its notifications."""
     state: State | None = None
     """Overall state."""
     inventory: tuple[Item, ...] = ()
@@ -556,3 +588,5 @@ class ComponentStatus(ApiModel):
     """Digest of the source with which all objects were last ready."""
     lastAppliedRevision: str | None = None
     """Revision of the source with which all objects were last ready."""
+    shortRevisions: ShortRevisions | None = None
+    """The applied and the attempted revision, as kubectl get shows them."""

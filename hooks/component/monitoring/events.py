@@ -11,8 +11,9 @@ from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
+from hooks.component.engine.report.announcements import Announcement, find_announcement
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
-from hooks.component.model.status import Reason, State
+from hooks.component.model.status import State
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.notifications import QUEUE_LENGTH, FluxNotifier
 from hooks.kube.events import CREATED, EXISTS, EventContent, build_event, create_event
@@ -21,12 +22,10 @@ from hooks.kube.send_queue import SendQueue
 from hooks.kube.transport import KubeTransport
 
 REPEAT_AFTER = 300.0
-"""Seconds until an error that lasts is recorded again. Kubernetes forgets Events, and notifications can get lost."""
+"""Seconds until an error that lasts is recorded again. Kubernetes forgets Events after an hour."""
 CACHE_SIZE = 10_000
 MAX_REPAIR_EVENTS = 20
 """Events about repairs that one Component gets in `REPEAT_AFTER` seconds."""
-ROUTINE_REASONS = (Reason.RESTARTING, Reason.PROCESSING, Reason.DELETION_PROCESSING)
-"""Reasons that each rollout or deletion passes through. Their Events say no more than the status."""
 
 
 class ComponentEventRecorder:
@@ -42,26 +41,32 @@ class ComponentEventRecorder:
         self.outbox = SendQueue(self._send, QUEUE_LENGTH)
 
     def record(self, component: Raw, status: Raw) -> None:
-        """Records an Event and sends a notification, if the new status differs from the stored one."""
+        """Records an Event and sends a notification, if the new status has something to tell."""
         uid, stored, now = component["metadata"]["uid"], component.get("status") or {}, self._transport.time.now()
         content, annotations = _event_content(uid, status)
         since = parse_time(stored.get("lastObservedAt")) or now
         repeats = max(0, int((now - since).total_seconds() // REPEAT_AFTER))
         is_new = (content, annotations) != _event_content(uid, stored)
-        if not is_new and not (content.warning and repeats and uid not in self._last_event):
+        is_due = is_new or bool(content.warning and repeats and uid not in self._last_event)
+        announcement = find_announcement(stored, status)
+        if is_due and self._all_events() and (announcement is None or announcement.only_for_commit):
+            announcement = Announcement(is_failure=content.warning)
+        wants_event = (is_due and content.warning) or (announcement is not None and not announcement.only_for_commit)
+        if not wants_event and announcement is None:
             return
+        lead = f"{announcement.lead}. " if announcement and announcement.lead else ""
+        short = content._replace(message=_event_text(lead, content.message, status))
         # All replicas find the same name, also if the status could not be stored and the pass is repeated.
-        observed_at = stored.get("lastObservedAt")
-        short = content._replace(message=str(read_message(status, content.message).fitted(MAX_EVENT_BYTES)))
-        event = build_event(component, short, SAP_OPERATOR_NAME, now, annotations, observed_at, repeats)
+        occasion = annotations, stored.get("lastObservedAt"), repeats
+        event = build_event(component, short, SAP_OPERATOR_NAME, now, *occasion)
         if self._last_event.get(uid) == event["metadata"]["name"]:
             return
         self._last_event[uid] = event["metadata"]["name"]
         event["metadata"]["annotations"] = annotations
-        is_wanted = content.warning or content.reason not in ROUTINE_REASONS or self._all_events()
-        if is_wanted and not self.outbox.put(event, uid):
+        if wants_event and not self.outbox.put(event, uid):
             self._counters.count_event("component", "dropped")
-        self.notifications.record(component, event, content.message)
+        if announcement is not None:
+            self.notifications.record(component, event, lead + content.message, announcement)
 
     def record_repair(self, component: Raw, content: EventContent) -> None:
         """Records a repair. A program that repeats its edit causes only one Event in `REPEAT_AFTER` seconds."""
@@ -86,3 +91,11 @@ def _event_content(uid: str, status: Raw) -> tuple[EventContent, dict[str, str]]
     content = EventContent(status.get("state") == State.ERROR, ready.get("reason", ""), ready.get("message", ""))
     token = f"{uid}:{status.get('processingDigest') or ''}"
     return content, {f"{GROUP}/revision": status.get("lastAttemptedRevision") or "", f"{GROUP}/token": token}
+
+
+def _event_text(lead: str, text: str, status: Raw) -> str:
+    """Returns a text that fits into an Event. Its cause is shortened, because a shortened command is another one."""
+    if len(lead + text) <= MAX_EVENT_BYTES:
+        return lead + text
+    message = read_message(status, text).brief
+    return str(message.with_cause(lead + message.cause).fitted(MAX_EVENT_BYTES))

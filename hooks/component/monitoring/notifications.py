@@ -9,6 +9,10 @@ from hooks.common.http import AsyncClient
 from hooks.common.http.errors import describe_connection_error
 from hooks.common.kube_types.objects import Raw
 from hooks.common.telemetry.log import Log
+from hooks.component.engine.report.announcements import Announcement
+from hooks.component.model.names import GROUP
+from hooks.component.model.source_revisions import commit_of
+from hooks.component.model.status import Reason
 from hooks.component.monitoring.counters import Counters
 from hooks.component.sources.untrusted_http import REQUEST_ERRORS
 from hooks.kube.send_queue import SendQueue
@@ -37,17 +41,18 @@ class FluxNotifier:
         self._last_fault = ""
         self.outbox = SendQueue(self._send, QUEUE_LENGTH)
 
-    def record(self, component: Raw, event: Raw, message: str) -> None:
+    def record(self, component: Raw, event: Raw, message: str, announcement: Announcement) -> None:
         """Queues the notification for an Event. `message` is its text in full length."""
         if not self._address():
             return
+        metadata = _commit_metadata(event, announcement) | _flux_metadata(component)
         payload = {
             "involvedObject": event["involvedObject"],
-            "severity": "error" if event["type"] == "Warning" else "info",
+            "severity": "error" if announcement.is_failure else "info",
             "timestamp": event["lastTimestamp"],
             "message": message,
             "reason": event["reason"],
-            "metadata": _flux_metadata(component) | event["metadata"]["annotations"],
+            "metadata": metadata | event["metadata"]["annotations"],
             "reportingController": event["reportingComponent"],
             "reportingInstance": socket.gethostname(),
         }
@@ -76,6 +81,18 @@ class FluxNotifier:
                 return "" if accepted else f"answered {response.status_code}", response.is_server_error
         except REQUEST_ERRORS as error:
             return f"did not answer ({describe_connection_error(error)})", True
+
+
+def _commit_metadata(event: Raw, announcement: Announcement) -> dict[str, str]:
+    """Returns the keys by which Flux selects the providers.
+
+    A chat does not get an update of the commit status. A Git provider gets only such updates, errors, and the
+    notifications that name a commit.
+    """
+    if announcement.only_for_commit:
+        return {f"{GROUP}/commit_status": "update"}
+    commit = commit_of(event["metadata"]["annotations"][f"{GROUP}/revision"])
+    return {f"{FLUX_PREFIX}commit": commit} if commit and event["reason"] == Reason.READY else {}
 
 
 def _flux_metadata(component: Raw) -> dict[str, str]:

@@ -17,7 +17,7 @@ from hooks.component.model.spec import ObjectRef
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.download import ArchiveAddress
 from hooks.component.sources.interface import CurrentVersion, Source, SourceRequest, download_archive
-from hooks.component.sources.source import FailingSource, ResolveResult, source_status
+from hooks.component.sources.source import FailingSource, Fetch, ResolveResult, source_status
 from hooks.component.sources.untrusted_http import is_allowed, is_url
 from hooks.kube.dynamic import ClusterClient
 
@@ -126,7 +126,7 @@ def read_version(source: FluxSource, live: Raw, last: SourceStatus | None = None
     parts = {name: (status.get("artifact") or {}).get(name) for name in ("url", "digest", "revision")}
     if problem := _unready_reason(live) or _describe_missing(parts):
         outdated = not _is_only_fetch_failing(live, last)
-        return FailingSource(missing(f"{source} {problem}: waiting for Flux"), outdated=outdated)
+        return FailingSource(missing(f"{source} {problem}: waiting for Flux"), outdated, _classify_fetch(live))
     return _source_status(Artifact(**parts), live)
 
 
@@ -155,6 +155,16 @@ def _unready_reason(live: Raw) -> str | None:
     if reported and stored and reported[1] != stored:
         return f"is ready with version {reported[1]}, but its artifact is still {stored}"
     return None
+
+
+def _classify_fetch(live: Raw) -> Fetch:
+    """Flux sets Ready to Unknown while it builds an artifact, and to False if it has failed."""
+    status, generation = live.get("status") or {}, live["metadata"].get("generation")
+    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    if ready.get("status") == "False":
+        return Fetch.FAILED
+    has_same_spec = status.get("observedGeneration") == generation == ready.get("observedGeneration")
+    return Fetch.ROUTINE if has_same_spec and ready.get("status") == "Unknown" else Fetch.UNFINISHED
 
 
 def _describe_missing(parts: Raw) -> str | None:

@@ -13,7 +13,7 @@ from hooks.component.model.status import SourceStatus, SourceWait
 from hooks.component.sources.cache import ArchiveCache
 from hooks.component.sources.interface import Source, SourceAccess, SourceRequest
 from hooks.component.sources.registry import find_source
-from hooks.component.sources.source import FailingSource, FetchedSource, ResolveResult, Staleness, check_pin
+from hooks.component.sources.source import FailingSource, Fetch, FetchedSource, ResolveResult, Staleness, check_pin
 from hooks.component.sources.throttles import SourceThrottles
 from hooks.component.sources.unpacker import Unpacker
 from hooks.component.sources.untrusted_http import ANY_URL, AllowedUrls
@@ -119,7 +119,8 @@ async def _resolve_current(source: Source, request: SourceRequest, last: SourceS
     if is_new and isinstance(found, Fault) and found.cause is not FaultCause.REFUSED:
         # An outdated source blocks edits of the Component. A throttle must not do that.
         outdated = request.access.throttles.current(request.namespace, source.throttle_key) is None
-        return await _fall_back_to_last(source, request, last, FailingSource(found, outdated))
+        fetch = Fetch.UNFINISHED if found.cause is FaultCause.DOWNLOADING else Fetch.FAILED
+        return await _fall_back_to_last(source, request, last, FailingSource(found, outdated, fetch))
     return found
 
 
@@ -130,7 +131,8 @@ async def _fall_back_to_last(
     found = await _resolve_previous(source, request, last)
     if not isinstance(found, FetchedSource) or found.status.artifact is None:
         return failing.fault
-    return found._replace(stale=Staleness(failing.fault.text, found.status.artifact.revision or "", failing.outdated))
+    revision = found.status.artifact.revision or ""
+    return found._replace(stale=Staleness(failing.fault.text, revision, failing.outdated, failing.fetch))
 
 
 async def _resolve_previous(source: Source, request: SourceRequest, last: SourceStatus | None) -> ResolveResult | None:

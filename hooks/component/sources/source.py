@@ -1,6 +1,7 @@
 """The result of resolving a source: its version and its files, or why they are not available."""
 
 from collections.abc import Mapping
+from enum import Enum, auto
 from typing import Any, NamedTuple
 
 from hooks.common.kube_types.results import KubeFailure
@@ -8,6 +9,16 @@ from hooks.component.model.faults import Fault, missing
 from hooks.component.model.gojson import go_digest
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, SourceStatus
+
+
+class Fetch(Enum):
+    """Why the newest version of a source is not available."""
+
+    FAILED = auto()
+    UNFINISHED = auto()
+    """The source has a new spec, or its files are still being downloaded."""
+    ROUTINE = auto()
+    """Flux has found a new commit, and stores it. Until then, the last version is still the current one."""
 
 
 class Staleness(NamedTuple):
@@ -18,6 +29,7 @@ class Staleness(NamedTuple):
     """The revision of that version."""
     outdated: bool
     """The source asks for another version, or may do so. Otherwise it has only failed to look for a newer one."""
+    fetch: Fetch = Fetch.FAILED
 
 
 class FetchedSource(NamedTuple):
@@ -37,6 +49,7 @@ class FailingSource(NamedTuple):
     fault: Fault
     outdated: bool = False
     """As in `Staleness`."""
+    fetch: Fetch = Fetch.FAILED
 
 
 ResolveResult = FetchedSource | Fault | KubeFailure

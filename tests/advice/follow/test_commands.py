@@ -16,12 +16,13 @@ import pytest
 import yaml
 
 from hooks.aruba.model import remedies as cloud_operator
-from hooks.cli.deploy.remedies import DEPLOY_WITHOUT_DATA, RESUME_SOURCE, REUSE_VALUES
+from hooks.cli.deploy.remedies import DEPLOY_WITHOUT_DATA, REUSE_VALUES
 from hooks.cli.import_.remedies import NAME_CHART
 from hooks.cli.plan.remedies import MARK_RENAME
 from hooks.cli.remove import remedies as remove
 from hooks.cli.shared import remedies as shared
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.remedies import RESUME_SOURCE
 from hooks.cli.shared.setup.remedies import READ_LOG
 from hooks.cli.undelete.remedies import ADOPT_AGAIN
 from hooks.cli.why import remedies as why

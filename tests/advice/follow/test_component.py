@@ -28,6 +28,7 @@ from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest,
 from tests.support.component.cloud_objects import cloud_manifest
 from tests.support.component.commands import Commands
 from tests.support.component.flux_objects import flux_object, installed_by_flux
+from tests.support.component.rollbacks import claim
 from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.scenarios_protection import namespace
 from tests.support.component.scenarios_transitions import apply_as_flux, lose_lease, with_metadata
@@ -409,6 +410,16 @@ async def unowned_object(problem: Problem) -> None:
     await problem.deploy(NEW, config_map("data", text="new"), adoptionPolicy="Never")
 
 
+async def unowned_volume(problem: Problem) -> None:
+    await problem.user.apply(claim("data"))
+    await problem.deploy(claim("data"), adoptionPolicy="Never")
+
+
+async def changed_job_without_a_chart(problem: Problem) -> None:
+    problem.has_chart = False
+    await changed_job(problem)
+
+
 async def object_of_a_deleted_component(problem: Problem) -> None:
     await problem.user.apply(blueprint("other", OLD), component("other", deletePolicy="Orphan"))
     await problem.user.until_state("Ready", "other")
@@ -507,7 +518,7 @@ async def job_of_an_older_revision(problem: Problem) -> None:
     await problem.install(job("migrate"), **HISTORY)
     await problem.set_manifests(job("migrate", "example.org/job:2"))
     await problem.user.until_status("Error", "update-policy")
-    await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
+    await run_line((await problem.message()).advice[1].command_line, problem.user.client)
     await problem.until(problem.is_ready)
     problem.manifest, line = None, "component rollback app --to-revision 1"
     assert "until you delete it" in await Commands(problem.user)(f"{line} --no-wait")
@@ -631,6 +642,11 @@ async def lost_kubeconfig(problem: Problem) -> None:
 # Each `Remedy` has its problem and its text where it is defined. Without `solved`, the Component must become Ready.
 CASES = as_cases(  # each row: remedy, what produces the problem, what the advice asks besides its command, `solved`
     [
+        Row(
+            remedies.ANNOTATE_MANIFEST,
+            changed_job_without_a_chart,
+            publishes(job("migrate", "example.org/job:2", update_policy="recreate")),
+        ),
         Row(remedies.SET_UPDATE_POLICY, changed_job),
         Row(remedies.SET_UPDATE_POLICY, changed_job_after_deploy, solved=is_deployed_again),
         Row(remedies.SET_UPDATE_POLICY, duplicate_keys_in_another_namespace, solved=has_both_env_entries),
@@ -694,6 +710,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.RENAME, unowned_object, publishes(config_map("b"))),
         Row(remedies.ADOPT, unowned_object, solved=has_text("new")),
         Row(remedies.ADOPT, object_of_a_deleted_component, solved=has_text("new")),
+        Row(remedies.TAKE_OWNERSHIP, unowned_volume),
         Row(remedies.MATCH_RELEASE, takeover, publishes(OLD)),
         Row(remedies.SUSPEND_FLUX, resumed_kustomization),
         Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),  # `run` runs the command

@@ -27,6 +27,7 @@ from hooks.cli.shared.operators import ARUBA  # describes the Aruba operator's c
 from hooks.cli.shared.remedies import EXPLAIN  # the advice to run `why`
 from hooks.cli.usage import usage_of
 from hooks.common.advice import Message, Tool
+from hooks.common.advice.remedies import SHOW_OPTIONS
 from hooks.component.manifests import crds
 from hooks.manifests import composite_controllers
 from tests.advice.harness import Case, follow, parameters
@@ -128,7 +129,25 @@ async def stuck_component(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         yield ScriptedProblem(message, run)
 
 
+@asynccontextmanager
+async def status_with_further_advice(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    async with running_operator_and_job_recorder() as (user, _):
+        await user.apply(config_map("a"))
+        await user.deploy(config_map("a"), adoptionPolicy="Never")
+        await user.until_status("Error")
+
+        async def message() -> Message:
+            return parse_advice((await user.status())["conditions"][0]["message"], [SHOW_OPTIONS])
+
+        async def run(line: str) -> None:
+            assert "adoption-policy=if-unowned" in await output_of(run_line(line, user.client))
+            await user.set_manifests(config_map("a", adoption_policy="if-unowned"))
+
+        yield ScriptedProblem(message, run)
+
+
 CASES = [
+    Case(SHOW_OPTIONS, "an object exists already", status_with_further_advice),
     Case(STOP_CONTROLLERS, "controllers still active", release_with_active_controllers, (Tool.HAND, Tool.FLUX)),
     Case(CLEAN_UP, "probe timed out", unfinished_probe),
     Case(doctor.SUSPEND, "a downgrade would run a Helm hook", upgraded_chart),

@@ -10,7 +10,7 @@ import yaml
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION, CONFIRM
-from tests.support.component.user import User, blueprint, component, operator_annotations
+from tests.support.component.user import User, blueprint, component, operator_annotations, whole_message
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 WIDGET_GROUP = "things.example"
@@ -74,8 +74,8 @@ class AppUser(User):
         return status
 
     async def message(self) -> str:
-        """Returns the message of the condition Ready."""
-        return next((str(condition["message"]) for condition in (await self.status()).get("conditions", ())), "")
+        """Returns the message of the condition Ready, with all its advice."""
+        return whole_message(await self.status())
 
     async def inventory_entry(self, name: str) -> Object:
         """Returns the entry of `status.inventory` for the object with this name."""

@@ -48,7 +48,7 @@ class Commands:
         args, self.requests = parser.parse_args(words), []
         await self._user.clock.sleep(0.01)
         objects = ObjectClient(
-            InterceptingClient(self._user.client, self._user.clock), discover(), getattr(args, "timeout", 0.0)
+            InterceptingClient(self._user.client, self._user.clock), discover(), getattr(args, "timeout", None) or 0.0
         )
         with redirect_stdout(io.StringIO()) as output, redirect_stderr(output):
             exit_code = await entry_point(name)(

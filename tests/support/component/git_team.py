@@ -29,7 +29,7 @@ from hooks.component.settings import Settings
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
 from tests.support.component.plans import PlanOutput
 from tests.support.component.running import ComponentSystem, controllers_with_flux, running_components
-from tests.support.component.user import component, operator_annotations
+from tests.support.component.user import component, operator_annotations, whole_message
 from tests.support.rendering import InProcessWorker
 from tests.support.types import Object
 
@@ -153,7 +153,7 @@ class GitTeam:
         return (await self.user.live("Component", name, namespace))["status"]
 
     async def message(self, name: str, namespace: str = "default") -> str:
-        return (await self.status(name, namespace))["conditions"][0]["message"]
+        return whole_message(await self.status(name, namespace))
 
 
 _LOSSES = ("delete", "re-create")

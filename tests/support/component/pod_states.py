@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import asyncio
+
+from tests.support.component.app import AppUser
 from tests.support.types import Object
 
+UNSIMULATED = {"simulated/ready-after": "never"}
 IMAGE = "example.org/app:1"
 NO_IMAGE = f'failed to pull and unpack image "{IMAGE}": failed to resolve reference "{IMAGE}": {IMAGE}: not found'
 NO_PREEMPTION = " preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling."
@@ -43,3 +47,16 @@ BAD_IMAGE = scheduled_pod("Pending", container(waiting("ImagePullBackOff", f'Bac
 NO_SECRET = scheduled_pod("Pending", container(waiting("CreateContainerConfigError", 'secret "absent" not found')))
 CREATING = scheduled_pod("Pending", container(waiting("ContainerCreating")))
 UNBOUND = unschedulable("pod has unbound immediate PersistentVolumeClaims")
+
+
+async def add_pod(user: AppUser, workload: Object, status: Object, name: str = "") -> None:
+    """Creates a Pod of a live Deployment or Job, with this status."""
+    meta, is_job = workload["metadata"], workload["kind"] == "Job"
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": f"{meta['name']}-5d8f", "uid": meta["uid"]}
+    owner |= {"apiVersion": "batch/v1", "kind": "Job", "name": meta["name"]} if is_job else {}
+    name, labels = name or f"{meta['name']}-x7k2", workload["spec"]["selector"]["matchLabels"]
+    spec = {"nodeName": "node", "containers": [{"name": "main", "image": IMAGE}]}
+    metadata = {"name": name, "labels": labels, "ownerReferences": [owner], "annotations": UNSIMULATED}
+    await user.apply({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec})
+    await asyncio.sleep(1)
+    await user.set_status("Pod", name, **status)

@@ -8,6 +8,7 @@ from typing import Any
 
 import yaml
 
+from hooks.common.advice.details import read_message
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
@@ -103,7 +104,7 @@ class User(Waiting):
     async def until_state(self, state: str, name: str, text: str = "", within: float = 60.0) -> str:
         """Waits until the Component shows this state, or `State/Reason`, for its present spec.
 
-        Its message must contain the text. Returns the message.
+        Its message must contain the text. Returns the message with all its advice.
         """
         wanted, _, reason = state.partition("/")
         message = ""
@@ -113,7 +114,7 @@ class User(Waiting):
             live = await self.live("Component", name)
             status = live.get("status", {})
             condition = next(iter(status.get("conditions", ())), {})
-            message = condition.get("message", "")
+            message = whole_message(status)
             current = status.get("observedGeneration") == live["metadata"]["generation"]
             fits = status.get("state") == wanted and reason in ("", condition.get("reason"))
             return current and fits and text in message
@@ -143,6 +144,12 @@ class User(Waiting):
 
     def _deadline(self) -> Deadline:
         return Deadline(self.clock.monotonic() + 30)
+
+
+def whole_message(status: Object) -> str:
+    """Returns the message of a Component with all its advice, as `why` shows it. The status has only the first."""
+    text = next((condition.get("message", "") for condition in status.get("conditions", ())), "")
+    return str(read_message(status, text))
 
 
 def blueprint(name: str, *manifests: str) -> Object:

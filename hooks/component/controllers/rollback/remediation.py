@@ -6,7 +6,7 @@ from hooks.common.deadline import Deadline
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading, keeps_failing, rollback_operation
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome
+from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome, without_waiting_removals
 from hooks.component.engine.report.status import stored_message
 from hooks.component.model.messages import sentences
 from hooks.component.model.status import Item, Operation, Phase, Reason, State
@@ -42,8 +42,9 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
         return outcome.with_sentences(after=f"No rollback is possible: {stored.text}")
     # The advice for the upgrade is omitted, because the rollback ends the situation that it is for.
     target = history[-1]
-    message = sentences(f"The upgrade failed: {outcome.message.cause}", f"Rolling back to revision {target.revision}")
-    rollback = rollback_operation(target, operation, component, stored_message(component).cause[:_MAX_FAILURE_LENGTH])
+    cause, stored_cause = map(without_waiting_removals, (outcome.message.cause, stored_message(component).cause))
+    message = sentences(f"The upgrade failed: {cause}", f"Rolling back to revision {target.revision}")
+    rollback = rollback_operation(target, operation, component, stored_cause[:_MAX_FAILURE_LENGTH])
     return processing._replace(reason=Reason.ROLLING_BACK, message=message, waits=None, operation=rollback)
 
 

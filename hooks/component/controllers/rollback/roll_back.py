@@ -138,10 +138,6 @@ def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Compo
         outcome = outcome.with_sentences(before=sentences(cause, f"Rolling back to {target}"), after=advice)
         return outcome._replace(reason=reason)
     advice = explain("Correct the source or the values to upgrade again", undo)
-    if not requested:
-        advice = sentences(
-            advice, "If both are correct, turn off spec.rollback.automatic to see what the upgrade needs"
-        )
     return outcome._replace(
         state=State.PENDING if requested else State.ERROR,
         reason=Reason.ROLLED_BACK,

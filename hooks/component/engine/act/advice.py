@@ -12,6 +12,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.text import list_first
 from hooks.component.engine.act.dry_run import is_invalid, try_update
 from hooks.component.engine.act.replacement_advice import explain_replacement
 from hooks.component.engine.act.resizing import VolumeResizer
@@ -54,6 +55,8 @@ class RefusedWrite(NamedTuple):
 
     @property
     def message(self) -> Message:
+        if self.explanation.cause and _immutable_fields(self.failure):  # the server would quote their whole values
+            return self.explanation
         cause = sentences(self.failure.text).cause if self.explanation.cause else self.failure.text
         return Message.join((self.explanation, Message(cause)), ". ")
 
@@ -107,7 +110,9 @@ class RefusalExplainer(NamedTuple):
         keep = self.advisor.for_dependent(remedies.KEEP_LIVE_VALUE, dependent.key)
         change = await self._explain_stateful_set(dependent, live, resource)
         recreate = step.consent or self._recreation(step, live)
-        return Message.join((keep, change or Message("a field cannot be changed"), recreate), ". ")
+        fields = list_first(_immutable_fields(failure))
+        change = change or Message(f"a field cannot be changed: {fields}" if fields else "a field cannot be changed")
+        return Message.join((change, recreate, keep), ". ")
 
     async def _explain_stateful_set(self, dependent: Dependent, live: Raw, resource: ApiResource) -> Message:
         if dependent.key[:2] != STATEFUL_SET:
@@ -169,6 +174,14 @@ class RefusalExplainer(NamedTuple):
                 return explain(cause, self.advisor.for_dependent(remedies.REPLACE_OBJECT, Key.of(other)))
         text = "another Service already uses its node port or cluster IP"
         return Message(f"{text}: choose another value, or delete that Service")
+
+
+def _immutable_fields(failure: KubeFailure) -> list[str]:
+    """Returns the fields that the server has refused to change, unless it has refused something else too."""
+    causes = failure.causes
+    if all(cause.field and cause.message.endswith("field is immutable") for cause in causes):
+        return list(dict.fromkeys(cause.field for cause in causes))
+    return []
 
 
 def _allocations(service: Raw) -> Iterator[str]:

@@ -8,13 +8,14 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.decide.jobs import PURGE_PHASES
+from hooks.component.engine.decide.object_steps import may_recreate
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.protection import DeletePolicies, DeleteReason, Verdict, delete_policies, may_delete
 from hooks.component.engine.decide.pruning import find_verdicts
 from hooks.component.engine.decide.removal import Removal, plan_removal
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.decide.waves import may_recreate
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import find_kinds
 from hooks.component.engine.observe.live import read_live_objects
@@ -106,8 +107,7 @@ async def forecast_removal(
 def _predict_verb(
     dependent: Dependent, item: Item | None, live: Raw | None, owner: OwnerId, policies: DeletePolicies
 ) -> str:
-    purge_phases = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
-    if item and item.digest == dependent.digest and item.phase in purge_phases:
+    if item and item.digest == dependent.digest and item.phase in PURGE_PHASES:
         if live is None or not is_owned_by(live, owner):
             return ""
         verdict = may_delete(DeleteReason.PURGE, item, live, policies, dependent.body)

@@ -1,11 +1,14 @@
 """Reads the objects outside the inventory on which a plan depends. Each is read only when a plan needs it."""
 
 from collections.abc import Collection, Container, Iterable, Mapping
+from datetime import timedelta
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import MAX_LISTED
+from hooks.component.engine.act.pod_causes import PodCauseReader
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.autoscaling import changes_replicas, scale_targets
 from hooks.component.engine.decide.early_pruning import find_successors
@@ -25,9 +28,12 @@ from hooks.component.engine.read.workloads import claim_names, config_sources, v
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, HPA, POD, PVC, SECRET, STATEFUL_SET, STORAGE_CLASS, deletes_pvcs
 from hooks.component.model.names import RESTART_POLICY
-from hooks.component.model.status import Item, Key
+from hooks.component.model.resources import WORKLOAD_KINDS
+from hooks.component.model.status import Item, Key, Readiness
 from hooks.kube.dynamic import ClusterClient
 
+POD_GRACE = timedelta(seconds=15)
+"""The Pods of a workload are read only after this time, because a normal start needs no explanation."""
 _SELECTED_NODE = "volume.kubernetes.io/selected-node"
 """The scheduler sets it on a PVC when the first Pod needs the volume."""
 
@@ -52,6 +58,7 @@ class RelatedReader:
         self._objects: dict[Key, Raw | KubeFailure | None] = {}
         self._lists: dict[tuple[tuple[str, str], str, str, bool], list[Raw] | None] = {}
         self._growth: dict[tuple[Key, str], VolumeGrowth | None] = {}
+        self._pod_causes: dict[Key, str] = {}
         self._candidates: dict[Key, Raw] = {}
         self._relatives: Relatives | None = None
         self._sources = {key for obj in dependents.values() if obj.restarts for key in config_sources(obj.body)}
@@ -91,8 +98,18 @@ class RelatedReader:
             return relatives
         targets, unschedulable = related.scale_targets | targets, related.unschedulable | unschedulable
         related = RelatedState(config, targets, pvcs_awaiting_pod, unschedulable, remains=remains, relatives=relatives)
+        related = related._replace(pod_causes=await self._find_pod_causes(plan, snapshot))
         growth = await self._check_growth(growing, snapshot._replace(related=related))
         return growth if isinstance(growth, KubeFailure) else related._replace(growth=growth)
+
+    async def _find_pod_causes(self, plan: Plan | None, snapshot: Snapshot) -> dict[Key, str]:
+        """Reads the Pods of the first workloads that have failed or are late, once in a pass."""
+        if plan and not plan.steps and not snapshot.deleting:
+            late = sorted(item.key for item in plan.inventory if _is_late_workload(item, snapshot))
+            for key in late[:MAX_LISTED]:
+                if key not in self._pod_causes:
+                    self._pod_causes[key] = await PodCauseReader(self._client, self._deadline).read(snapshot.live[key])
+        return {key: cause for key, cause in self._pod_causes.items() if cause}
 
     async def _find_relatives(self, plan: Plan | None, snapshot: Snapshot) -> Relatives | KubeFailure | None:
         """Reads the relatives of all objects that are about to be pruned, and of those that a step would delete."""
@@ -100,7 +117,7 @@ class RelatedReader:
         # A Secret has no relations of its own, but an object that is kept may use it.
         has_related = any(key[:2] in kinds.related for key in snapshot.live)
         if plan and (has_related or any(key[:2] == COMPONENT_KIND for key in snapshot.live)):
-            unneeded = (item for item in plan.inventory if item.since) if plan.waves_ready else ()
+            unneeded = (item for item in plan.inventory if item.since) if plan.prunes else ()
             keys = {key for key, verdict in find_verdicts(unneeded, snapshot).items() if verdict is not Verdict.NO}
             keys |= {step.item.key for step in plan.steps if step.action is WriteAction.DELETE}
         new = {key: snapshot.live[key] for key in keys if has_related or key[:2] == COMPONENT_KIND}
@@ -242,6 +259,13 @@ async def prepare_rollback(
     wanted = {key[:2] for key in missing} | (snapshot.policies.kinds.followers if secrets else frozenset())
     others = await list_kinds(wanted, namespaces, resources, client, deadline)
     return others if isinstance(others, KubeFailure) else adapt_to_rollback(snapshot, inventory, others.objects)
+
+
+def _is_late_workload(item: Item, snapshot: Snapshot) -> bool:
+    if item.key[:2] not in WORKLOAD_KINDS or not item.is_needed or item.key not in snapshot.live:
+        return False
+    has_waited = snapshot.now >= (item.lastAppliedAt or snapshot.now) + min(POD_GRACE, snapshot.timeout)
+    return item.status is Readiness.FAILED or (item.status is Readiness.IN_PROGRESS and has_waited)
 
 
 def _may_grow(dependent: Dependent, snapshot: Snapshot) -> bool:

@@ -174,7 +174,7 @@ class Rollout(NamedTuple):
             if faults or applied.waits:
                 plan = Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
                 plan = plan._replace(throttled=writer.throttled, error_code=applied.error_code)
-                return _with_workloads(plan._replace(waves_ready=planned.waves_ready), snapshot)
+                return _with_workloads(plan._replace(waves_ready=planned.waves_ready, prunes=planned.prunes), snapshot)
             if planned.steps[0].action is WriteAction.KEEP:  # the next deletion may remove the reason to keep them
                 return _with_workloads(
                     planned._replace(inventory=tuple(inventory), steps=(), must_store=True), snapshot
@@ -215,6 +215,9 @@ class Rollout(NamedTuple):
             attempt_id=self.attempt_id,
             settled=find_settled(component.status.existingObjects, find_owned(inventory, live, owner), now),
             advisor=component.advisor,
+            timeout=component.timeout,
+            operation=component.status.operation.revision if component.status.operation else 0,
+            source_digest=component.status.lastAttemptedDigest,
         )
         if for_hooks or not policies.rolls_back:
             return snapshot, resources, RollbackManifests(with_reverted_renames(snapshot, inventory), {})

@@ -49,7 +49,7 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
     if not successors:
         return plan
     names = list_first([str(item.key) for item in workloads])
-    advice = f"Still running until then: {names}. If the new Pods cannot start beside the old ones, scale those to 0"
+    advice = f"If the new Pods cannot start beside the old ones, scale {names} to 0"
     return plan._replace(held_back=sentences(plan.held_back, advice))
 
 
@@ -63,15 +63,15 @@ def _describe_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) ->
     used = Relations(snapshot.live, snapshot.dependents, kinds).used if old_keys else {}
     unready = [item for item in plan.inventory if item.is_needed and item.status not in (None, Readiness.CURRENT)]
     for old, new in ((old, new) for old, new in product(old_keys, unready) if old[:2] == new.key[:2]):
-        kind, cause = kinds[old[:2]], f"{old} is pruned only after that"
+        kind = kinds[old[:2]]
         may_go = kind.external and not kind.data
         delete = advisor.for_dependent(remedies.DELETE_PREDECESSOR, old, new=new.key) if may_go else Message()
         if shared := [key for key in used[old] & used[new.key] if kinds[key[:2]].data]:
             values = {"new": new.key, "old": old, "annotation": f"{kind.rename and kind.rename.source}={old.name}"}
             rename = advisor.for_component(remedies.NAME_PREDECESSOR, **values) if kind.rename else Message()
-            yield about(old, f"{cause}, and uses {min(shared)} until then", rename, delete)
+            yield about(old, f"{new.key} needs {min(shared)}, which {old} still uses", rename, delete)
         elif may_go and new.status is Readiness.FAILED:
-            yield about(old, cause, delete)
+            yield about(old, f"{old} may be in the way of {new.key}", delete)
 
 
 def find_successors(plan: Plan, snapshot: Snapshot) -> list[Raw]:

@@ -127,7 +127,8 @@ def describe_edits(edits: Iterable[FieldEdit]) -> str:
     """Returns a text such as `kubectl-edit changed data.a, data.b; somebody removed data.c`."""
     groups: dict[tuple[str, FieldChange], list[str]] = {}
     for edit in edits:
-        groups.setdefault((edit.manager or "somebody", edit.change), []).append(edit.field)
+        change = FieldChange.CHANGED if edit.change is FieldChange.SET else edit.change  # "kubectl-set set" is unclear
+        groups.setdefault((edit.manager or "somebody", change), []).append(edit.field)
     return "; ".join(f"{manager} {change} {list_first(fields)}" for (manager, change), fields in groups.items())
 
 

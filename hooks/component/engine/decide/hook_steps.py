@@ -210,17 +210,16 @@ class _HookPlanner:
         return self._build_plan(store=True) if succeeded else self._apply_delete_policies(self._event.hooks)
 
     def _plan_unfinished(self, hook: Dependent, item: Item, live: Raw, state: ReadinessResult) -> Plan:
+        cause = self._snapshot.related.pod_causes.get(hook.key) or state.text
         if hook.tracks_result and state.readiness is Readiness.FAILED:
             expires = has_ttl(live) or helm.FAILED in _delete_policies(live)
-            message = one_line(state.text, _MAX_REASON_LENGTH)
+            message = one_line(cause, _MAX_REASON_LENGTH)
             failure = {"result": HookResult.FAILED, "message": message, "expires": expires}
             self._update_record(item, failure, status=Readiness.FAILED, failedIn=self._snapshot.attempt_id)
             return self._build_plan(store=True)
         if is_deleting(live):  # a person has stopped it, and it starts again
             return self._start(hook, item, live)
-        return self._plan_wait(
-            about(hook.key, f"the {self._event.name} hook {hook.key} has not finished: {state.text}")
-        )
+        return self._plan_wait(about(hook.key, f"the {self._event.name} hook {hook.key} has not finished: {cause}"))
 
     def _start(self, hook: Dependent, item: Item, live: Raw | None) -> Plan:
         changes = {"phase": Phase.CREATING, "status": Readiness.IN_PROGRESS, "lastAppliedAt": self._snapshot.now}
@@ -286,7 +285,7 @@ class _HookPlanner:
         return None
 
     def _failure_message(self, item: Item) -> Message:
-        failure = f"the {self._event.name} hook {item.key} failed ({_run_of(item).message})"
+        failure = f"the {self._event.name} hook {item.key} failed: {_run_of(item).message}"
         return about(item.key, failure, self._snapshot.advisor.for_component(remedies.RETRY))
 
     def _object_of_run(self, item: Item) -> Raw | None:

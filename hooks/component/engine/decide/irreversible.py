@@ -200,7 +200,7 @@ def _describe_differences(stored: Dependent, adapted: Dependent, live: Raw) -> I
             if wanted != current:
                 yield f"{pointer[2]}={current}"
         elif stored.key[:2] == SECRET:
-            yield from [f"the present password in {pointer[1]}"] * (wanted != current)
+            yield from [f"the current value of the key {pointer[1]}, which has a password in use"] * (wanted != current)
         elif is_custom(stored.key) and wanted is not None and not _is_within(wanted, current):
             shown = "empty" if current in (None, []) else current
             yield ".".join(pointer) + (f" ({shown})" if isinstance(shown, str | int) else "")

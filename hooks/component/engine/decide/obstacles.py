@@ -20,16 +20,17 @@ def describe_obstacles(removal: Removal, snapshot: Snapshot) -> Message:
     """Only the first obstacle gets advice of its own, so that the commands fit into the message."""
     advisor, first = snapshot.advisor, removal.obstacles[0]
     causes = [_describe(obstacle, removal, snapshot) for obstacle in removal.obstacles]
-    kept = removal.describe(first.key) if len(first_listed(causes)[0]) == 1 else "these objects"
+    is_single = len(first_listed(causes)[0]) == 1
+    kept, needs = (removal.describe(first.key), "it needs") if is_single else ("these objects", "they need")
     assert snapshot.related.relatives is not None, "obstacles are found among the relatives"
     if first.key in snapshot.related.relatives.members and first.key not in snapshot.live:
-        kept += " (the child Component then asks again)"
+        needs += ", which the child Component asks you to confirm too"
     can_revert = not snapshot.deleting and not snapshot.policies.rolls_back
     return explain(
         "",
         join_messages(causes),
         advisor.for_component(remedies.RESTORE_MANIFESTS) if can_revert else Message(),
-        advisor.confirm(remedies.KEEP_NEEDED, [removal.token], objects=kept),
+        advisor.confirm(remedies.KEEP_NEEDED, [removal.token], objects=kept, needs=needs),
         *(() if first.key in removal.hidden else _advise_deletion(first, snapshot)),
     )
 

@@ -53,6 +53,9 @@ class PrunePlanner(PlanBuilder):
 
     def plan_pruning(self) -> Plan:
         """Plans the first wave of unneeded objects that still exist, and drops the records of those that are gone."""
+        return self._plan_first_wave()._replace(prunes=True)
+
+    def _plan_first_wave(self) -> Plan:
         unneeded = [item for item in self._records.values() if item.since]
         verdicts = find_verdicts(unneeded, self._snapshot)
         self._removal = plan_removal(verdicts, self._records, self._snapshot)

@@ -15,7 +15,7 @@ from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.described import former_key
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.kinds import NAMESPACE
+from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key, Phase
 
@@ -41,7 +41,7 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
         # An orphaned object has lost its record, but still has the owner label.
         live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
         adopts = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
-        item = records[key] = build_record(dependent, previous.get(key), adopts)
+        item = records[key] = build_record(dependent, previous.get(key), adopts, snapshot.operation)
         if key in snapshot.offers.givers and not item.received:
             item = records[key] = item.model_copy(update={"received": True})
         seen = record_stateful_set(item.statefulSet, dependent, snapshot.live.get(key), snapshot.policies.rolls_back)
@@ -80,9 +80,10 @@ def mark_unneeded(item: Item, now: datetime) -> Item:
     return item if item.since else item.model_copy(update=changes)
 
 
-def build_record(dependent: Dependent, previous: Item | None = None, adopts: bool = False) -> Item:
+def build_record(dependent: Dependent, previous: Item | None = None, adopts: bool = False, operation: int = 0) -> Item:
     unchanged = previous is not None and previous.since is None and previous.digest == dependent.digest
     group, kind, namespace, name = dependent.key
+    changed_in = previous.changedIn if previous and unchanged else operation
     item = Item(
         group=group,
         version=dependent.version,
@@ -103,6 +104,7 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
         failedIn=previous.failedIn if previous and unchanged else None,
         lastAppliedAt=previous.lastAppliedAt if previous else None,
         due=bool(previous and previous.due) and not dependent.tracks_result,
+        changedIn=changed_in if (group, kind) == COMPONENT_KIND else None,
         carried=previous.carried if previous else None,
         statefulSet=previous.statefulSet if previous else None,
         adopted=adopts or bool(previous and previous.adopted),

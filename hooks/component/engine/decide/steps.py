@@ -1,7 +1,7 @@
 """The input of the planners (`Snapshot`) and their output (`Plan` and its steps)."""
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import Enum
 from types import MappingProxyType
 from typing import NamedTuple
@@ -70,6 +70,8 @@ class RelatedState(NamedTuple):
     """What the predecessors of the StatefulSets that are about to be created have left."""
     relatives: Relatives | None = None
     """None unless the plan may delete an object whose kind has relations."""
+    pod_causes: Mapping[Key, str] = MappingProxyType({})
+    """What its Pods say about a workload that has failed, or that has not been ready for a while."""
 
 
 NOTHING_RELATED = RelatedState()
@@ -101,6 +103,12 @@ class Snapshot(NamedTuple):
     """The objects that no abandoned pass can create again."""
     advisor: Advisor = Advisor()
     offers: Offers = NO_OFFERS
+    timeout: timedelta = timedelta(0)
+    """The Component's `spec.timeout`."""
+    operation: int = 0
+    """The revision in which the current operation began."""
+    source_digest: str | None = None
+    """The digest of the source's files."""
 
     def with_live(self, live: Mapping[Key, Raw]) -> "Snapshot":
         renamed = frozenset(find_successors(live, self.dependents, self.policies.kinds))
@@ -140,6 +148,10 @@ class Plan(NamedTuple):
     """The status code of the first write that the API server has refused."""
     waves_ready: bool = False
     """All waves up to `Snapshot.last_wave` are ready. The pruning may not be over."""
+    prunes: bool = False
+    """The pruning has begun, or is over."""
+    has_failed_job: bool = False
+    """One of the waits is for a Job that has failed, and so does not end by itself."""
     held_back: Message = Message()
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()

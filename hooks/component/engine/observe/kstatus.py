@@ -97,9 +97,17 @@ class StatusCondition(NamedTuple):
     reason: str
     message: str
 
+    @property
+    def detail(self) -> str:
+        return ": ".join(filter(None, (self.reason, one_line(self.message, MAX_QUOTE_LENGTH))))
+
+    @property
+    def explanation(self) -> str:
+        """For the condition Ready, whose name and status only repeat that the object is not ready."""
+        return one_line(self.message, MAX_QUOTE_LENGTH) or str(self)
+
     def __str__(self) -> str:
-        detail = ": ".join(filter(None, (self.reason, one_line(self.message, MAX_QUOTE_LENGTH))))
-        return f"condition {self.type} is {self.status}" + (f" ({detail})" if detail else "")
+        return f"condition {self.type} is {self.status}" + (f" ({self.detail})" if self.detail else "")
 
 
 def _read_conditions(obj: Raw) -> tuple[StatusCondition, ...] | ReadinessResult:
@@ -181,7 +189,7 @@ def _require_all(*checks: tuple[bool, str]) -> ReadinessResult:
 def _assess_generic(live: _LiveObject) -> ReadinessResult:
     for condition in live.conditions:
         if condition.type == "Ready" and condition.status in ("True", "False", "Unknown"):
-            return CURRENT if condition.status == "True" else in_progress(str(condition))
+            return CURRENT if condition.status == "True" else in_progress(condition.explanation)
     return CURRENT
 
 
@@ -250,6 +258,7 @@ def _assess_deployment(live: _LiveObject) -> ReadinessResult:
     return _require_all(
         (existing >= wanted, f"{existing} of {wanted} replicas exist"),
         (updated >= wanted, f"{updated} of {wanted} replicas are updated"),
+        (existing <= wanted or available >= existing, f"{available} of {existing} old and new replicas are available"),
         (existing <= wanted, f"old replicas still exist: {existing - wanted}"),
         (available >= updated, f"{available} of {updated} replicas are available"),
         (ready >= wanted, f"{ready} of {wanted} replicas are ready"),
@@ -310,7 +319,7 @@ def _assess_daemon_set(live: _LiveObject) -> ReadinessResult:
 def _assess_job(live: _LiveObject) -> ReadinessResult:
     for condition in live.conditions:
         if condition.status == "True" and condition.type in ("Complete", "Failed"):
-            return CURRENT if condition.type == "Complete" else _failed(str(condition))
+            return CURRENT if condition.type == "Complete" else _failed(condition.detail or str(condition))
     return _require_all((live.text("status.startTime") != "", "it has not started"))
 
 

@@ -13,7 +13,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.kinds import is_custom
+from hooks.component.model.kinds import CONFIG_MAP, SECRET, is_custom
 from hooks.component.model.messages import ObjectWait, explain, object_wait
 from hooks.component.model.names import ADOPTION_POLICY, FINALIZERS, OWNER_ID
 from hooks.component.model.policies import AdoptionPolicy
@@ -131,7 +131,8 @@ def _conflict_message(
 ) -> Message:
     exist, are, its = ("exist", "are", "their") if keys[1:] else ("exists", "is", "its")
     subject, rename = f"{list_first(list(map(str, keys)))} already {exist}", advisor.for_component(remedies.RENAME)
-    adopt = advisor.annotate_manifests(remedies.ADOPT, keys, ADOPTION_POLICY, "always" if other_owner else "if-unowned")
+    remedy = remedies.ADOPT if any(key[:2] in (CONFIG_MAP, SECRET) for key in keys) else remedies.TAKE_OWNERSHIP
+    adopt = advisor.annotate_manifests(remedy, keys, ADOPTION_POLICY, "always" if other_owner else "if-unowned")
     if other_owner:
         move = advisor.for_component(remedies.MOVE, owner=other_owner)
         hint = " (after a restore, see docs/operate/restore-components.md)" if may_be_restored else ""
@@ -167,9 +168,9 @@ def _reported_cause(live: Raw) -> str:
 
 
 def reported_message(live: Raw) -> Message:
-    """Returns what the Ready condition of a custom object says, if it was written after the deletion began.
+    """Returns what the Ready condition of a custom object says, if it was written for the current generation.
 
-    A deletion increments the generation.
+    A deletion increments the generation too.
     """
     status, generation = live.get("status"), live["metadata"].get("generation")
     if not (is_custom(Key.of(live)) and isinstance(status, dict) and generation):

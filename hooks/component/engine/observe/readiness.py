@@ -17,14 +17,14 @@ from hooks.component.engine.observe.kstatus import (
 )
 from hooks.component.engine.read.status_hints import HintFault, StatusHints, read_hints
 from hooks.component.engine.read.workloads import value_at, values_at
-from hooks.component.model.kinds import API_SERVICE, CRD, DAEMON_SET, DEPLOYMENT, POD
+from hooks.component.model.kinds import API_SERVICE, CRD, DAEMON_SET, DEPLOYMENT, JOB, POD
 from hooks.component.model.names import HOOK_RUN, SAP_OPERATOR_NAME, STATUS_HINT
 from hooks.component.model.status import Readiness
 
 REQUIRED_CONDITIONS: dict[tuple[str, str], tuple[str, ...]] = {
     CRD: ("Established", "NamesAccepted"),
     API_SERVICE: ("Available",),
-    ("batch", "Job"): ("Complete",),
+    JOB: ("Complete",),
 }
 """Conditions that must be True in addition. For kstatus, a Job is Current as soon as it has started."""
 ReadinessCheck = Callable[[Raw, datetime], ReadinessResult | HintFault]
@@ -42,12 +42,13 @@ def assess_readiness(obj: Raw, now: datetime) -> ReadinessResult | HintFault:
     if not found.ready and _waits_for_person(obj):
         found = check_generation(obj) or CURRENT
     if not found.ready:
-        return found
+        return _with_current_failure(found, obj)
     conditions = conditions_by_type(dict_at(obj, "status").get("conditions"))
     for name in (*REQUIRED_CONDITIONS.get(group_kind(obj), ()), *hints.conditions):
         condition = conditions.get(name)
         if condition is None:
-            return in_progress(f"condition {name} is not True")
+            is_running_job = (group_kind(obj), name) == (JOB, "Complete")
+            return in_progress("it is still running" if is_running_job else f"condition {name} is not True")
         if condition.get("status") != "True":
             return in_progress(str(StatusCondition(*(condition.get(field) or "" for field in StatusCondition._fields))))
     return found
@@ -57,6 +58,20 @@ def without_deletion(live: Raw) -> Raw:
     """Returns the object without its deletion timestamp, and without its generation, which a deletion increments."""
     meta = {name: value for name, value in live["metadata"].items() if name not in ("deletionTimestamp", "generation")}
     return {**live, "metadata": meta}
+
+
+def _with_current_failure(found: ReadinessResult, obj: Raw) -> ReadinessResult:
+    """Prefers a Ready condition that is about the current spec to the remark that the status is out of date.
+
+    Flux updates `status.observedGeneration` only after a success, so that remark would hide why it has failed.
+    """
+    ready = conditions_by_type(dict_at(obj, "status").get("conditions")).get("Ready", {})
+    is_current = ready.get("observedGeneration", -1) == dict_at(obj, "metadata").get("generation")
+    if found != check_generation(obj) or found.readiness is not Readiness.IN_PROGRESS:
+        return found
+    if not is_current or ready.get("status") != "False":
+        return found
+    return in_progress(StatusCondition(*(str(ready.get(field) or "") for field in StatusCondition._fields)).explanation)
 
 
 def _waits_for_person(obj: Raw) -> bool:

@@ -44,6 +44,8 @@ class Component(NamedTuple):
     """The records of Helm hooks. `status.inventory` has only the other records."""
     default_prune: str = ""
     """The installation's setting `prune`."""
+    is_chart: bool = False
+    """The source is a Helm chart. This is known only after the render."""
 
     def with_inventory(self, inventory: tuple[Item, ...]) -> Component:
         return self._replace(status=self.status.model_copy(update={"inventory": inventory}))
@@ -89,7 +91,7 @@ class Component(NamedTuple):
     @property
     def advisor(self) -> Advisor:
         since = self.status.processingSince
-        return Advisor(self.raw, since and since + self.timeout, self.is_rolled_back)
+        return Advisor(self.raw, since and since + self.timeout, self.is_rolled_back, self.is_chart)
 
     @property
     def test_request(self) -> str:

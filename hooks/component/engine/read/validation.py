@@ -156,8 +156,9 @@ def check_pruning(
         if item.key == (*NAMESPACE, "", own_namespace):
             cause = f"{item.key} is no longer in the manifests, but this Component is in it and would be deleted too"
             annotate = (advisor or Advisor()).annotate_manifests
+            goal = "drop it safely in a later change, put its manifest back for now"
             faults.append(
-                explain(cause, annotate(remedies.KEEP_OWN_NAMESPACE, [item.key], names.DELETE_POLICY, "orphan"))
+                explain(cause, annotate(remedies.KEEP_OWN_NAMESPACE, [item.key], names.DELETE_POLICY, "orphan", goal))
             )
         elif members:
             advice = f"add it again, or remove {list_first(members)}"
@@ -233,7 +234,7 @@ def _build_dependent(
         reader.faults.append("its lists and objects are nested too deeply: use fewer levels")
     corrects = reader.policy(names.DRIFT, defaults.drift) is DriftPolicy.CORRECT
     restarts = reader.policy(names.RESTART_POLICY, defaults.restart) is RestartPolicy.ON_CONFIG_CHANGE
-    tracks_result = key[:2] == JOB and has_ttl(body)
+    tracks_result = key[:2] == JOB and (has_ttl(body) or purge_order is not None)
     delete = reader.policy(names.DELETE_POLICY, defaults.delete)
     dependent = Dependent(
         key=key,

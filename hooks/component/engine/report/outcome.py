@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message, Remedy
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import one_line
+from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
@@ -16,6 +16,7 @@ from hooks.component.engine.read.location import ClusterLocation, check_move, ha
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.messages import ObjectWait, first_listed, join_messages, sentences, without_advice
+from hooks.component.model.source_revisions import short_revision
 from hooks.component.model.status import (
     ExistingObjects,
     Item,
@@ -23,6 +24,7 @@ from hooks.component.model.status import (
     LeftResource,
     ObjectState,
     Operation,
+    Phase,
     Reason,
     RequestedTests,
     Revision,
@@ -34,6 +36,7 @@ from hooks.component.model.status import (
 REQUEUE_NOW = 0.01
 """The delay in seconds before a pass that only needs the stored status. Metacontroller ignores 0."""
 _MAX_STATE_LENGTH = 400
+_WAITING_REMOVALS = "Not removed until the other objects are ready"
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
 
@@ -66,6 +69,8 @@ class Outcome(NamedTuple):
     """The new records of hooks, and the new operation; None if they are unchanged."""
     waits_for_objects: bool = False
     """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
+    waits_for_dependencies: bool = False
+    """It only waits for other Components that exist."""
     unready: tuple[Item, ...] = ()
     """The objects that it waits for, unless it waits for something else too."""
     attempt: Attempt | None = None
@@ -146,14 +151,15 @@ def fault_result(fault: Fault | KubeFailure) -> Result:
     return retrying(fault.message, RETRY_DELAY)
 
 
-def with_stale_source(outcome: Outcome, cause: Message, revision: str, outdated: bool) -> Outcome:
+def with_stale_source(outcome: Outcome, cause: Message, revision: str, outdated: bool, failing: bool) -> Outcome:
     """Adds a note that the last version of the source was used. If that is outdated, Ready becomes Pending."""
-    note = cause.with_cause(f"The source is stale, so revision {revision} remains in use: {cause.cause}")
+    state = "The source is stale" if failing else "A new version is being fetched"
+    note = cause.with_cause(f"{state}, so revision {short_revision(revision)} remains in use: {cause.cause}")
     if outdated and outcome.state is State.READY:
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
     must_poll = outdated and outcome.state is not State.PROCESSING
     delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if must_poll else outcome.requeue_after
-    return outcome.with_sentences(before=note)._replace(requeue_after=delay, has_stale_source=True)
+    return outcome.with_sentences(before=note)._replace(requeue_after=delay, has_stale_source=failing)
 
 
 def check_cluster_change(component: Component, location: ClusterLocation) -> Outcome | None:
@@ -190,6 +196,22 @@ def rollout_outcome(plan: Plan) -> Outcome:
     if kept := _describe_kept_data(plan):
         outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=plan.unconfirmed)
     return outcome._replace(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
+
+
+def with_waiting_removals(outcome: Outcome) -> Outcome:
+    """Names the objects that the manifests have dropped, for an outcome that ends before the pruning has begun."""
+    if not (outcome.waits_for_objects or outcome.state is State.ERROR):
+        return outcome
+    dropped = (item for item in outcome.inventory or () if item.phase is Phase.SCHEDULED_FOR_DELETION)
+    names = sorted(str(item.key) for item in dropped if item.lastAppliedAt and not item.deletePolicy.keeps(False))
+    if not names:
+        return outcome
+    return outcome.with_sentences(after=f"{_WAITING_REMOVALS}: {list_first(names)}")
+
+
+def without_waiting_removals(cause: str) -> str:
+    """Returns the cause of a failed upgrade for its rollback to quote, after which nothing waits any more."""
+    return cause.partition(f". {_WAITING_REMOVALS}")[0]
 
 
 def _describe_kept_data(plan: Plan) -> Message:
@@ -240,6 +262,8 @@ def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
     if not plan.waits:
         message = Message("Waiting to confirm that the deleted objects do not reappear")
         return Outcome(state, reason, message, requeue_at=plan.settled_at)
+    if plan.has_failed_job:
+        state, reason = State.ERROR, Reason.ERROR
     outcome = Outcome(state, reason, sentences(join_messages(plan.waits)), waits=_divide_waits(plan.waits))
     if plan.throttled:
         return outcome._replace(throttled=plan.throttled)

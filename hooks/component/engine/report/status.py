@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from hooks.common.advice import Message
-from hooks.common.advice.details import details_of, read_message
+from hooks.common.advice.details import details_of, read_message, status_text
 from hooks.common.advice.message import MAX_MESSAGE_LENGTH
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
@@ -22,15 +22,17 @@ from hooks.common.webhook_api.replies import SyncReply
 from hooks.component.engine.decide.reapply import mark_for_reapply
 from hooks.component.engine.read.before_deletion import pack_records
 from hooks.component.engine.read.component import MAX_REQUEST_LENGTH, Component, UnreadableComponent
+from hooks.component.engine.report.announcements import since_ready
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome
 from hooks.component.model.names import RECONCILE_AT
+from hooks.component.model.source_revisions import source_revisions
 from hooks.component.model.spec import ApiModel
 from hooks.component.model.status import Reason, State
 
 MAX_POLL_DELAY = 10.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
-_REPORT_FIELDS = ("details", "waits", "unconfirmed", "staleSource")
-"""The fields that change with the message. No pass reads them."""
+_REPORT_FIELDS = ("details", "waits", "unconfirmed", "staleSource", "sinceReady", "shortRevisions")
+"""The fields that only report. The next step of a Component never depends on them."""
 
 
 def build_reply(
@@ -46,11 +48,12 @@ def build_reply(
     changes["lastHandledReconcileAt"] = reconcile_at
     deleting = component.raw["metadata"].get("deletionTimestamp")
     changes["processingSince"] = since = None if deleting else _processing_since({**stored, **changes}, outcome, now)
+    without_timeout = outcome
     if isinstance(component, Component):
         outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
         changes["beforeDeletion"] = (component.status.beforeDeletion or pack_records(component)) if deleting else None
     changes["observedGeneration"] = component.raw["metadata"].get("generation", 0)
-    changes |= {"state": str(outcome.state)} | _report_fields(stored, outcome, now)
+    changes |= {"state": str(outcome.state)} | _report_fields(component.raw, outcome, now)
     if outcome.fingerprint is not None:
         changes["keyFingerprint"] = outcome.fingerprint
     if outcome.location is not None:
@@ -65,6 +68,7 @@ def build_reply(
             status["existingObjects"] = _dump(outcome.existing)
         if outcome.state is State.READY:
             status["lastAppliedAt"] = format_time(now)
+    status = _with_summaries(stored, status, without_timeout, now)
     delay = _requeue_delay(component, status, outcome, now, watched)
     if since and isinstance(component, Component) and outcome.reason is not Reason.TIMEOUT:
         delay = min(delay, component.timeout.total_seconds() - _seconds_since(since, now) + REQUEUE_NOW)
@@ -135,12 +139,22 @@ def _apply_timeout(outcome: Outcome, since: datetime | None, timeout: timedelta,
     return outcome._replace(state=state, reason=Reason.TIMEOUT)
 
 
-def _report_fields(stored: Raw, outcome: Outcome, now: datetime) -> Raw:
+def _with_summaries(stored: Raw, status: Raw, outcome: Outcome, now: datetime) -> Raw:
+    """Adds the fields that follow from the rest of the status."""
+    unchanged_for = timedelta(seconds=_seconds_since(status.get("lastObservedAt"), now))
+    revisions = {name: text for name, text in source_revisions(status).shortened()._asdict().items() if text}
+    summaries = {"sinceReady": since_ready(stored, status, outcome, unchanged_for), "shortRevisions": revisions or None}
+    return {name: value for name, value in (status | summaries).items() if value is not None}
+
+
+def _report_fields(component: Raw, outcome: Outcome, now: datetime) -> Raw:
+    meta, stored = component["metadata"], component.get("status") or {}
     message, waits = outcome.message.fitted(), outcome.waits
+    text = status_text(message, "component", (meta["name"], "-n", meta["namespace"]))
     if waits is not None:
         waits = waits.model_copy(update={"summary": one_line(waits.summary, MAX_MESSAGE_LENGTH)})
     return {
-        "conditions": [_ready_condition(stored, outcome, now) | {"message": str(message)}],
+        "conditions": [_ready_condition(stored, outcome, now) | {"message": text}],
         "details": details_of(message),
         "waits": waits and _dump(waits),
         "unconfirmed": list(outcome.unconfirmed) or None,

@@ -204,7 +204,7 @@ def test_deleting_a_predecessor_with_data_is_not_advised_although_it_uses_the_sa
     plan = Plan((record(old), record(new, since=None, status="Failed")))
     state = snapshot([old], [new], policies=policies()._replace(kinds=kinds))
     message = str(with_early_pruning(plan, state).held_back)
-    assert f"uses {PVC}" in message
+    assert f"needs {PVC}" in message
     assert "delete" not in message
 
 

@@ -63,6 +63,21 @@ def find_problem(pod: Raw) -> PodProblem:
     )
 
 
+def without_output(pod: Raw) -> Raw:
+    """Removes the termination messages, which can be the end of a log, and so must not reach a status or a chat."""
+    for field in ("initContainerStatuses", "containerStatuses"):
+        for container in _list_at(pod, "status", field):
+            for state in ("state", "lastState"):
+                (dig(container, state, "terminated") or {}).pop("message", None)
+    return pod
+
+
+def event_time(event: Raw) -> str:
+    """Returns when an Event last occurred."""
+    times = (dig(event, "series", "lastObservedTime"), event.get("lastTimestamp"), event.get("eventTime"))
+    return str(next(filter(None, times), dig(event, "metadata", "creationTimestamp")))
+
+
 def _container_statuses(pod: Raw) -> Iterator[tuple[str, Raw]]:
     """Yields the states in the order of the start. A sidecar is killed when the Pod ends, which is no failure."""
     init_containers = _list_at(pod, "spec", "initContainers")

@@ -1,0 +1,81 @@
+"""Reads the sources of Components, and makes Flux fetch them now."""
+
+from hooks.cli.shared.cluster import path_if_served
+from hooks.cli.shared.fetching import FETCH_REQUEST, SourceState, fetch_state
+from hooks.cli.shared.object_client import FIELD_MANAGER, POLL_INTERVAL, CommandError, ObjectClient, require
+from hooks.cli.shared.views import ObjectKey
+from hooks.common.advice import Message
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.times import format_precise
+from hooks.component.sources import flux
+from hooks.component.sources.blueprints import revision_of
+from hooks.kube.client import METADATA_ONLY
+
+
+class SourceClient:
+    def __init__(self, objects: ObjectClient) -> None:
+        self._objects = objects
+        self._cluster = objects.cluster
+        self._resources: ApiResources | None = None
+
+    async def read(self, key: ObjectKey) -> SourceState | None:
+        """Returns the version that a source has now, or None if the user may not read the source."""
+        live = await self._get(key)
+        if isinstance(live, KubeFailure):
+            return None if live.permanent else SourceState(message=Message(f"cannot read {key}: {live.text}"))
+        if live is None:
+            return SourceState(message=Message(f"{key} does not exist"))
+        if key.group != flux.GROUP:
+            return SourceState(revision=revision_of(live["metadata"]["generation"]))
+        # A suspended source still has its last version.
+        if dig(live, "spec", "suspend") and (revision := dig(live, "status", "artifact", "revision")):
+            return SourceState(revision=str(revision))
+        return fetch_state(live)
+
+    async def fetch(self, key: ObjectKey) -> SourceState:
+        """Makes Flux fetch a source, and a HelmChart's repository before it. Raises `CommandError`."""
+        live = await self._require(key)
+        if key.kind == "HelmChart":
+            repository = key._replace(kind=live["spec"]["sourceRef"]["kind"], name=live["spec"]["sourceRef"]["name"])
+            # Flux keeps no index of an OCI registry, and does not answer a request for one.
+            if dig(await self._require(repository), "spec", "type") != "oci":
+                await self.fetch(repository)
+        if not dig(live, "spec", "suspend"):
+            await self._request_fetch(key)
+        clock = self._cluster.clock
+        deadline = clock.monotonic() + self._objects.timeout
+        while (state := fetch_state(await self._require(key))).message:
+            if state.failed:
+                raise CommandError(state.message)
+            if clock.monotonic() >= deadline:
+                raise CommandError(f"{state.message} after {self._objects.timeout:g}s: check that it is running")
+            await clock.sleep(POLL_INTERVAL)
+        return state
+
+    async def _request_fetch(self, key: ObjectKey) -> None:
+        change = {"metadata": {"annotations": {FETCH_REQUEST: format_precise(self._cluster.now())}}}
+        path = await self._path(key)
+        assert isinstance(path, str), "the source was just read"
+        if not isinstance(result := await self._cluster.patch(path, change, FIELD_MANAGER), Patched):
+            raise CommandError(f"cannot ask Flux to fetch {key}: {result.text}")
+
+    async def _require(self, key: ObjectKey) -> Raw:
+        live = require(await self._get(key), f"cannot read {key}")
+        if live is None:
+            raise CommandError(f"{key} does not exist")
+        return live
+
+    async def _get(self, key: ObjectKey) -> Raw | KubeFailure | None:
+        """Reads only the metadata of a Blueprint, because its files can be large."""
+        path = await self._path(key)
+        headers = None if key.group == flux.GROUP else METADATA_ONLY
+        return await self._cluster.get(path, headers) if isinstance(path, str) else path
+
+    async def _path(self, key: ObjectKey) -> str | KubeFailure | None:
+        resources = self._resources or await self._cluster.discover_resources()
+        if isinstance(resources, KubeFailure):
+            return resources
+        self._resources = resources
+        return path_if_served(resources, key.group, resources.find(key.group, key.kind), key.namespace, key.name)

@@ -1,0 +1,75 @@
+"""Decides from the status of one Component whether a revision is live, has failed, or is on its way. No I/O."""
+
+from datetime import timedelta
+from typing import NamedTuple
+
+from hooks.cli.deploy.verdict import has_failed
+from hooks.cli.shared.fetching import SourceState
+from hooks.cli.shared.object_client import is_request_handled
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.decide.history import FAILURE_GRACE
+from hooks.component.model.source_revisions import matches_revision, short_revision
+from hooks.component.model.status import Phase, Reason, State
+
+
+class Unfinished(NamedTuple):
+    """Why a Component does not have the revision yet, or will not get it."""
+
+    key: ObjectKey
+    message: Message
+    failed: bool = False
+
+
+def attempted_revision(obj: ObjectView) -> str:
+    return str(dig(obj.raw, "status", "lastAttemptedRevision") or "")
+
+
+def is_pinned(obj: ObjectView) -> bool:
+    """Whether the Component stays at one version, whatever its source has."""
+    return bool(dig(obj.raw, "spec", "revision") or dig(obj.raw, "spec", "digest"))
+
+
+def check_attempt(
+    obj: ObjectView, wanted: str, source: SourceState | None, unchanged_for: timedelta
+) -> Unfinished | None:
+    """Returns why the status is not about the revision yet. By default, that is the revision which the source has."""
+    if obj.deleting or dig(obj.raw, "spec", "suspend"):
+        return Unfinished(obj.key, Message(f"it is {'being deleted' if obj.deleting else 'suspended'}"), failed=True)
+    if not is_request_handled(obj):
+        return Unfinished(obj.key, Message("the operator has not processed its latest change yet"))
+    attempted = attempted_revision(obj)
+    if wanted and matches_revision(attempted, wanted):
+        return None
+    if source is not None and source.message:
+        return Unfinished(obj.key, source.message, source.failed)
+    if not wanted and (source is None or is_pinned(obj) or source.revision == attempted):
+        return None
+    if source is not None and wanted and not matches_revision(source.revision, wanted):
+        return Unfinished(obj.key, Message(f"its source has revision {short_revision(source.revision)}, not {wanted}"))
+    if source is not None and obj.phase == State.ERROR and unchanged_for >= FAILURE_GRACE:  # it cannot load the files
+        return Unfinished(obj.key, obj.message, failed=True)
+    missing = wanted or (source.revision if source else "")
+    return Unfinished(obj.key, Message(f"it has not read revision {short_revision(missing)} yet"))
+
+
+def check_result(obj: ObjectView, unchanged_for: timedelta) -> Unfinished | None:
+    """Returns why a Component is not Ready with the revision that it has attempted."""
+    if obj.phase == State.READY:
+        return None
+    return Unfinished(obj.key, obj.message, has_failed(obj.raw, unchanged_for))
+
+
+def has_written(parent: ObjectView, child: ObjectKey) -> bool:
+    """Whether a child has the spec of its parent's current revision. Until then, its own state means nothing."""
+    status = parent.raw.get("status") or {}
+    has_rendered = dig(status, "operation", "processingDigest") == status.get("processingDigest")
+    if parent.reason == Reason.RESTARTING or not has_rendered:
+        return False
+    records = (item for item in status.get("inventory") or () if _names(item, child))
+    return all(item.get("phase") != Phase.SCHEDULED_FOR_APPLICATION for item in records)
+
+
+def _names(item: Raw, key: ObjectKey) -> bool:
+    return tuple(item.get(part) for part in ("kind", "namespace", "name", "group")) == key[:4]

@@ -1,0 +1,72 @@
+"""Finds out from its Pods why a workload is not ready, so that a status and a notification have the cause."""
+
+import re
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import one_line
+from hooks.component.engine.observe.pods import blocks_workload, event_time, find_problem, without_output
+from hooks.component.model.kinds import DEPLOYMENT, JOB
+from hooks.component.model.status import Key
+from hooks.kube.dynamic import ClusterClient
+
+MAX_CAUSE_LENGTH = 300
+MAX_PODS = 100
+"""Pods of one workload that are read."""
+_PODS = ApiResource("", "v1", "Pod", "pods", namespaced=True)
+_EVENTS = ApiResource("", "v1", "Event", "events", namespaced=True)
+
+
+class PodCauseReader(NamedTuple):
+    """Reads with the Component's permissions. The cause only adds detail, so a failed request is ignored."""
+
+    client: ClusterClient
+    deadline: Deadline
+
+    async def read(self, workload: Raw) -> str:
+        """Describes the newest Pod that has a problem. Returns an empty text if there is none."""
+        is_job = Key.of(workload)[:2] == JOB
+        pods = [pod for pod in await self._list_pods(workload) if blocks_workload(pod, job=is_job)]
+        for pod in sorted(pods, key=lambda pod: pod["metadata"].get("creationTimestamp") or "", reverse=True):
+            problem = find_problem(pod)
+            if problem.reason not in ("", "Terminating"):
+                event = await self._last_warning(pod, problem.event_pattern) if problem.event_pattern else ""
+                text = problem.text[:1].lower() + problem.text[1:] + (f" ({event})" if event else "")
+                return one_line(f"Pod {pod['metadata']['name']} ({problem.reason}): {text}", MAX_CAUSE_LENGTH)
+        return ""
+
+    async def _list_pods(self, workload: Raw) -> list[Raw]:
+        labels = dig(workload, "spec", "selector", "matchLabels")
+        if not labels:
+            return []
+        pods = await self.client.list(
+            _PODS,
+            self.deadline,
+            namespace=Key.of(workload).namespace,
+            selector=",".join(f"{name}={value}" for name, value in labels.items()),
+            summary=without_output,
+            limit=MAX_PODS,
+        )
+        return [] if isinstance(pods, KubeFailure) else [pod for pod in pods if _belongs_to(pod, workload)]
+
+    async def _last_warning(self, pod: Raw, pattern: str) -> str:
+        uid, namespace = pod["metadata"]["uid"], pod["metadata"]["namespace"]
+        events = await self.client.list(_EVENTS, self.deadline, namespace=namespace, fields={"involvedObject.uid": uid})
+        if isinstance(events, KubeFailure):
+            return ""
+        for event in sorted(events, key=event_time, reverse=True):
+            is_warning = dig(event, "involvedObject", "uid") == uid and event.get("type") == "Warning"
+            if is_warning and re.search(pattern, str(event.get("message"))):
+                return str(event.get("message"))
+        return ""
+
+
+def _belongs_to(pod: Raw, workload: Raw) -> bool:
+    """The selector is not enough: a chart often gives the Pods of its Jobs the labels of its Deployment."""
+    owner, key = dig(pod, "metadata", "ownerReferences", 0) or {}, Key.of(workload)
+    if key[:2] == DEPLOYMENT:
+        return owner.get("kind") == "ReplicaSet" and str(owner.get("name")).rpartition("-")[0] == key.name
+    return bool(owner.get("uid") == workload["metadata"]["uid"])

@@ -1,0 +1,68 @@
+"""A status is short, and the commands do not report that all is well while they know better."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support.component import deploying
+from tests.support.component.app import advised_commands, deployment
+from tests.support.component.cluster import KUBE
+from tests.support.component.commands import Commands
+from tests.support.component.faults import refuse
+from tests.support.component.monitoring import events
+from tests.support.component.rollbacks import claim
+from tests.support.component.user import component, config_map
+
+
+async def test_why_shows_a_refused_removal_of_the_finalizer_for_as_long_as_it_lasts(cluster, user):
+    await user.install(config_map("a"))
+    refuse(cluster, "PUT", "/components/app$", 422, "needs-owner", host=KUBE)
+    await user.delete("Component", "app")
+    for seconds in (30, 240, 1500):
+        await asyncio.sleep(seconds)
+        assert "needs-owner" in await Commands(user)("component why app")
+
+
+async def test_why_does_not_show_a_sync_error_that_is_over(cluster, user):
+    await user.install(config_map("a"))
+    fault = refuse(cluster, "", "/status$", 500, "etcd is away", host=KUBE)
+    await user.set_manifests(config_map("a", text="new"))
+    await asyncio.sleep(5)
+    output = await Commands(user)("component why app")
+    assert "etcd is away" in output
+    assert "No action is needed" not in output
+    fault.remove()
+    await user.until_ready(revision=2)
+    output = await Commands(user)("component why app")
+    assert output.splitlines()[-1].strip() == "No action is needed."
+
+
+async def test_deploy_names_a_live_edit_that_its_upgrade_has_not_reverted(user, capsys):
+    web = deployment("web", ready_after="0s")
+    assert await deploying.deploy(user, deploying.packed_manifests(web, config_map("a"))) == 0
+    assert "differ" not in capsys.readouterr().out
+    await user.patch("Deployment", "web", {"spec": {"replicas": 0}})
+    assert await deploying.deploy(user, deploying.packed_manifests(web, config_map("a", text="new"))) == 0
+    output = capsys.readouterr().out
+    assert "Some differ from their manifests" in output
+    assert "Deployment default/web was edited: kubectl changed spec.replicas" in output
+    assert "kubectl component reconcile app" in output
+
+
+@pytest.mark.quick
+async def test_only_why_and_the_details_have_the_step_that_deletes_data(user):
+    annotations = {"component-operator.cs.sap.com/prune": "confirm-data"}
+    await user.set_manifests(claim("data"), config_map("a"))
+    await user.apply(component("app") | {"metadata": {"name": "app", "annotations": annotations}})
+    await user.until_ready()
+    await user.set_manifests(config_map("a"))
+    await user.until_status("Ready", "confirmation")
+    status = await user.status()
+    text, token = status["conditions"][0]["message"], status["unconfirmed"][0]
+    assert "delete-policy=orphan" in text
+    assert text.endswith("For other options, run `kubectl component why app -n default`")
+    assert token not in text + (await events(user, "Component"))[-1]["message"]
+    assert advised_commands(status)["confirm-deletion"][-1].endswith(token)
+    assert token in await Commands(user)("component why app")
