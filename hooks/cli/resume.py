@@ -2,6 +2,7 @@
 
 from argparse import Namespace
 
+from hooks.cli.reconcile.sources import SourceClient, fetch_sources
 from hooks.cli.shared import operator_requests
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.object_client import ObjectClient, is_reconciled
@@ -13,4 +14,6 @@ def run(args: Namespace) -> int:
 
 async def resume_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     selected = await operator_requests.select_objects(objects, namespace, args)
+    if args.with_source:
+        await fetch_sources(SourceClient(objects), [obj for obj in selected if obj.key.is_component])
     return await operator_requests.patch_and_wait(objects, selected, is_reconciled, args, suspend=False)

@@ -25,7 +25,7 @@ async def test_events_report_what_happened_and_only_an_error_is_repeated_after_f
     recorded, live = await events(user, "Component"), await user.live("Component", "app")
     assert recorded[-1]["type"] == "Normal"
     assert recorded[-1]["reason"] == "Ready"
-    assert recorded[-1]["message"] == f"Released generation:1: added ConfigMap/a. {await user.message()}"
+    assert recorded[-1]["message"] == f"Released generation:1: added ConfigMap default/a. {await user.message()}"
     assert recorded[-1]["metadata"]["annotations"] == {
         "core.cs.sap.com/revision": "generation:1",
         "core.cs.sap.com/token": f"{live['metadata']['uid']}:{live['status']['processingDigest']}",

@@ -158,3 +158,11 @@ async def test_an_account_that_may_not_read_the_source_still_waits_for_the_child
         commit = await pipeline.merge({"shop/web.yaml": SLOW}, wait=0)
         await pipeline.run(f"component reconcile root --revision {commit}")
         assert (await pipeline.status("shop"))["lastAppliedRevision"] == f"main@sha1:{commit}"
+
+
+async def test_resume_fetches_the_commit_with_the_hotfix_first():
+    async with running_pipeline(FILES) as pipeline:
+        await pipeline.run("component suspend shop")
+        await pipeline.push({"shop/a.yaml": config_map("a", text="hotfix")})
+        await pipeline.run("component resume shop --with-source")
+        assert await config_map_text(pipeline.user) == "hotfix"

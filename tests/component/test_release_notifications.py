@@ -11,6 +11,7 @@ from tests.support.component.git_team import REPOSITORY, child
 from tests.support.component.monitoring import reasons
 from tests.support.component.pipeline import running_pipeline
 from tests.support.component.pod_states import BAD_IMAGE, add_pod, crashing, scheduled_pod
+from tests.support.component.rollbacks import claim
 from tests.support.component.user import config_map
 
 FILES = {
@@ -36,8 +37,8 @@ async def test_a_release_names_the_commit_and_its_changes_and_the_others_only_se
         by_name = {body["involvedObject"]["name"]: body for body in bodies}
         assert len(bodies) == len(by_name) == 3
         assert by_name["shop"]["message"] == (
-            f"Released main@sha1:{commit[:8]}: changed ConfigMap/a; added Deployment/web; removed ConfigMap/old. "
-            "All objects are ready (2)"
+            f"Released main@sha1:{commit[:8]}: changed ConfigMap default/a; added Deployment default/web; "
+            "no longer applies ConfigMap default/old. All objects are ready (2)"
         )
         assert by_name["shop"]["metadata"]["event.toolkit.fluxcd.io/commit"] == commit
         assert {name for name, body in by_name.items() if body["metadata"].get(COMMIT_STATUS) == "update"} == {
@@ -111,3 +112,57 @@ async def test_a_missing_secret_is_a_failure_only_after_a_minute():
         [(name, severity, text)] = pipeline.take_chat()
         assert (name, severity) == ("db", "error")
         assert "Secret default/absent" in text
+
+
+async def test_a_new_spec_or_the_removal_of_a_child_is_no_failure_and_is_reported_once():
+    async with running_pipeline(FILES | {"apps/web.yaml": child("web"), "web/a.yaml": config_map("web")}) as pipeline:
+        moved = {
+            "web/a.yaml": None,
+            "front/a.yaml": config_map("web", text="2"),
+            "apps/web.yaml": child("web", "front"),
+        }
+        # The child reads each commit five seconds before its parent writes it.
+        await pipeline.merge({"apps/slow.yaml": deployment("slow", ready_after="5s", apply_order=-1)} | moved)
+        assert {severity for _, severity, _ in pipeline.take_chat()} == {"info"}
+        await pipeline.merge({"apps/web.yaml": child("web", "front", values={"a": 1})})
+        assert pipeline.take_chat() == []
+
+
+async def test_data_that_waits_for_a_confirmation_is_not_reported_with_each_commit():
+    files = FILES | {"apps/db.yaml": child("db", prune="confirm-data"), "db/data.yaml": claim("data")}
+    async with running_pipeline(files) as pipeline:
+        await pipeline.merge({"db/data.yaml": None})
+        [(_, _, text)] = pipeline.take_chat()
+        assert "need your confirmation" in text
+        await pipeline.merge({"README.md": "A shop"})
+        assert pipeline.take_chat() == []
+
+
+async def test_a_failure_is_the_same_one_while_the_source_fails_too():
+    async with running_pipeline(FILES) as pipeline:
+        await pipeline.merge({"db/a.yaml": BROKEN})
+        pipeline.take_chat()
+        pipeline.flux.down.add(REPOSITORY)
+        await pipeline.flux.fetch(REPOSITORY)
+        await asyncio.sleep(60)
+        assert "The source is stale" in await pipeline.message("db")
+        assert [name for name, _, _ in pipeline.take_chat() if name == "db"] == []
+
+
+async def test_a_release_names_only_what_was_written_and_says_if_the_commit_is_not_the_cause():
+    later = {"db/b.yaml": config_map("b", apply_order=1)}
+    async with running_pipeline(FILES | later) as pipeline:
+        failing = {
+            "db/job.yaml": job("migrate", ready_after="failed"),
+            "db/b.yaml": config_map("b", text="2", apply_order=1),
+        }
+        await pipeline.merge(failing)
+        pipeline.take_chat()
+        commit = await pipeline.merge(later | {"db/job.yaml": job("migrate")})
+        [(_, _, text)] = pipeline.take_chat()
+        assert text == f"Released main@sha1:{commit[:8]}: added Job default/migrate. All objects are ready (3)"
+        await pipeline.user.patch("Component", "shop", {"spec": {"namespace": "other"}})
+        await asyncio.sleep(30)
+        [(_, _, text)] = pipeline.take_chat()
+        assert "with other inputs: added ConfigMap other/" in text
+        assert "no longer applies ConfigMap default/" in text

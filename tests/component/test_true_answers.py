@@ -11,7 +11,9 @@ from tests.support.component.app import advised_commands, deployment
 from tests.support.component.cluster import KUBE
 from tests.support.component.commands import Commands
 from tests.support.component.faults import refuse
+from tests.support.component.git_team import child
 from tests.support.component.monitoring import events
+from tests.support.component.pipeline import running_pipeline
 from tests.support.component.rollbacks import claim
 from tests.support.component.user import component, config_map
 
@@ -66,3 +68,25 @@ async def test_only_why_and_the_details_have_the_step_that_deletes_data(user):
     assert token not in text + (await events(user, "Component"))[-1]["message"]
     assert advised_commands(status)["confirm-deletion"][-1].endswith(token)
     assert token in await Commands(user)("component why app")
+
+
+@pytest.mark.parametrize("problem", ["suspended child", "confirmation", "live edit", "suspended source"])
+async def test_why_does_not_call_a_parent_fine_while_something_below_it_needs_a_person(problem):
+    files = {
+        "apps/shop.yaml": child("shop", prune="confirm-data"),
+        "shop/a.yaml": config_map("a"),
+        "shop/b.yaml": claim("data"),
+    }
+    async with running_pipeline(files) as pipeline:
+        assert "No action is needed" in await pipeline.run("component why root")
+        if problem == "suspended child":
+            await pipeline.run("component suspend shop")
+        elif problem == "confirmation":
+            await pipeline.merge({"shop/b.yaml": None})
+        elif problem == "live edit":
+            await pipeline.user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
+        else:
+            await pipeline.user.patch("GitRepository", "repo", {"spec": {"suspend": True}})
+        output = await pipeline.run("component why root")
+        assert "No action is needed" not in output
+        assert ("GitRepository default/repo" if problem == "suspended source" else "Component default/shop") in output

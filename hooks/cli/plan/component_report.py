@@ -168,7 +168,7 @@ def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor)
         *first, last = (f"    {paragraph}" for paragraph in edits.describe())
         yield from first
         yield Message(last, edits.advice)
-    yield from (f"  Note: {text}" for text in edits.unknown)
+    yield from (f"  Note: {text}" for text in edits.doubts)
     yield from (prefixed("  Note: ", note) for note in plan.notes)
     yield from (prefixed("  ", _redact(message, redactor)) for message in plan.obstacles)
     yield ""

@@ -7,14 +7,13 @@ from argparse import Namespace
 from collections.abc import Iterator
 
 from hooks.cli.deploy.verdict import DEFAULT_WAIT, default_timeout
-from hooks.cli.reconcile.sources import SourceClient
+from hooks.cli.reconcile.sources import SourceClient, fetch_sources
 from hooks.cli.reconcile.verdict import Unfinished
 from hooks.cli.reconcile.waiting import ResultWaiter
 from hooks.cli.shared import operator_requests
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.formatting import print_message, print_stderr, report_failure
-from hooks.cli.shared.inventory import source_of
 from hooks.cli.shared.live_edits import LiveEdit, LiveEditFinder
 from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectKey, ObjectView
@@ -24,8 +23,6 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import dig
 from hooks.common.times import parse_duration
 from hooks.component.engine.decide.edits import FieldEdit, describe_edits
-from hooks.component.model.source_revisions import matches_revision, short_revision
-from hooks.component.sources import flux
 
 
 def run(args: Namespace) -> int:
@@ -47,7 +44,7 @@ async def request_reconcile(objects: ObjectClient, namespace: str, args: Namespa
     finder, components = LiveEditFinder(objects.cluster), [obj for obj in active if obj.key.is_component]
     edits = {} if args.no_wait else {obj.key: (await finder.find(obj.raw)).edits for obj in components}
     if args.with_source:
-        await _fetch_sources(sources, components, args.revision)
+        await fetch_sources(sources, components, args.revision)
     if _waits_for_result(args):
         await operator_requests.send_patches(objects, active)
         code = await _await_results(objects, sources, active, args)
@@ -66,18 +63,6 @@ def _default_timeout(selected: list[ObjectView], args: Namespace) -> float:
         components = (default_timeout(obj.raw) for obj in selected if obj.key.is_component)
         return max(components, default=DEFAULT_WAIT).total_seconds()
     return parse_duration(DEFAULT_TIMEOUT).total_seconds()
-
-
-async def _fetch_sources(sources: SourceClient, components: list[ObjectView], wanted: str | None) -> None:
-    """Only Flux has to be asked: the operator reads the other types of source in each pass."""
-    for key in dict.fromkeys(key for key in map(source_of, components) if key and key.group == flux.GROUP):
-        revision = (await sources.fetch(key)).revision
-        print_message(f"{key} has revision {short_revision(revision)}")
-        if wanted and not matches_revision(revision, wanted):
-            raise CommandError(
-                f"{key} does not have revision {wanted}. Either a newer one has replaced it, or it is not on the "
-                "branch or tag that this source follows"
-            )
 
 
 async def _await_results(

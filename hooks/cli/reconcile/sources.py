@@ -2,13 +2,16 @@
 
 from hooks.cli.shared.cluster import path_if_served
 from hooks.cli.shared.fetching import FETCH_REQUEST, SourceState, fetch_state
+from hooks.cli.shared.formatting import print_message
+from hooks.cli.shared.inventory import source_of
 from hooks.cli.shared.object_client import FIELD_MANAGER, POLL_INTERVAL, CommandError, ObjectClient, require
-from hooks.cli.shared.views import ObjectKey
+from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Patched
 from hooks.common.times import format_precise
+from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.sources import flux
 from hooks.component.sources.blueprints import revision_of
 from hooks.kube.client import METADATA_ONLY
@@ -79,3 +82,15 @@ class SourceClient:
             return resources
         self._resources = resources
         return path_if_served(resources, key.group, resources.find(key.group, key.kind), key.namespace, key.name)
+
+
+async def fetch_sources(sources: SourceClient, components: list[ObjectView], wanted: str | None = None) -> None:
+    """Only Flux has to be asked: the operator reads the other types of source in each pass."""
+    for key in dict.fromkeys(key for key in map(source_of, components) if key and key.group == flux.GROUP):
+        revision = (await sources.fetch(key)).revision
+        print_message(f"{key} has revision {short_revision(revision)}")
+        if wanted and not matches_revision(revision, wanted):
+            raise CommandError(
+                f"{key} does not have revision {wanted}. Either a newer one has replaced it, or it is not on the "
+                "branch or tag that this source follows"
+            )

@@ -8,10 +8,11 @@ from hooks.cli.shared.fetching import SourceState
 from hooks.cli.shared.object_client import is_request_handled
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import dig
 from hooks.component.engine.decide.history import FAILURE_GRACE
+from hooks.component.engine.decide.parents import is_pinned
 from hooks.component.model.source_revisions import matches_revision, short_revision
-from hooks.component.model.status import Phase, Reason, State
+from hooks.component.model.status import State
 
 
 class Unfinished(NamedTuple):
@@ -24,11 +25,6 @@ class Unfinished(NamedTuple):
 
 def attempted_revision(obj: ObjectView) -> str:
     return str(dig(obj.raw, "status", "lastAttemptedRevision") or "")
-
-
-def is_pinned(obj: ObjectView) -> bool:
-    """Whether the Component stays at one version, whatever its source has."""
-    return bool(dig(obj.raw, "spec", "revision") or dig(obj.raw, "spec", "digest"))
 
 
 def check_attempt(
@@ -44,7 +40,7 @@ def check_attempt(
         return None
     if source is not None and source.message:
         return Unfinished(obj.key, source.message, source.failed)
-    if not wanted and (source is None or is_pinned(obj) or source.revision == attempted):
+    if not wanted and (source is None or is_pinned(obj.raw) or source.revision == attempted):
         return None
     if source is not None and wanted and not matches_revision(source.revision, wanted):
         return Unfinished(obj.key, Message(f"its source has revision {short_revision(source.revision)}, not {wanted}"))
@@ -59,17 +55,3 @@ def check_result(obj: ObjectView, unchanged_for: timedelta) -> Unfinished | None
     if obj.phase == State.READY:
         return None
     return Unfinished(obj.key, obj.message, has_failed(obj.raw, unchanged_for))
-
-
-def has_written(parent: ObjectView, child: ObjectKey) -> bool:
-    """Whether a child has the spec of its parent's current revision. Until then, its own state means nothing."""
-    status = parent.raw.get("status") or {}
-    has_rendered = dig(status, "operation", "processingDigest") == status.get("processingDigest")
-    if parent.reason == Reason.RESTARTING or not has_rendered:
-        return False
-    records = (item for item in status.get("inventory") or () if _names(item, child))
-    return all(item.get("phase") != Phase.SCHEDULED_FOR_APPLICATION for item in records)
-
-
-def _names(item: Raw, key: ObjectKey) -> bool:
-    return tuple(item.get(part) for part in ("kind", "namespace", "name", "group")) == key[:4]

@@ -11,18 +11,17 @@ from hooks.cli.reconcile.verdict import (
     attempted_revision,
     check_attempt,
     check_result,
-    has_written,
-    is_pinned,
 )
 from hooks.cli.shared.fetching import SourceState
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.inventory import dependencies_of, inventory_of, source_of
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key, parse_component
-from hooks.common.advice import Message, Tool
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.dependencies import qualified_source
+from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.parents import follows_same_source, has_rendered, has_written, is_pinned, parent_of
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.model.status import State
 
@@ -75,21 +74,18 @@ class ResultWaiter:
 
     async def _await_parents(self, obj: ObjectView, visited: set[ObjectKey]) -> Unfinished | None:
         """Waits for a parent with the same source, because the revision may also change the spec of this Component."""
-        applier = obj.subject.applier
-        key = (
-            component_key(*applier.name.split("/")) if applier.tool is Tool.COMPONENT and "/" in applier.name else None
-        )
-        parent = await self._read(key) if key and key not in visited else None
-        if not isinstance(parent, ObjectView) or qualified_source(parent.raw) != qualified_source(obj.raw):
-            return None
-        if parent.deleting or is_pinned(parent) or dig(parent.raw, "spec", "suspend"):
+        name = parent_of(obj.raw)
+        parent = await self._read(component_key(*name)) if name and component_key(*name) not in visited else None
+        if not isinstance(parent, ObjectView) or not follows_same_source(parent.raw, obj.raw):
             return None
         unchanged_for = self._unchanged_for(parent)
         waiting = await self._await_parents(parent, visited | {parent.key})
         # Once the root has had the revision, a newer one in the parent must not end in a timeout.
         wanted = "" if self._has_attempted else self._wanted
         waiting = waiting or check_attempt(parent, wanted, await self._source_of(parent), unchanged_for)
-        return waiting or (None if has_written(parent, obj.key) else check_result(parent, unchanged_for))
+        if waiting or has_written(parent.raw, ComponentName.of(obj.raw)):
+            return waiting
+        return check_result(parent, unchanged_for)
 
     async def _examine(self, key: ObjectKey, wanted: str) -> list[Unfinished]:
         """Returns what is unfinished of a Component, followed by what is unfinished below it."""
@@ -115,13 +111,13 @@ class ResultWaiter:
         obj = await self._read(key)
         if isinstance(obj, Unfinished):  # one that does not exist yet is part of the wait of `user`
             return [obj] if key in self._changed_at or user.phase == State.READY else []
-        follows = qualified_source(obj.raw) == qualified_source(user.raw) and not (is_pinned(obj) or is_pinned(user))
+        follows = follows_same_source(user.raw, obj.raw) and not is_pinned(obj.raw)
         return await self._examine(key, attempted_revision(user) if follows else "")
 
     def _next_components(self, obj: ObjectView) -> list[ObjectKey]:
         """Returns the children that have their new spec, and the dependencies if the Component may wait for them."""
-        children = (entry for entry in inventory_of(obj) if entry.key.is_component and entry.started)
-        current = [entry.key for entry in children if not entry.is_dropped and has_written(obj, entry.key)]
+        children = (entry for entry in inventory_of(obj) if entry.key.is_component and has_rendered(obj.raw))
+        current = [entry.key for entry in children if entry.started and not entry.is_dropped]
         return [*current, *(dependencies_of(obj) if obj.phase == State.PENDING else ())]
 
     def _check_replaced(self, root: ObjectView) -> Unfinished | None:

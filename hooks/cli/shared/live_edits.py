@@ -111,7 +111,7 @@ class LiveEdits(NamedTuple):
     def doubts(self) -> tuple[str, ...]:
         """What a report must say was not checked. Without a history, most Components would always have the caveat."""
         has_history = self.component is not None and bool(self.component.status.history)
-        return self.unknown if self.edits or has_history else self.unread
+        return self.unknown if has_history else self.unread
 
     def describe(self) -> list[str]:
         """Returns a paragraph for each of the first edits."""

@@ -65,6 +65,10 @@ def add_selection(parser: ArgumentParser, computed_timeout: str = "") -> None:
     add_scope(parser)
 
 
+def add_with_source(parser: ArgumentParser) -> None:
+    parser.add_argument("--with-source", action="store_true", help="make Flux fetch the source of a Component first")
+
+
 def add_operator(parser: ArgumentParser, *extra: str) -> None:
     help_text = "operator to use (default: %(default)s)"
     parser.add_argument("--operator", choices=(*OPERATORS, *extra), default=DEFAULT_OPERATOR, help=help_text)

@@ -2,7 +2,7 @@
 
 from argparse import ArgumentParser, ArgumentTypeError
 
-from hooks.cli.usage.options import DEFAULT_TIMEOUT, add_selection
+from hooks.cli.usage.options import DEFAULT_TIMEOUT, add_selection, add_with_source
 
 EXAMPLES = """
 %(prog)s component/shop
@@ -15,7 +15,7 @@ EXAMPLES = """
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_selection(parser, f"{DEFAULT_TIMEOUT}; with --wait or --revision 5m, or long enough for an automatic rollback")
-    parser.add_argument("--with-source", action="store_true", help="make Flux fetch the source of a Component first")
+    add_with_source(parser)
     help_text = "wait until the object is Ready, and a Component's children too; exit with 1 and the cause if it fails"
     parser.add_argument("--wait", action="store_true", help=help_text)
     help_text = "like --wait, for this revision of a Component's source: a commit, a tag or a chart version"

@@ -2,7 +2,7 @@
 
 from argparse import ArgumentParser
 
-from hooks.cli.usage.options import add_selection
+from hooks.cli.usage.options import add_selection, add_with_source
 
 EXAMPLES = """
 %(prog)s component/shop
@@ -12,3 +12,4 @@ EXAMPLES = """
 
 def add_arguments(parser: ArgumentParser) -> None:
     add_selection(parser)
+    add_with_source(parser)

@@ -28,10 +28,12 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
     with objects.cluster.progress.display():
         selected = await find_named_objects(reader, namespace, args)
         selected = [obj for obj in selected if not obj.is_healthy] or selected
-        diagnoses = await find_root_causes(SearchContext(reader), [Candidate(obj.key, obj.raw) for obj in selected])
+        context = SearchContext(reader)
+        diagnoses = await find_root_causes(context, [Candidate(obj.key, obj.raw) for obj in selected])
         finder = LiveEditFinder(objects.cluster)
         for obj in (obj for obj in selected if obj.key.is_component):
-            diagnoses[obj.key] = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
+            diagnosis = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
+            diagnoses[obj.key] = await component.with_edited_children(context, obj, diagnosis)
     requested = [obj.key for obj in selected]
     with_flags = partial(with_cluster_flags, args=args)
     if args.output == "json":

@@ -15,9 +15,14 @@ def last_copy_of(schedule: ObjectView) -> list[ObjectKey]:
     return [schedule.key._replace(kind=kind, name=name)] if kind and name else []
 
 
+def _needs_person(obj: ObjectView) -> bool:
+    """Whether a Component is suspended or asks for a confirmation. Its parent can be Ready meanwhile."""
+    return obj.key.is_component and bool(dig(obj.raw, "spec", "suspend") or dig(obj.raw, "status", "unconfirmed"))
+
+
 class Findings(NamedTuple):
     failing: list[ObjectView]
-    """The highest failing objects."""
+    """The highest objects that are failing, or that wait for a person."""
     unread: list[str]
     """What could not be read, and so may be failing too."""
 
@@ -38,7 +43,7 @@ class FailureFinder:
                 if key not in visited and self._reader.objects.supports(key):
                     visited.add(key)
                     if isinstance(found := await self._reader.get_view(key), ObjectView):
-                        (failing if found.failing else todo).append(found)
+                        (failing if found.failing or _needs_person(found) else todo).append(found)
                     elif found is not None:
                         unread.append(str(key))
         return Findings(sorted(failing, key=lambda obj: obj.key), list(dict.fromkeys(unread)))

@@ -2,8 +2,8 @@
 
 from hooks.cli.shared.cluster import meta
 from hooks.cli.shared.inventory import InventoryEntry, dependencies_of, inventory_of, source_of, summary_of
-from hooks.cli.shared.live_edits import LiveEdits
-from hooks.cli.shared.remedies import RECONCILE
+from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
+from hooks.cli.shared.remedies import EXPLAIN, RECONCILE
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key, parse_object
 from hooks.cli.why import finalizers, remedies, workload
 from hooks.cli.why.diagnosis import (
@@ -20,8 +20,10 @@ from hooks.cli.why.unseen_inputs import find_unseen_inputs
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
 from hooks.component.engine.decide.dependencies import is_ready
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading
+from hooks.component.engine.decide.parents import has_rendered, parent_of
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.kinds import JOB
 from hooks.component.model.messages import without_advice
@@ -35,6 +37,8 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
         causes = await _deletion_blockers(context, obj) or await _dependent_causes(context, obj)
     elif obj.is_healthy:
         causes = [*await _source_causes(context, obj), *await _outdated_daemon_sets(context, obj)]
+    elif (parent := parent_of(obj.raw)) and _is_about(obj, component_key(*parent)) and obj.phase != State.ERROR:
+        causes = await _parent_causes(context, component_key(*parent))
     elif not (obj.suspended or obj.is_outdated):
         causes = [*await _source_causes(context, obj), *await _dependency_causes(context, obj)]
         causes = causes or await _dependent_causes(context, obj)
@@ -72,6 +76,8 @@ def _way_out(obj: ObjectView, component: Component, causes: list[Cause]) -> Mess
     retry = Message() if causes else _next_steps(obj)
     if component.status.history and (previous := component.status.history[-1]).secret:
         return retry.with_advice(obj.key.advise(remedies.ROLL_BACK, revision=previous.revision))
+    if obj.phase != State.ERROR or (causes and all(cause.key.is_component for cause in causes)):
+        return retry  # nothing of this Component has failed
     return retry.with_cause(
         "No earlier revision is stored. To go back, deploy the previous files and values, or revert the commit."
     )
@@ -85,12 +91,31 @@ def with_live_edits(diagnosis: Diagnosis, found: LiveEdits) -> Diagnosis:
     return diagnosis._replace(live_edits=found, steps=Message(diagnosis.steps.cause, others), is_fine=is_fine)
 
 
+async def with_edited_children(context: SearchContext, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
+    """Names the Components below a healthy one that have live edits, which the operator is going to revert."""
+    finder = LiveEditFinder(context.reader.objects.cluster, reads_history=False)
+    edited, todo, visited = [], [obj], {obj.key}
+    while todo and diagnosis.is_fine:
+        for key in (entry.key for entry in inventory_of(todo.pop()) if entry.key.is_component):
+            if key not in visited and isinstance(child := await context.reader.get_view(key), ObjectView):
+                visited.add(key)
+                todo.append(child)
+                if any(edit.is_drift for edit in (await finder.find(child.raw)).edits):
+                    edited.append(key)
+    if not edited:
+        return diagnosis
+    remark = f"Somebody has edited objects of {list_first(list(map(str, edited)))}."
+    return diagnosis._replace(steps=Message(remark, (edited[0].advise(EXPLAIN),)), is_fine=False)
+
+
 def _next_steps(obj: ObjectView) -> Message:
     if obj.is_outdated:
         return not_processed(obj)
     if obj.suspended:
         return Message("", obj.advise_resume())
-    return Message("", (obj.key.advise(RECONCILE, verb="retry"),) if obj.phase == State.ERROR else ())
+    # If the files cannot be rendered, or the operator knows a remedy, a retry alone does not help.
+    may_help = obj.phase == State.ERROR and has_rendered(obj.raw) and not obj.message.advice
+    return Message("", (obj.key.advise(RECONCILE, verb="retry"),) if may_help else ())
 
 
 def _needs_attention(obj: ObjectView) -> bool:
@@ -122,6 +147,12 @@ async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]
     if isinstance(found, KubeFailure):
         return [unreadable_diagnosis(key, found)] if _may_wait_for(obj, key) else []
     return [] if _is_healthy(context, key, found) else [Candidate(key, found)]
+
+
+async def _parent_causes(context: SearchContext, key: ObjectKey) -> list[Cause]:
+    """Returns the parent of a child that waits for its new spec or for its deletion."""
+    found = await context.reader.get(key)
+    return [Candidate(key, found)] if isinstance(found, dict) else []
 
 
 async def _outdated_daemon_sets(context: SearchContext, obj: ObjectView) -> list[Cause]:

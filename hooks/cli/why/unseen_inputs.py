@@ -1,13 +1,14 @@
 """Finds the changes that a Ready Component has not applied yet, because nothing has told the operator about them."""
 
 from hooks.cli.shared.inventory import source_of
-from hooks.cli.shared.remedies import RECONCILE
+from hooks.cli.shared.remedies import RECONCILE, RESUME_SOURCE
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.cli.why.diagnosis import SearchContext
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import dig
 from hooks.common.text import list_first
 from hooks.common.times import format_duration, parse_time
+from hooks.component.engine.decide.parents import is_pinned
 from hooks.component.engine.read.component import Component
 from hooks.component.model.source_revisions import short_revision
 from hooks.component.sources.secrets import referenced_objects
@@ -16,22 +17,20 @@ from hooks.component.sources.secrets import referenced_objects
 async def find_unseen_inputs(context: SearchContext, obj: ObjectView, component: Component) -> Message:
     """Returns a remark with advice, or an empty message if the Component has seen all its inputs."""
     apply_now = (obj.key.advise(RECONCILE, verb="apply it"),)
-    if revision := await _newer_revision(context, obj, component):
-        return Message(f"Its source has revision {short_revision(revision)}, which it has not read yet.", apply_now)
+    key = source_of(obj)
+    source = await context.reader.get(key) if key and not is_pinned(obj.raw) else None
+    if key and isinstance(source, dict) and dig(source, "spec", "suspend"):
+        return Message(f"{key} is suspended, so no new revision arrives.", (RESUME_SOURCE.advise(key.subject),))
+    revision = dig(source, "status", "artifact", "revision") if isinstance(source, dict) else None
+    if revision not in (None, component.status.lastAttemptedRevision):
+        return Message(
+            f"Its source has revision {short_revision(str(revision))}, which it has not read yet.", apply_now
+        )
     if changed := await _changed_config(context, component):
         interval = format_duration(component.requeue_interval)
         remark = f"The operator reads the latest change of {list_first(changed)} within {interval}."
         return Message(remark, apply_now)
     return Message()
-
-
-async def _newer_revision(context: SearchContext, obj: ObjectView, component: Component) -> str:
-    key = source_of(obj)
-    if key is None or component.spec is None or component.spec.revision or component.spec.digest:
-        return ""
-    source = await context.reader.get(key)
-    revision = dig(source, "status", "artifact", "revision") if isinstance(source, dict) else None
-    return "" if revision in (None, component.status.lastAttemptedRevision) else str(revision)
 
 
 async def _changed_config(context: SearchContext, component: Component) -> list[str]:

@@ -35,7 +35,7 @@ _MANIFESTS = MappingProxyType(
     {
         Tool.HAND: "its manifest",
         Tool.HELM: "the values of the Helm release {}",
-        Tool.COMPONENT: "the source or spec.postBuild.patches of Component {}",
+        Tool.COMPONENT: "the manifests of Component {}",
         Tool.CHART: "the values or spec.postBuild.patches of Component {}",
         Tool.FLUX: "the source of the Flux Kustomization {}",
         Tool.ARGO_CD: "the source of the Argo CD Application {}",

@@ -5,7 +5,8 @@
    has taken over from this one, stop (`handover`).
 3. Fetch the source and the Secrets (`desired.inputs`).
 4. If a rollback is requested or in effect, apply the stored revision instead of steps 5 to 8 (`rollback`).
-5. If the inputs have changed, raise `status.revision` and requeue. Otherwise, wait for the dependencies.
+5. If the inputs have changed, raise `status.revision` and requeue. Otherwise, wait for the dependencies, and for a
+   parent that has the same source (`parents`).
 6. Render and validate the manifests (`desired`). The first render also looks for a Helm release (`takeover`).
 7. Install or upgrade (`release`): run the pre hooks, apply the objects wave by wave, run the post hooks, and prune.
 8. Record a ready revision in the history. After a failed upgrade, retry it or start a rollback (`rollback`).
@@ -35,6 +36,7 @@ from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs, loa
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.handover import check_handed_over
+from hooks.component.controllers.parents import explain_dropped, wait_for_parent
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.history import record_revision, trim_history
@@ -215,7 +217,8 @@ async def apply_component(
         check = partial(check_handed_over, component, target, ports, deadline)
         if handed_over := await _run_in_cluster(component, target, ports, check):
             return handed_over
-    return await _apply_source(component, dependencies, target, ports, deadline)
+    result = await _apply_source(component, dependencies, target, ports, deadline)
+    return explain_dropped(component, result) if isinstance(result, Outcome) else result
 
 
 async def _apply_source(
@@ -233,7 +236,10 @@ async def _apply_source(
         if waiting.reason is Reason.RETRYING and may_block_dependency(component, dependencies):
             offer = partial(_offer_dropped, component, waiting, inputs, target, ports, deadline)
             result = await _run_in_cluster(component, target, ports, offer)
-    result = result or await _run_in_cluster(component, target, ports, apply)
+    if result is None:
+        result = await wait_for_parent(component, ports, deadline)
+    if result is None:
+        result = await _run_in_cluster(component, target, ports, apply)
     assert result is not None, "only a rollback ends without one"
     if isinstance(result, Outcome) and (stale := inputs.source.stale) and stale.fetch is not Fetch.ROUTINE:
         cause = Message(stale.text, objects=source_objects(component.namespace, component.spec.sourceRef))

@@ -43,7 +43,7 @@ CHANGE_WAVE = Remedy(
 MOVE = Remedy(
     "move-object",
     "Another Component owns an object",
-    f"To move an object here, annotate it with {MOVED}=true in the source or spec.postBuild.patches of {{owner}}",
+    f"To move an object here, annotate it with {MOVED}=true in the manifests of {{owner}}",
 )
 HAND_OVER = Remedy(
     "hand-over",

@@ -483,13 +483,15 @@ class SinceReady(ApiModel):
     source: str | None = None
     """Digest of the source with which the Component stopped being Ready, or last changed an object."""
     changed: tuple[str, ...] = ()
-    """Objects whose manifest has changed."""
+    """Objects that were written with a changed manifest."""
     added: tuple[str, ...] = ()
     """Objects that are new in the manifests."""
-    removed: tuple[str, ...] = ()
+    dropped: tuple[str, ...] = ()
     """Objects that the manifests no longer have."""
     ran: tuple[str, ...] = ()
     """Helm hooks that were started."""
+    notices: tuple[str, ...] = ()
+    """Which of staleSource and unconfirmed the last Ready status had, so that they are not reported again."""
     reported: str | None = None
     """Identifies the failure or other lasting state of the last notification."""
     reportedFor: str | None = None

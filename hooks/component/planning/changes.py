@@ -9,11 +9,12 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.desired.passwords import with_string_data_encoded
 from hooks.component.engine.decide.protection import loses_data
+from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.described import find_switch, former_key, has_handed_over
 from hooks.component.engine.read.handover import has_handed_over_data
 from hooks.component.engine.report.diff import changed_fields, comparable_content
-from hooks.component.model.descriptions import Kinds
-from hooks.component.model.kinds import CRD, NAMESPACE, deletes_pvcs
+from hooks.component.model.descriptions import Kinds, may_hold_data
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key
@@ -137,6 +138,15 @@ def _summarize_history(
     return ObjectChange(Wave.of(item), verb, item.key, before, after, tuple(remarks), is_lost) if verb else None
 
 
+def _is_child_without_data(live: Raw) -> bool:
+    """Says whether this is a Component whose deletion would delete no object that may hold data."""
+    component = read_component(live) if Key.of(live)[:2] == COMPONENT_KIND else None
+    if not isinstance(component, Component) or not component.status.inventory:
+        return False
+    deleted = (item for item in component.status.inventory if not item.deletePolicy.keeps(deleting=True))
+    return not any(may_hold_data(item.key) for item in deleted)
+
+
 def _effect_on_data(verb: ChangeVerb | None, before: Raw, after: Raw | None, kinds: Kinds) -> _DataEffect:
     key = Key.of(before)
     if verb not in (ChangeVerb.DELETE, ChangeVerb.RECREATE):
@@ -144,7 +154,7 @@ def _effect_on_data(verb: ChangeVerb | None, before: Raw, after: Raw | None, kin
     if find_switch(kinds[key[:2]].orphanedBy, before):
         return _DataEffect.KEPT
     has_passed_on = has_handed_over(key, before, kinds) or has_handed_over_data(before)
-    is_lost = key[:2] != CRD and loses_data(before, kinds) and not has_passed_on
+    is_lost = key[:2] != CRD and loses_data(before, kinds) and not has_passed_on and not _is_child_without_data(before)
     return _DataEffect.DELETED if is_lost else _DataEffect.NONE
 
 

@@ -14,6 +14,8 @@ from hooks.fakes.metacontroller.errors import ApiError
 
 Object: TypeAlias = dict[str, Any]
 
+_HEADERS = {"Accept": "application/json", "User-Agent": "metacontroller"}  # the agent becomes the field manager
+
 # client-go's DefaultBackoff: four attempts with these pauses (mc §3.4)
 CONFLICT_DELAYS = (0.01, 0.05, 0.25)
 """Seconds between the four attempts of a write that meets conflicts, as in Metacontroller."""
@@ -112,7 +114,7 @@ class KubeApi:
     async def _request(
         self, method: str, path: str, body: Object | None = None, media: str = "application/json"
     ) -> Object:
-        headers = {"Accept": "application/json"} | ({"Content-Type": media} if body is not None else {})
+        headers = _HEADERS | ({"Content-Type": media} if body is not None else {})
         try:
             content = None if body is None else to_json(body)
             response = await self._client.request(method, path, content=content, headers=headers)

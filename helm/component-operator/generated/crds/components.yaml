@@ -910,7 +910,7 @@ spec:
                         object.
                       type: string
                     changed:
-                      description: Objects whose manifest has changed.
+                      description: Objects that were written with a changed manifest.
                       type: array
                       items:
                         type: string
@@ -919,13 +919,19 @@ spec:
                       type: array
                       items:
                         type: string
-                    removed:
+                    dropped:
                       description: Objects that the manifests no longer have.
                       type: array
                       items:
                         type: string
                     ran:
                       description: Helm hooks that were started.
+                      type: array
+                      items:
+                        type: string
+                    notices:
+                      description: Which of staleSource and unconfirmed the last Ready status had, so that they are not
+                        reported again.
                       type: array
                       items:
                         type: string

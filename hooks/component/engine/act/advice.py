@@ -12,7 +12,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.common.text import list_first
+from hooks.common.text import list_first, one_line
 from hooks.component.engine.act.dry_run import is_invalid, try_update
 from hooks.component.engine.act.replacement_advice import explain_replacement
 from hooks.component.engine.act.resizing import VolumeResizer
@@ -57,7 +57,7 @@ class RefusedWrite(NamedTuple):
     def message(self) -> Message:
         if self.explanation.cause and _immutable_fields(self.failure):  # the server would quote their whole values
             return self.explanation
-        cause = sentences(self.failure.text).cause if self.explanation.cause else self.failure.text
+        cause = sentences(_without_diff(self.failure)).cause if self.explanation.cause else self.failure.text
         return Message.join((self.explanation, Message(cause)), ". ")
 
 
@@ -174,6 +174,13 @@ class RefusalExplainer(NamedTuple):
                 return explain(cause, self.advisor.for_dependent(remedies.REPLACE_OBJECT, Key.of(other)))
         text = "another Service already uses its node port or cluster IP"
         return Message(f"{text}: choose another value, or delete that Service")
+
+
+def _without_diff(failure: KubeFailure) -> str:
+    """Returns the text up to the end of the server's first line. For a PVC, a diff of the whole spec follows."""
+    first_line = one_line(failure.server_message.partition("\n")[0])
+    before, found, _ = failure.text.partition(first_line) if first_line else (failure.text, "", "")
+    return before + found
 
 
 def _immutable_fields(failure: KubeFailure) -> list[str]:

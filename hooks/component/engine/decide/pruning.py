@@ -27,7 +27,7 @@ from hooks.component.engine.observe.ownership import (
 )
 from hooks.component.engine.read.workloads import claim_names
 from hooks.component.model import remedies
-from hooks.component.model.kinds import CRD, NAMESPACE, PVC, SECRET, SERVING_KINDS, covers_kind
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PVC, SECRET, SERVING_KINDS, covers_kind
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
@@ -117,6 +117,8 @@ class PrunePlanner(PlanBuilder):
         kinds = self._snapshot.policies.kinds
         has_external = any(kinds[key[:2]].external and not kinds[key[:2]].data for key in keys)
         what = "Objects with data or an external resource" if has_external else "Objects with data"
+        if all(key[:2] == COMPONENT_KIND for key in keys):
+            what = "Child Components may have data, and"
         given = sorted(self._snapshot.policies.tokens.intersection(map(consent_token, filter(None, live))))
         consent = explain(
             f"{what} need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",

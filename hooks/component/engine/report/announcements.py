@@ -13,12 +13,16 @@ from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.report.outcome import DELETED, Outcome
 from hooks.component.model.helm import TEST
+from hooks.component.model.resources import COMPONENT
 from hooks.component.model.source_revisions import commit_of, short_revision
-from hooks.component.model.status import Key, Reason, State
+from hooks.component.model.status import Key, Phase, Reason, State
 
 PENDING_GRACE = timedelta(minutes=1)
 """A source or a Secret that is missing for less than this may still be on its way."""
-_VERBS = ("changed", "added", "removed", "ran")
+_NOTICES = ("staleSource", "unconfirmed")
+"""The fields of a Ready status that are worth a notification when they appear."""
+_VERBS = {"changed": "changed", "added": "added", "dropped": "no longer applies", "ran": "ran"}
+"""The words for each list of the record. A dropped object may be deleted, kept or handed over."""
 _FAILURE_REASONS = (Reason.RETRYING, Reason.TIMEOUT, Reason.DELETION_BLOCKED)
 """With these reasons, a reported state is a failure although it is not `Error`."""
 
@@ -53,53 +57,69 @@ def find_announcement(stored: Raw, status: Raw) -> Announcement | None:
         return None
     is_failure = status.get("state") == State.ERROR or dig(status, "conditions", 0, "reason") in _FAILURE_REASONS
     if after["reported"] != _with_changes(stored, status).get("reported"):
-        return Announcement(is_failure=is_failure)
+        return Announcement("The Component is suspended" if after["reported"] == Reason.SUSPENDED else "", is_failure)
     is_new_commit = after.get("reportedFor") != before.get("reportedFor") and commit_of(after.get("reportedFor", ""))
     return Announcement(is_failure=True, only_for_commit=True) if is_failure and is_new_commit else None
 
 
 def _announce_ready(stored: Raw, status: Raw) -> Announcement | None:
     record, revision = _with_changes(stored, status), str(status.get("lastAppliedRevision") or "")
-    if changes := [f"{verb} {list_first(record[verb])}" for verb in _VERBS if record.get(verb)]:
-        return Announcement(f"Released {short_revision(revision)}: {'; '.join(changes)}")
+    changes = [f"{verb} {list_first(record[field])}" for field, verb in _VERBS.items() if record.get(field)]
+    if changes and not _has_only_changed_children(record):
+        is_same = revision == stored.get("lastAppliedRevision")  # the spec, a Secret or a lookup has changed
+        return Announcement(
+            f"Released {short_revision(revision)}{' with other inputs' if is_same else ''}: {'; '.join(changes)}"
+        )
     if record.get("reported"):
         return Announcement(f"Ready again with {short_revision(revision)}")
-    if any(status.get(field) and not stored.get(field) for field in ("staleSource", "unconfirmed")):
+    if any(status.get(field) and field not in record.get("notices", ()) for field in _NOTICES):
         return Announcement()
     is_new_commit = revision != stored.get("lastAppliedRevision") and commit_of(revision)
     return Announcement(only_for_commit=True) if is_new_commit else None
 
 
+def _has_only_changed_children(record: Raw) -> bool:
+    """Each of them reports its own release."""
+    others = (record.get(field) for field in _VERBS if field != "changed")
+    return not any(others) and all(name.startswith(f"{COMPONENT.kind} ") for name in record.get("changed", ()))
+
+
 def _with_changes(stored: Raw, status: Raw) -> Raw:
     """Returns the stored record with the changes of this pass. After a change, a failure is a new one."""
     source = status.get("lastAttemptedDigest")
-    record: Raw = {"source": source} if stored.get("sinceReady") is None else dict(stored["sinceReady"])
+    first = {"source": source, "notices": [field for field in _NOTICES if stored.get(field)]}
+    record: Raw = first if stored.get("sinceReady") is None else dict(stored["sinceReady"])
     before, after = stored.get("inventory") or (), status.get("inventory") or ()
-    for verb, name in () if before is after else _find_changes(before, after):
+    for field, name in () if before is after else _find_changes(before, after):
         record |= {"source": source, "reported": None, "reportedFor": None}
-        if verb == "changed" and name in record.get("added", ()):
-            continue
-        for other in _VERBS:
-            record[other] = [known for known in record.get(other, ()) if known != name]
-        record[verb] = [*record[verb], name][: MAX_LISTED + 1]  # the last one only shows that there are more
+        record["dropped"] = [other for other in record.get("dropped", ()) if other != name]
+        if field and not (field == "changed" and name in record.get("added", ())):
+            for other_field in _VERBS:
+                record[other_field] = [other for other in record.get(other_field, ()) if other != name]
+            record[field] = [*record[field], name][: MAX_LISTED + 1]  # the last one only shows that there are more
     return record
 
 
 def _find_changes(before: Iterable[Raw], after: Iterable[Raw]) -> Iterator[tuple[str, str]]:
-    """Yields a verb and a name for each object whose manifest has changed, and for each new run of a Helm hook."""
+    """Yields the list of the record and the name for each object with a change.
+
+    A new manifest belongs in no list until it is written, because a revert may come first.
+    """
     earlier = {_identity(item): item for item in before}
     for item in after:
-        old, name = earlier.get(_identity(item), {}), f"{item.get('kind')}/{item.get('name')}"
+        old, name = earlier.get(_identity(item), {}), str(Key(*(item.get(part) or "" for part in Key._fields)))
+        has_new_manifest = item.get("digest") != old.get("digest")
+        was_waiting = has_new_manifest or old.get("phase") == Phase.SCHEDULED_FOR_APPLICATION
         if hook := item.get("hook"):
             if hook.get("event") != TEST and hook.get("id") != dig(old, "hook", "id"):
                 yield "ran", name
         elif item.get("since"):
             if old and not old.get("since"):
-                yield "removed", name
-        elif not old or old.get("since"):
-            yield "added", name
-        elif item.get("digest") != old.get("digest"):
-            yield "changed", name
+                yield "dropped" if item.get("lastAppliedAt") else "", name
+        elif was_waiting and item.get("lastAppliedAt") != old.get("lastAppliedAt"):
+            yield "changed" if old.get("lastAppliedAt") else "added", name
+        elif has_new_manifest:
+            yield "", name
 
 
 def _identity(item: Raw) -> tuple[object, ...]:
@@ -123,8 +143,9 @@ def _failure_signature(status: Raw, outcome: Outcome) -> str:
     """The signature stays the same while the details of a failure change, such as the number of restarts."""
     if outcome.reason is Reason.ROLLED_BACK:
         return str(outcome.reason)
+    message = outcome.own_message or outcome.message
     if failed_runs := sorted({item["failedIn"] for item in status.get("inventory") or () if item.get("failedIn")}):
-        return short_digest(failed_runs, outcome.message.objects[:1] or outcome.message.cause)
+        return short_digest(failed_runs, message.objects[:1] or message.cause)
     if outcome.waits_for_objects or outcome.state is State.PROCESSING:
         return "NotReady"
-    return short_digest(outcome.message.objects or outcome.message.cause)
+    return short_digest(message.objects or message.cause)

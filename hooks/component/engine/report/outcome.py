@@ -104,6 +104,8 @@ class Outcome(NamedTuple):
     follows_config: bool = False
     """A workload is restarted when its ConfigMaps or Secrets change."""
     has_stale_source: bool = False
+    own_message: Message = Message()
+    """The message without the note about the source, if it has one."""
     is_pruning_blocked: bool = False
     """The manifests are applied, and the error is only about objects that they no longer have."""
 
@@ -128,7 +130,7 @@ _CLUSTER_CHANGED_MESSAGE = Message("The objects in the previous cluster are left
 CLUSTER_CHANGED = RESTARTING._replace(message=_CLUSTER_CHANGED_MESSAGE, inventory=(), hooks=(), leaves_cluster=True)
 _MUST_STORE_MESSAGE = Message("Recording the objects in the inventory before applying them")
 MUST_STORE = Outcome(State.PROCESSING, Reason.PROCESSING, _MUST_STORE_MESSAGE, REQUEUE_NOW)
-DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, Message("All objects are deleted"))
+DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, Message("The Component is deleted"))
 
 
 def failed(message: Message | str, code: int = 0) -> Outcome:
@@ -159,7 +161,8 @@ def with_stale_source(outcome: Outcome, cause: Message, revision: str, outdated:
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
     must_poll = outdated and outcome.state is not State.PROCESSING
     delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if must_poll else outcome.requeue_after
-    return outcome.with_sentences(before=note)._replace(requeue_after=delay, has_stale_source=failing)
+    outcome = outcome._replace(requeue_after=delay, has_stale_source=failing, own_message=outcome.message)
+    return outcome.with_sentences(before=note)
 
 
 def check_cluster_change(component: Component, location: ClusterLocation) -> Outcome | None:

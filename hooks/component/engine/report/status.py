@@ -143,7 +143,10 @@ def _with_summaries(stored: Raw, status: Raw, outcome: Outcome, now: datetime) -
     """Adds the fields that follow from the rest of the status."""
     unchanged_for = timedelta(seconds=_seconds_since(status.get("lastObservedAt"), now))
     revisions = {name: text for name, text in source_revisions(status).shortened()._asdict().items() if text}
-    summaries = {"sinceReady": since_ready(stored, status, outcome, unchanged_for), "shortRevisions": revisions or None}
+    summaries = {
+        "sinceReady": since_ready(stored, status, outcome, unchanged_for),
+        "shortRevisions": revisions or None,
+    }
     return {name: value for name, value in (status | summaries).items() if value is not None}
 
 

@@ -1,0 +1,53 @@
+"""The outcomes of a child Component that depend on what its parent does with the same commit."""
+
+from hooks.common.advice import Message
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.parents import must_wait_for_parent, parent_of
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.handover import is_dropped
+from hooks.component.engine.report.outcome import RETRY_DELAY, Outcome, retrying
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Reason, State
+
+MIN_POLL_DELAY = 0.2
+"""Seconds. A parent usually needs about this long, and its write of a new spec starts the next pass at once."""
+
+
+async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline) -> Outcome | None:
+    """Returns an outcome while the parent may still change this Component with the revision that it has just read.
+
+    A plan runs the parents first. If the parent cannot be read, the child does not wait.
+    """
+    status, name = component.status, parent_of(component.raw)
+    has_new_files = status.lastAttemptedDigest != status.lastAppliedDigest and not _has_started(component)
+    if name is None or not has_new_files or status.revisedAt is None:
+        return None
+    if is_dropped(component.raw) or ports.client.is_preview:
+        return None
+    parent = await ports.kube.get_shared(COMPONENT.plural, *name, deadline)
+    if parent is None or isinstance(parent, KubeFailure):
+        return None
+    waited = ports.clock.now() - status.revisedAt
+    if not must_wait_for_parent(component.raw, parent, status.lastAttemptedDigest, waited, component.timeout):
+        return None
+    cause = f"Waiting for Component {name}, which may change this Component with the same revision"
+    delay = min(max(waited.total_seconds() / 2, MIN_POLL_DELAY), RETRY_DELAY)
+    return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name.object_name,)), delay)
+
+
+def explain_dropped(component: Component, outcome: Outcome) -> Outcome:
+    """Replaces the error of a dropped child that has lost its files or its source, usually in the same commit."""
+    name = parent_of(component.raw)
+    cannot_render = outcome.state in (State.ERROR, State.PENDING) and outcome.operation is None
+    if name is None or not is_dropped(component.raw) or not cannot_render:
+        return outcome
+    cause = f"Component {name} no longer has this Component in its manifests, and has not deleted it yet"
+    waiting = retrying(Message(cause, objects=(name.object_name,)), component.retry_after)
+    return waiting._replace(attempt=outcome.attempt, waits_for_dependencies=True)
+
+
+def _has_started(component: Component) -> bool:
+    operation = component.status.operation
+    return operation is not None and operation.processingDigest == component.status.processingDigest

@@ -1,0 +1,69 @@
+"""A commit that changes both the files and the spec of a child Component reaches it as one change."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support.component.app import deployment
+from tests.support.component.cluster import KUBE
+from tests.support.component.faults import refuse
+from tests.support.component.git_team import child, git_team
+from tests.support.component.pipeline import running_pipeline
+from tests.support.component.rollbacks import claim, config_map_text
+from tests.support.component.user import config_map
+
+FILES = {"apps/shop.yaml": child("shop"), "shop/a.yaml": config_map("a", text="1")}
+NEW_VERSION = {
+    "apps/shop.yaml": child("shop", values={"tag": "2"}),
+    "shop/a.yaml": config_map("a", text="""{{ .tag | default "latest" }}"""),
+}
+
+
+@pytest.mark.parametrize("held_back", [pytest.param(False, marks=pytest.mark.quick), True])
+async def test_a_child_never_applies_the_new_files_with_its_old_values(held_back):
+    async with running_pipeline(FILES) as pipeline:
+        gate = {"apps/first.yaml": deployment("first", ready_after="50s", apply_order=-1)} if held_back else {}
+        await pipeline.merge(NEW_VERSION | gate, wait=0)
+        seen = []
+        for _ in range(80):
+            seen.append(await config_map_text(pipeline.user))
+            await asyncio.sleep(1)
+        assert set(seen) <= {"1", "2"}
+        assert seen[-1] == "2"
+        assert len([name for name, _, _ in pipeline.take_chat() if name == "shop"]) == 1
+
+
+@pytest.mark.parametrize(("trouble", "within"), [("broken", 5), ("suspended", 5), ("stuck", 45)])
+async def test_a_parent_that_cannot_apply_the_commit_does_not_hold_up_its_children(trouble, within):
+    async with running_pipeline(FILES) as pipeline:
+        if trouble == "suspended":
+            await pipeline.run("component suspend root")
+        if trouble == "stuck":
+            refuse(pipeline.cluster, "", "/components/root/status$", 500, host=KUBE)
+        broken = {"apps/other.yaml": "{{ broken"} if trouble == "broken" else {}
+        await pipeline.merge({"shop/a.yaml": config_map("a", text="new")} | broken, wait=within)
+        assert await config_map_text(pipeline.user) == "new"
+
+
+@pytest.mark.parametrize("policy", ["automatic", "confirm-data"])
+async def test_a_child_that_is_removed_with_its_folder_is_no_failure(policy):
+    async with running_pipeline(FILES | {"apps/a.yaml": config_map("other")}) as pipeline:
+        await pipeline.user.annotate("Component", "root", {"component-operator.cs.sap.com/prune": policy})
+        await pipeline.merge(dict.fromkeys(FILES), wait=200)
+        assert {severity for _, severity, _ in pipeline.take_chat()} == {"info"}
+        if policy == "confirm-data":
+            output = " ".join((await pipeline.run("component why shop")).split())
+            assert "Component default/root no longer has this Component in its manifests" in output
+            assert "Child Components may have data, and need your confirmation" in output
+
+
+async def test_a_plan_says_that_a_child_has_data_only_if_it_would_delete_some(tmp_path):
+    files = FILES | {"apps/db.yaml": child("db"), "db/a.yaml": claim("data"), "apps/a.yaml": config_map("other")}
+    async with git_team(tmp_path, files, root_prune="confirm-data") as team:
+        planned = await team.plan(
+            {name: text for name, text in files.items() if name not in ("apps/shop.yaml", "apps/db.yaml")}
+        )
+        held = {change.key.name: change.endangers_data for change in planned.changes if change.verb == "hold"}
+        assert held == {"shop": False, "db": True}
