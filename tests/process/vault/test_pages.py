@@ -112,7 +112,7 @@ def test_every_vault_error_on_the_page_about_outages_exists_in_the_code() -> Non
     code = "".join(path.read_text() for package in packages for path in package.glob("*.py"))
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")  # fills in two f-strings
     code += "".join((PACKAGE_ROOT / "common" / name).read_text() for name in ("parsing/files.py", "http/errors.py"))
-    messages_of_vault = ("Vault is sealed", "invalid role or secret ID")
+    messages_of_vault = ("Vault is sealed", "invalid role or secret ID", "permission denied")
     section = (REPO_ROOT / "docs/reference/outages.md").read_text().split("## Vault errors")[1]
     table = section.split("| The message says |")[1].split("\n\n")[0]
     first_cells = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| `")]
