@@ -274,3 +274,14 @@ async def test_a_plan_marks_the_overwrite_and_predicts_a_missing_consent():
             "    this cannot be undone",
         ]
         assert "overwritten-by" not in str(await system.get(VOLUME, "scratch"))  # the plan has not used up the consent
+
+
+async def test_a_missing_backup_is_reported_before_the_missing_consent():
+    async with running_system() as system:
+        await create_backup_and_target(system)
+        misspelled = restore()
+        misspelled["spec"]["backupReference"] = ref("shpo")
+        await system.apply(misspelled)
+        message = await until_restore_has_reason(system, "WaitingForReferences")
+        assert "Backup default/shpo does not exist" in message
+        assert "allow-restore" not in message

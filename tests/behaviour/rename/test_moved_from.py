@@ -331,6 +331,15 @@ async def test_a_protected_object_is_not_taken_by_another_namespace_while_its_de
         assert "does not allow the move" in message
 
 
+async def test_a_move_that_the_setting_forbids_does_not_ask_for_the_consent_of_the_old_object():
+    async with running_system(environ={"ARUBA_ADOPTION_SCOPE": "none"}) as system:
+        await apply_and_wait(system, PROJECT, VOLUME)
+        await system.apply(renamed(VOLUME, "files", namespace="team", moved_from="default/shop"))
+        message = await until_reason_message(system, "BlockStorage", "CannotMove", name="files", namespace="team")
+        assert "adoption-scope forbids" in message
+        assert "moved-to" not in message
+
+
 async def test_moved_from_in_another_namespace_does_not_redirect_a_reference():
     async with running_system() as system:
         await apply_and_wait(system, PROJECT, renamed(VOLUME, "unrelated", namespace="team"))

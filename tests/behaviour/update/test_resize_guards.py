@@ -123,8 +123,11 @@ async def test_a_linux_flavor_for_windows_or_a_missing_user_data_secret_blocks_t
             secrets, json={"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "init"}, **secret}
         )
         old_id = (await until_server_has_reason(system))["resourceID"]
+        await system.annotate(*SERVER, deletion_protection="true")
         await resize(system, flavor="CSO1A2")
-        await until_server_has_reason(system, "ResizeBlocked", text="CSO1A2 is only for Linux")
+        status = await until_server_has_reason(system, "ResizeBlocked", text="CSO1A2 is only for Linux")
+        assert "protected" not in whole_message(status)  # lifting the protection would not help
+        await system.annotate(*SERVER, deletion_protection="false")
         await system.kube.delete(f"{secrets}/init")
         await resize(system, flavor="CSO2A4")
         await until_server_has_reason(system, "ResizeBlocked", text="Secret")
