@@ -67,3 +67,13 @@ async def test_a_plan_says_that_a_child_has_data_only_if_it_would_delete_some(tm
         )
         held = {change.key.name: change.endangers_data for change in planned.changes if change.verb == "hold"}
         assert held == {"shop": False, "db": True}
+
+
+async def test_why_for_a_dropped_child_does_not_print_the_command_that_deletes_the_data_of_a_sibling():
+    db = {"apps/db.yaml": child("db", prune="confirm-data"), "db/a.yaml": config_map("db"), "db/b.yaml": claim("data")}
+    async with running_pipeline(FILES | db) as pipeline:
+        await pipeline.user.annotate("Component", "root", {"component-operator.cs.sap.com/prune": "confirm-data"})
+        await pipeline.merge(dict.fromkeys((*FILES, "db/b.yaml")), wait=200)
+        output = await pipeline.run("component why shop")
+        assert "To delete Component default/shop" in output
+        assert "PersistentVolumeClaim" not in output

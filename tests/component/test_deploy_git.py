@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from contextlib import asynccontextmanager
 
-from hooks.cli.shared.fetching import FETCH_REQUEST  # an annotation; each new value makes Flux fetch at once
+from hooks.component.sources.flux import FETCH_REQUEST  # an annotation; each new value makes Flux fetch at once
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, deploy_git, packed_manifests

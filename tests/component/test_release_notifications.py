@@ -6,10 +6,12 @@ import asyncio
 
 import pytest
 
+from hooks.component.sources.flux import FETCH_REQUEST
 from tests.support.component.app import deployment, job
+from tests.support.component.faults import refuse
 from tests.support.component.git_team import REPOSITORY, child
 from tests.support.component.monitoring import reasons
-from tests.support.component.pipeline import running_pipeline
+from tests.support.component.pipeline import FETCH_TIME, running_pipeline
 from tests.support.component.pod_states import BAD_IMAGE, add_pod, crashing, scheduled_pod
 from tests.support.component.rollbacks import claim
 from tests.support.component.user import config_map
@@ -166,3 +168,26 @@ async def test_a_release_names_only_what_was_written_and_says_if_the_commit_is_n
         [(_, _, text)] = pipeline.take_chat()
         assert "with other inputs: added ConfigMap other/" in text
         assert "no longer applies ConfigMap default/" in text
+
+
+async def test_the_revert_of_a_refused_change_is_reported_as_a_recovery():
+    async with running_pipeline(FILES) as pipeline:
+        for method in ("PATCH", "PUT"):
+            refuse(pipeline.cluster, method, "/configmaps/a", 422)
+        await pipeline.merge({"shop/a.yaml": config_map("a", text="new")}, wait=50)
+        assert [(name, severity) for name, severity, _ in pipeline.take_chat()] == [("shop", "error")]
+        await pipeline.merge({"shop/a.yaml": config_map("a")})
+        [(name, severity, text)] = pipeline.take_chat()
+        assert (name, severity) == ("shop", "info")
+        assert text.startswith("Ready again")
+
+
+async def test_fetching_the_fix_for_a_failed_job_does_not_run_the_failed_version_again():
+    async with running_pipeline(FILES) as pipeline:
+        await pipeline.merge({"shop/job.yaml": job("migrate", ready_after="failed", purge_order=0)}, wait=10)
+        failed = (await pipeline.user.live("Job", "migrate"))["metadata"]["uid"]
+        await pipeline.push({"shop/job.yaml": job("migrate", "example.org/job:2", purge_order=0)})
+        await pipeline.user.annotate("GitRepository", REPOSITORY.name, {FETCH_REQUEST: "now"})
+        await asyncio.sleep(FETCH_TIME - 1)
+        assert (await pipeline.user.live("Job", "migrate"))["metadata"]["uid"] == failed
+        await pipeline.user.until_state("Ready", "shop")

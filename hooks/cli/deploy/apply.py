@@ -19,7 +19,6 @@ from hooks.cli.deploy.writes import (
 )
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deployed import GIT_REPOSITORY, note_appliers, waits_for_users
-from hooks.cli.shared.fetching import FETCH_REQUEST
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
@@ -27,6 +26,7 @@ from hooks.component.model.names import API_VERSION, PRUNE
 from hooks.component.model.policies import PrunePolicy, to_kebab
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.sources import secret_files
+from hooks.component.sources.flux import FETCH_REQUEST
 from hooks.kube.transport import path_of
 
 _LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"

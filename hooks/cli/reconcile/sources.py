@@ -1,7 +1,7 @@
 """Reads the sources of Components, and makes Flux fetch them now."""
 
 from hooks.cli.shared.cluster import path_if_served
-from hooks.cli.shared.fetching import FETCH_REQUEST, SourceState, fetch_state
+from hooks.cli.shared.fetching import SourceState, fetch_state
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.inventory import source_of
 from hooks.cli.shared.object_client import FIELD_MANAGER, POLL_INTERVAL, CommandError, ObjectClient, require
@@ -58,7 +58,7 @@ class SourceClient:
         return state
 
     async def _request_fetch(self, key: ObjectKey) -> None:
-        change = {"metadata": {"annotations": {FETCH_REQUEST: format_precise(self._cluster.now())}}}
+        change = {"metadata": {"annotations": {flux.FETCH_REQUEST: format_precise(self._cluster.now())}}}
         path = await self._path(key)
         assert isinstance(path, str), "the source was just read"
         if not isinstance(result := await self._cluster.patch(path, change, FIELD_MANAGER), Patched):

@@ -8,9 +8,6 @@ from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.sources import flux
 
-FETCH_REQUEST = "reconcile.fluxcd.io/requestedAt"
-"""Each new value of this annotation makes Flux fetch at once."""
-
 
 class SourceState(NamedTuple):
     """The files that another controller has fetched, or else a message about the wait or the failure."""
@@ -27,7 +24,7 @@ def fetch_state(source: Raw) -> SourceState:
     if dig(source, "spec", "suspend"):
         resume = remedies.RESUME_SOURCE.advise(subject)
         return SourceState(message=Message(f"{subject.key} is suspended", (resume,)), failed=True)
-    request, ready = subject.annotations.get(FETCH_REQUEST), ready_condition(source)
+    request, ready = subject.annotations.get(flux.FETCH_REQUEST), ready_condition(source)
     generation = source["metadata"].get("generation")
     is_handled = request in (None, dig(source, "status", "lastHandledReconcileAt"))
     is_current = ready.get("observedGeneration", generation) == generation

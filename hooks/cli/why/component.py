@@ -150,9 +150,14 @@ async def _source_causes(context: SearchContext, obj: ObjectView) -> list[Cause]
 
 
 async def _parent_causes(context: SearchContext, key: ObjectKey) -> list[Cause]:
-    """Returns the parent of a child that waits for its new spec or for its deletion."""
-    found = await context.reader.get(key)
-    return [Candidate(key, found)] if isinstance(found, dict) else []
+    """Returns the parent of a child that waits for its new spec or for its deletion.
+
+    The search ends at a healthy parent, because the advice for its other children could be mistaken for this one's.
+    """
+    parent = await context.reader.get_view(key)
+    if not isinstance(parent, ObjectView):
+        return []
+    return [diagnosis_of(parent, Message(), []) if parent.is_healthy else Candidate(key, parent.raw)]
 
 
 async def _outdated_daemon_sets(context: SearchContext, obj: ObjectView) -> list[Cause]:

@@ -10,7 +10,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.faults import missing, refused
 from hooks.component.model.spec import ObjectRef
@@ -22,6 +22,8 @@ from hooks.component.sources.untrusted_http import is_allowed, is_url
 from hooks.kube.dynamic import ClusterClient
 
 GROUP = "source.toolkit.fluxcd.io"
+FETCH_REQUEST = "reconcile.fluxcd.io/requestedAt"
+"""Each new value of this annotation makes Flux fetch at once."""
 SOURCE_IGNORE = ".sourceignore"
 """Lists the files that Flux leaves out of an artifact."""
 NOT_OBSERVED = -1
@@ -132,7 +134,20 @@ def read_version(source: FluxSource, live: Raw, last: SourceStatus | None = None
 
 def _source_status(artifact: Artifact, live: Raw) -> SourceStatus:
     meta = live["metadata"]
-    return source_status(artifact, meta["uid"], meta.get("generation"), meta.get("annotations") or None)
+    return source_status(artifact, meta["uid"], meta.get("generation"), _effective_annotations(live) or None)
+
+
+def _effective_annotations(live: Raw) -> Raw:
+    """Returns the annotations, in which a request to fetch counts only when Flux has answered it.
+
+    Otherwise, the request for a commit with a fix would first start a new attempt with the old files.
+    """
+    annotations = dict(live["metadata"].get("annotations") or {})
+    if FETCH_REQUEST in annotations and not dig(live, "spec", "suspend"):
+        del annotations[FETCH_REQUEST]
+        if handled := dig(live, "status", "lastHandledReconcileAt"):
+            annotations[FETCH_REQUEST] = handled
+    return annotations
 
 
 def _unready_reason(live: Raw) -> str | None:

@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 from hashlib import sha1
 from itertools import count
 
-from hooks.cli.shared.fetching import FETCH_REQUEST
+from hooks.component.sources.flux import FETCH_REQUEST
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component.commands import Commands
 from tests.support.component.git_team import REPOSITORY, Files, child

@@ -23,6 +23,8 @@ _NOTICES = ("staleSource", "unconfirmed")
 """The fields of a Ready status that are worth a notification when they appear."""
 _VERBS = {"changed": "changed", "added": "added", "dropped": "no longer applies", "ran": "ran"}
 """The words for each list of the record. A dropped object may be deleted, kept or handed over."""
+_SUPERSEDED = "Superseded"
+"""Replaces the last report after a change: the next failure is a new one, and the recovery is still worth a message."""
 _FAILURE_REASONS = (Reason.RETRYING, Reason.TIMEOUT, Reason.DELETION_BLOCKED)
 """With these reasons, a reported state is a failure although it is not `Error`."""
 
@@ -53,7 +55,7 @@ def find_announcement(stored: Raw, status: Raw) -> Announcement | None:
     if status.get("state") == State.READY:
         return _announce_ready(stored, status)
     before, after = stored.get("sinceReady") or {}, status.get("sinceReady") or {}
-    if not after.get("reported"):
+    if after.get("reported") in (None, _SUPERSEDED):
         return None
     is_failure = status.get("state") == State.ERROR or dig(status, "conditions", 0, "reason") in _FAILURE_REASONS
     if after["reported"] != _with_changes(stored, status).get("reported"):
@@ -91,7 +93,7 @@ def _with_changes(stored: Raw, status: Raw) -> Raw:
     record: Raw = first if stored.get("sinceReady") is None else dict(stored["sinceReady"])
     before, after = stored.get("inventory") or (), status.get("inventory") or ()
     for field, name in () if before is after else _find_changes(before, after):
-        record |= {"source": source, "reported": None, "reportedFor": None}
+        record |= {"source": source, "reported": record.get("reported") and _SUPERSEDED, "reportedFor": None}
         record["dropped"] = [other for other in record.get("dropped", ()) if other != name]
         if field and not (field == "changed" and name in record.get("added", ())):
             for other_field in _VERBS:
