@@ -76,7 +76,7 @@ def _way_out(obj: ObjectView, component: Component, causes: list[Cause]) -> Mess
     retry = Message() if causes else _next_steps(obj)
     if component.status.history and (previous := component.status.history[-1]).secret:
         return retry.with_advice(obj.key.advise(remedies.ROLL_BACK, revision=previous.revision))
-    if obj.phase != State.ERROR or (causes and all(cause.key.is_component for cause in causes)):
+    if causes and all(cause.key.is_component for cause in causes):
         return retry  # nothing of this Component has failed
     return retry.with_cause(
         "No earlier revision is stored. To go back, deploy the previous files and values, or revert the commit."

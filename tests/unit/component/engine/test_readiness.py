@@ -138,7 +138,7 @@ CHANGES: list[tuple[str, dict[str, Any], Readiness, str]] = [
         "Certificate",
         {STATUS_0: "False", "status.conditions.0.message": "no\nissuer"},
         IN_PROGRESS,
-        "is False (Any: no issuer)",  # "Any" is the reason of each condition in the ready objects
+        "no issuer",  # "Any" is the reason of each condition in the ready objects
     ),
     (
         "ConfigMap",
