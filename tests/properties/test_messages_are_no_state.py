@@ -34,7 +34,7 @@ def keeps_failing_from_message(component, _now):
     ("variant", "seed", "target", "replacement"),  # each seed calls the function `target`
     [
         ("data", 13, "hooks.aruba.engine.read.status.read_remembered", remember_from_message),
-        ("component", 7, "hooks.component.controllers.rollback.remediation.keeps_failing", keeps_failing_from_message),
+        ("component", 3, "hooks.component.controllers.rollback.remediation.keeps_failing", keeps_failing_from_message),
     ],
 )
 def test_a_decision_from_a_message_is_noticed(variant, seed, target, replacement, monkeypatch):

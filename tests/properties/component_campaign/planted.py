@@ -63,7 +63,7 @@ FAULTS = {
     "a new random key counts as confirmed": PlantedFault(  # for both guards that would stop a new password
         "component.engine.read.confirmation:Confirmation.is_given",
         wrong_result(lambda given, confirmation, _: given or confirmation.subject.startswith("new-")),
-        seed=170,
+        seed=10,
         finding="the password .* has changed",
     ),
     "a move is ignored": PlantedFault(
