@@ -60,11 +60,14 @@ def credential_source(
         settings = current()
         return settings.client_id, settings.client_secret
 
+    def read_config() -> VaultConfig:
+        return vault_config(current())
+
     @cache
     def tenants() -> CredentialSource:
         port = vault or _load_vault_port()
-        reader = VaultReader(port.vault, lambda: vault_config(current()), clock)
-        return TenantCredentialCache(reader.look_up, lambda: cache_ages(current()), clock, port.run, on_lookup)
+        look_up = VaultReader(port.vault, read_config, clock).look_up
+        return TenantCredentialCache(look_up, lambda: cache_ages(current()), clock, port.run, on_lookup, read_config)
 
     if current().vault_enabled:
         tenants()  # now, so that no pass waits for the import

@@ -210,11 +210,12 @@ class CloudClient:
                 return result
             self._credentials.report_rejected(tenant, connection.credential)
             if no_retry:
-                return result
+                return _name_secret(result, tenant, connection)
             renewed = await self._get_connection(tenant, deadline)
             if isinstance(renewed, Failure):
                 return renewed
-            return result if renewed.credential == connection.credential else await operation(renewed)
+            result = result if renewed.credential == connection.credential else await operation(renewed)
+            return _name_secret(result, tenant, renewed) if isinstance(result, Failure) else result
         except InvalidPath as error:  # a retry cannot help
             return Failure(Cause.SEMANTIC, str(error), sent=False)
 
@@ -226,6 +227,8 @@ class CloudClient:
         connection = self._connections.get((credential.cache_key, endpoints))
         if connection is None:
             connection = self._connections[credential.cache_key, endpoints] = self._connect(credential, endpoints)
+        if connection.credential.location != credential.location:  # tenants with the same key share the connection
+            return connection._replace(credential=credential)
         return connection
 
     def _connect(self, credential: Credential, endpoints: CloudUrls) -> _Connection:
@@ -235,3 +238,11 @@ class CloudClient:
         listings = ListingCache(session, pager, self._transport.tasks, self._clock)
         items = ItemCache(session, listings, self._transport.tasks, self._clock, self._parser)
         return _Connection(credential, session, listings, items, VisibilityCheck(session, listings, items))
+
+
+def _name_secret(failure: Failure, tenant: str, connection: _Connection) -> Failure:
+    """Adds whose key the cloud has refused, if each tenant has its own."""
+    location = connection.credential.location
+    if failure.cause is not Cause.CREDENTIALS or not location:
+        return failure
+    return failure._replace(text=f"{failure.text}. The key of tenant {tenant} is the Vault secret {location}")

@@ -17,6 +17,8 @@ class Credential:
 
     client_id: str
     client_secret: str = field(repr=False)
+    location: str = field(default="", compare=False)
+    """The path of the secret in Vault, if the key is from there."""
 
     @cached_property
     def cache_key(self) -> str:

@@ -48,6 +48,8 @@ class _Entry:
     backoff: float = FAILED_BACKOFF[0]
     error: str = ""
     rejected: bool = False
+    settings: object = None
+    """The settings of the last lookup."""
     lookup: asyncio.Task[None] | None = None
 
 
@@ -59,7 +61,8 @@ class TenantCredentialCache:
     """The credentials of all tenants.
 
     `look_up` reads one tenant's secret and `run` executes it. `ages` returns the current settings. `observe` receives
-    the outcome and the error text of each lookup.
+    the outcome and the error text of each lookup. If the result of `settings` changes, each tenant is read again at
+    its next use, so that a new secret ID proves itself before the old one is revoked.
     """
 
     def __init__(
@@ -69,12 +72,14 @@ class TenantCredentialCache:
         clock: Clock,
         run: LookupRunner,
         observe: Callable[[str, str], None] = ignore_outcome,
+        settings: Callable[[], object] = lambda: None,
     ) -> None:
         self._look_up = look_up
         self._run = run
         self._ages = ages
         self._clock = clock
         self._observe = observe
+        self._settings = settings
         self._entries: MutableMapping[str, _Entry] = LRUCache(MAX_TENANTS)
 
     async def get_credential(self, tenant: str, seconds: float | None = None) -> Credential | Failure:
@@ -110,13 +115,14 @@ class TenantCredentialCache:
         now = self._clock.monotonic()
         if entry.lookup is not None:
             return False
-        if entry.rejected:
+        if entry.rejected or entry.settings != self._settings():
             return True
         stale = entry.credential is None or now - entry.read_at >= self._ages().refresh_after
         return stale and now >= entry.next_lookup
 
     def _start_lookup(self, tenant: str, entry: _Entry) -> None:
         """Starts a task that all callers for this tenant share; it continues if one of them is cancelled."""
+        entry.settings = self._settings()
         entry.lookup = asyncio.get_running_loop().create_task(self._refresh(tenant, entry))
 
     async def _refresh(self, tenant: str, entry: _Entry) -> None:

@@ -4,6 +4,7 @@ Every request creates its own client, because sessions of `requests` are not thr
 certificate also takes effect at once this way.
 """
 
+import re
 from collections.abc import Callable, Mapping
 from contextlib import closing
 from typing import Any
@@ -14,6 +15,7 @@ from hvac.exceptions import Forbidden, InvalidPath, InvalidRequest, Unauthorized
 from requests.adapters import HTTPAdapter
 
 from hooks.aruba.credentials.vault_types import (
+    InvalidSecretIdError,
     LoginFileError,
     LoginRefusedError,
     ReadDeniedError,
@@ -34,6 +36,7 @@ REQUEST_TIMEOUT = 5.0
 DEFAULT_LEASE = 300.0
 """Lifetime in seconds of a token whose login response names none."""
 _NOT_KV2 = "is not a KV version 2 secrets engine"
+_INVALID_ID = re.compile(r"invalid (role|secret)", re.IGNORECASE)
 _REFUSALS = (Forbidden, InvalidPath, InvalidRequest, Unauthorized)
 """Errors that concern this request. All others mean that Vault cannot be used at the moment."""
 
@@ -45,8 +48,18 @@ def login(config: VaultConfig) -> VaultLease:
     try:
         body = _request(config, "", lambda client: _LOGIN_METHODS[config.auth](client, config))
     except _REFUSALS as refusal:
-        raise LoginRefusedError(f"the login at auth/{config.auth_path} is refused: {_error_text(refusal)}") from None
+        raise _explain_refused_login(config, refusal) from None
     return _parse_lease(body)
+
+
+def _explain_refused_login(config: VaultConfig, refusal: VaultError) -> LoginRefusedError:
+    """Vault responds with 403 to the login of a locked role, and to a path that has no auth method."""
+    text = f"the login at auth/{config.auth_path} is refused: {_error_text(refusal)}"
+    if config.auth == "approle" and isinstance(refusal, InvalidRequest) and _INVALID_ID.search(text):
+        return InvalidSecretIdError(f"{text}. If the secret ID has expired, store a new one")
+    if config.auth == "approle" and isinstance(refusal, Forbidden):
+        return LoginRefusedError(f"{text}. Either role-path is wrong, or failed logins have locked the role")
+    return LoginRefusedError(text)
 
 
 def renew(config: VaultConfig, lease: VaultLease) -> VaultLease | None:

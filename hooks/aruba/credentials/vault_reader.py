@@ -11,6 +11,7 @@ from typing import NamedTuple, Protocol
 
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.credentials.vault_types import (
+    InvalidSecretIdError,
     LoginFileError,
     LoginRefusedError,
     ReadDeniedError,
@@ -28,12 +29,18 @@ EXPIRY_MARGIN = 0.5
 """A token is not used any more in the last seconds of its lifetime."""
 REFUSED_BACKOFF = (10.0, 300.0)
 """Initial and maximum backoff in seconds after a refused login. Each attempt may use up the `secret_id`."""
+LOCKOUT_RESET = 16 * 60.0
+"""Seconds without a failed login after which Vault has forgotten them, with a margin. By default, five lock a role."""
+INVALID_LOGIN_PERIOD = 20 * 60.0
+"""An invalid `secret_id` is tried again only at multiples of this on the wall clock. So all replicas try it at the same
+time, and the pause between their attempts exceeds `LOCKOUT_RESET`."""
+INVALID_LOGIN_WINDOW = 3 * 60.0
+"""Seconds after such a time in which the attempt may be made. A replica without a lookup in them leaves it out."""
 MIN_AGE_FOR_RELOGIN = 300.0
 """If a read is denied, a valid token is replaced only if its login is older than this, in seconds. So no
 tenant can use up a limited `secret_id`."""
 REPLICATION_DELAY = 10.0
 """Seconds in which a standby node may not know a new token yet. A denial then counts as an outage."""
-UNKNOWN_TOKEN_TEXT = "it does not know the token that it has just issued"  # noqa: S105 - a message
 DOWN_BACKOFF = 3.0
 """Seconds before the next attempt if Vault does not respond, or if a file cannot be read."""
 
@@ -93,18 +100,21 @@ class VaultReader:
         self._error_config: VaultConfig | None = None
         self._next_login = clock.monotonic()
         self._backoff = REFUSED_BACKOFF[0]
+        self._new_tokens_fail_since: float | None = None
 
     def look_up(self, tenant: str) -> VaultLookup:
         """Reads the secret of a tenant. Does not raise if Vault fails."""
         config = self._read_config()
         try:
-            return VaultLookup(LookupOutcome.OK, Credential(*self._read_or_log_in_again(config, tenant)))
+            api_key = self._read_or_log_in_again(config, tenant)
+            return VaultLookup(LookupOutcome.OK, Credential(*api_key, location=config.describe_secret(tenant)))
         except SecretMissingError as error:
             return VaultLookup(LookupOutcome.MISSING, None, self._format_error(config, f": {error}"))
         except ReadDeniedError as error:
             path = f"{config.kv_mount}/data/{config.secret_path(tenant)}"
-            advice = f"the policy of the role must allow {path}, and kv-mount must be a KV version 2 secrets engine"
-            return VaultLookup(LookupOutcome.DENIED, None, self._format_error(config, f": {error}: {advice}"))
+            advice = f"If the operator is meant to manage this tenant, the policy of the role must allow {path}"
+            text = f": {error}. {advice}, and kv-mount must be a KV version 2 secrets engine"
+            return VaultLookup(LookupOutcome.DENIED, None, self._format_error(config, text))
         except LoginRefusedError as error:
             return VaultLookup(LookupOutcome.REFUSED, None, self._format_error(config, f": {error}"))
         except VaultDownError as error:
@@ -129,7 +139,7 @@ class VaultReader:
             if age < MIN_AGE_FOR_RELOGIN and self._vault.is_token_valid(config, login.lease.token):
                 raise
             if age < REPLICATION_DELAY and config.auth != "token" and not login.has_worked.is_set():
-                raise VaultDownError(UNKNOWN_TOKEN_TEXT) from None
+                raise self._explain_rejected_token() from None
             new_login = self._ensure_login(config, login.lease.token)
             if new_login.lease.token == login.lease.token:
                 raise self._explain_denial(denied, config, login.lease.token) from None
@@ -138,12 +148,22 @@ class VaultReader:
         except ReadDeniedError:
             if self._vault.is_token_valid(config, new_login.lease.token):
                 raise
-            raise VaultDownError(UNKNOWN_TOKEN_TEXT) from None
+            raise self._explain_rejected_token() from None
 
     def _read_with(self, login: _Login, tenant: str) -> tuple[str, str]:
         found = self._vault.read_api_key(login.config, login.lease.token, tenant)
         login.has_worked.set()
+        self._new_tokens_fail_since = None
         return found
+
+    def _explain_rejected_token(self) -> VaultDownError | LoginRefusedError:
+        """Returns why Vault rejects a new token: at first a standby node may lag, and later the role is the cause."""
+        now, since = self._clock.monotonic(), self._new_tokens_fail_since
+        if since is None:
+            since = self._new_tokens_fail_since = now
+        if now - since < REPLICATION_DELAY:
+            return VaultDownError("it does not know the token that it has just issued")
+        return LoginRefusedError("it rejects each new token: check token_bound_cidrs and token_num_uses of the role")
 
     def _explain_denial(
         self, denied: ReadDeniedError, config: VaultConfig, token: str
@@ -173,10 +193,13 @@ class VaultReader:
     def _log_in(self, config: VaultConfig, now: float) -> _Login:
         if config != self._error_config:
             self._error, self._error_config, self._backoff = None, config, REFUSED_BACKOFF[0]
-        if self._error is not None and now < self._next_login:
+        if self._error is not None and not self._may_retry(now):
             raise self._error
         try:
             lease = self._vault.login(config)
+        except InvalidSecretIdError as error:
+            self._error, self._next_login = error, self._clock.monotonic() + LOCKOUT_RESET
+            raise
         except (LoginRefusedError, VaultDownError) as error:
             self._error = error
             temporary = isinstance(error, VaultDownError | LoginFileError)
@@ -188,6 +211,10 @@ class VaultReader:
         self._error, self._backoff = None, REFUSED_BACKOFF[0]
         self._login = _build_login(config, lease, now)
         return self._login
+
+    def _may_retry(self, now: float) -> bool:
+        is_in_window = self._clock.now().timestamp() % INVALID_LOGIN_PERIOD < INVALID_LOGIN_WINDOW
+        return now >= self._next_login and (is_in_window or not isinstance(self._error, InvalidSecretIdError))
 
     def _renew(self, login: _Login, now: float) -> _Login:
         """Renews the token, or logs in again if it has reached its maximum lifetime and cannot be extended."""

@@ -54,6 +54,10 @@ class LoginFileError(LoginRefusedError):
     """The file with the login credentials cannot be read. No login was sent, so a retry uses up no `secret_id`."""
 
 
+class InvalidSecretIdError(LoginRefusedError):
+    """Vault does not know this pair of role ID and secret ID. A few such logins lock the role."""
+
+
 class ReadDeniedError(Exception):
     """The token has no permission to read this path."""
 

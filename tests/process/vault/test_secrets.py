@@ -91,7 +91,7 @@ def test_a_missing_mount_is_reported(mounts: VaultMounts) -> None:
     elsewhere = f"{mounts.mount}-elsewhere"
     denied = mounts.reader(kv_mount=elsewhere).look_up("t-100")
     assert denied.outcome is LookupOutcome.DENIED
-    assert f"no permission to read {elsewhere}/t-100: the policy of the role must allow" in denied.text
+    assert f"no permission to read {elsewhere}/t-100. If the operator is meant to manage" in denied.text
     mounts.call("PUT", f"sys/policies/acl/{mounts.policy}", {"policy": 'path "*" {capabilities = ["read"]}'})
     missing = mounts.reader(kv_mount=elsewhere).look_up("t-100")
     assert missing.outcome is LookupOutcome.MISSING

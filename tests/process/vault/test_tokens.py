@@ -115,7 +115,7 @@ def test_an_edited_policy_needs_no_new_login(mounts: VaultMounts, proxy: Proxy, 
     reader = mounts.reader(proxy.url)
     denied = reader.look_up("t-100")
     assert denied.outcome is LookupOutcome.DENIED
-    assert f"no permission to read {mounts.mount}/t-100: the policy of the role must allow" in denied.text
+    assert f"no permission to read {mounts.mount}/t-100. If the operator is meant to manage" in denied.text
     mounts.allow(allowed)
     assert reader.look_up("t-100").outcome is LookupOutcome.OK
     assert proxy.logins == 1

@@ -70,3 +70,14 @@ async def test_a_rejected_credential_is_not_looked_up_with_every_call() -> None:
         await asyncio.sleep(1)
     assert vault.reads <= 60 / REJECTED_BACKOFF + 2
     assert harness.api.count() == 0  # no request has reached the cloud API
+
+
+async def test_a_refused_key_names_the_tenant_and_its_own_secret_even_if_tenants_share_the_key() -> None:
+    def look_up(tenant: str) -> VaultLookup:
+        return VaultLookup(LookupOutcome.OK, Credential("id-1", "wrong", location=f"kv/{tenant}"))
+
+    harness = CloudHarness()
+    cloud = harness.new_client(TenantCredentialCache(look_up, CacheAges, harness.clock, look_up_without_thread))
+    for tenant in ("t-100", "t-200"):
+        failure = await cloud.write(tenant, CREATE, harness.deadline())
+        assert failure.text.endswith(f"The key of tenant {tenant} is the Vault secret kv/{tenant}")
