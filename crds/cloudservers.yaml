@@ -442,7 +442,7 @@ spec:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
                 addresses:
-                  description: Private addresses of the network interfaces.
+                  description: Private addresses of the server, separated by commas.
                   type: string
                 publicIP:
                   description: Address of the ElasticIP that is bound to the server.

@@ -65,6 +65,9 @@ spec:
           type: string
           jsonPath: .status.message
           priority: 1
+        - name: Tenant
+          type: string
+          jsonPath: .spec.tenant
       schema:
         openAPIV3Schema:
           description: A project of an Aruba Cloud account.

@@ -257,7 +257,7 @@ async def test_undelete_refuses_a_cloud_object_that_its_component_would_prune_ag
         await user.apply(blueprint("app", manifests[0]))
         await asyncio.sleep(10)
         before = await system.get("VPC", "net-a")
-        with pytest.raises(CommandError, match=r"would delete VPC default/net-a again.*put it back into the source"):
+        with pytest.raises(CommandError, match=r"would delete VPC default/net-a again.*put it back into the manifests"):
             await kubectl("aruba undelete vpc/net-a")
         assert (await system.get("VPC", "net-a"))["metadata"]["annotations"] == before["metadata"]["annotations"]
 

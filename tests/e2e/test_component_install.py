@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+import shlex
 from pathlib import Path
 
 import pytest
@@ -18,6 +20,7 @@ from tests.e2e.released_code import (
     until_only_checkout_runs,
     upgrade_cases,
 )
+from tests.support.component.app import advised_commands
 from tests.support.pages import REPO_ROOT
 from tests.support.releases import RELEASES_WITH_COMPONENTS, extract_release
 
@@ -109,8 +112,9 @@ async def _check_restricted_operator(env: InstallEnvironment) -> None:
     await env.sh("kubectl -n shop create secret generic values --from-literal=values='a: b'")
     await env.sh("kubectl -n shop patch component shop --type=merge -p 'spec: {valuesFrom: [{name: values}]}'")
     await env.sh("kubectl -n shop wait --for=jsonpath='{.status.observedGeneration}'=2 component/shop --timeout=60s")
-    get_message = "kubectl -n shop get component shop -o jsonpath='{.status.conditions[0].message}' | sed -n /new-key/p"
-    await env.sh((await env.until(lambda: env.sh(get_message))).split("`")[-2])  # the command that the message advises
+    get_status = "kubectl -n shop get component shop -o jsonpath='{.status}' | sed -n /new-key/p"
+    commands = advised_commands(json.loads(await env.until(lambda: env.sh(get_status)))).values()
+    await env.sh(next(line for line in map(shlex.join, commands) if "new-key" in line))
     await env.sh("kubectl -n shop wait --for=condition=Ready component/shop --timeout=60s")
     assert await env.sh(GET_PASSWORD) not in ("", before)
 

@@ -94,5 +94,6 @@ def test_printer_columns(crd_of, kind):
         ("Resource ID", ".status.resourceID", 1),
         ("Age", ".metadata.creationTimestamp", 0),
         ("Message", ".status.message", 1),
+        *([("Tenant", ".spec.tenant", 0)] if str(kind) == "Project" else []),
     ]
-    assert columns[-2]["type"] == "date"  # the column Age
+    assert [c["name"] for c in columns if c["type"] == "date"][-1] == "Age"

@@ -199,6 +199,8 @@ class FakeSourceController:
             ]
             conditions += [condition("Ready", "False", "failed to fetch the release"), *earlier]
             rest = rest if stalls else {}
+        if request := live["metadata"].get("annotations", {}).get("reconcile.fluxcd.io/requestedAt"):
+            rest["lastHandledReconcileAt"] = request
         await self.set_status(name, kind, namespace, conditions=conditions)
         if meanwhile:
             await meanwhile()

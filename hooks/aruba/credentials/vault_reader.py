@@ -161,9 +161,10 @@ class VaultReader:
         now, since = self._clock.monotonic(), self._new_tokens_fail_since
         if since is None:
             since = self._new_tokens_fail_since = now
+        advice = "check token_bound_cidrs and token_num_uses of the role"
         if now - since < REPLICATION_DELAY:
-            return VaultDownError("it does not know the token that it has just issued")
-        return LoginRefusedError("it rejects each new token: check token_bound_cidrs and token_num_uses of the role")
+            return VaultDownError(f"it does not know the token that it has just issued. If this lasts, {advice}")
+        return LoginRefusedError(f"it rejects each new token: {advice}")
 
     def _explain_denial(
         self, denied: ReadDeniedError, config: VaultConfig, token: str

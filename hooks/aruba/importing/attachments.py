@@ -1,13 +1,14 @@
 """Completes the attachments of servers and the originals of copies, from what the other resources show."""
 
 from collections.abc import Sequence
+from ipaddress import ip_address, ip_network
 from typing import Any
 
 from hooks.aruba.engine.observe.attachments import ids_linked_to
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.importing.resource import FoundResource
 from hooks.aruba.model.fields import FieldSpec
-from hooks.aruba.model.live import Ids
+from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.marks import To
 
 
@@ -40,7 +41,10 @@ def _source_ids(copy: FoundResource, resources: Sequence[FoundResource]) -> dict
 
 
 def _attached_ids(user: FoundResource, field: FieldSpec, resources: Sequence[FoundResource]) -> Ids:
-    """Returns the IDs of the resources that link to the user. A required field defaults to the only one in the VPC."""
+    """Returns the IDs of the resources that link to the user.
+
+    A required field defaults to the only one in the VPC, or to the subnet that contains the user's private address.
+    """
     others = [other for other in user.kind.references if other not in user.kind.attachments]
     linked = {item for other in others for item in as_set(other.read(user.live))}  # such as its VPC and boot volume
     targets = (item for item in resources if field.to is not None and str(item.kind) == field.to.kind)
@@ -48,5 +52,13 @@ def _attached_ids(user: FoundResource, field: FieldSpec, resources: Sequence[Fou
     ids = ids_linked_to(user.live, (row.live for row in rows))
     if ids or field.optional:
         return ids
-    in_vpc = [row.key[1] for row in rows if linked.intersection(row.path.lower().split("/"))]
-    return frozenset(in_vpc if len(in_vpc) == 1 else ())
+    in_vpc = [row for row in rows if linked.intersection(row.path.lower().split("/"))]
+    found = in_vpc if len(in_vpc) == 1 else [row for row in in_vpc if _has_address_of(row.live, user.live)]
+    return frozenset(row.key[1] for row in found if len(found) == 1)
+
+
+def _has_address_of(subnet: Live, server: Live) -> bool:
+    try:
+        return ip_address(str(server.get("privateIp"))) in ip_network(str(subnet.get("network.address")), strict=False)
+    except ValueError:
+        return False

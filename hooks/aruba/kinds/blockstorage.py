@@ -70,6 +70,10 @@ def hourly_only(spec: BlockStorageSpec) -> str | None:
     return f"spec.billingPeriod {spec.billingPeriod} is not possible for a volume: the cloud accepts only Hour"
 
 
+def is_empty(spec: BlockStorageSpec) -> bool:
+    return not (spec.image or spec.snapshotReference or spec.backupReference)
+
+
 _IMAGE = "(has(self.image) && self.image != '')"
 _BOOTABLE = "(has(self.bootable) && self.bootable)"
 _SOURCES = f"size([{_IMAGE}, has(self.snapshotReference), has(self.backupReference)].filter(one, one))"
@@ -100,6 +104,7 @@ BLOCK_STORAGE = Kind(
     impossible=IMPOSSIBLE,
     recreate=False,
     max_job_duration=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.1)
+    created_quickly=is_empty,
     free_when={name: f"!has(self.spec.{name})" for name in ("snapshotReference", "backupReference")},
     sample={"sizeGB": 20, **PROJECT_FIELD},
     full_sample={

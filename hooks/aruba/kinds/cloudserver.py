@@ -68,9 +68,9 @@ def power_state(live: Live) -> str | None:
 
 
 def private_addresses(live: Live) -> str | None:
-    """Returns the private addresses of all interfaces in one line."""
-    lists = [nic["ips"] for nic in _interfaces(live) if isinstance(nic.get("ips"), list)]
-    return ", ".join(ip for ips in lists for ip in ips if ip and isinstance(ip, str)) or None
+    """Returns `privateIp` and the addresses of all interfaces in one line (api §8.9)."""
+    lists = [[live.get("privateIp")], *(nic["ips"] for nic in _interfaces(live) if isinstance(nic.get("ips"), list))]
+    return ", ".join(dict.fromkeys(ip for ips in lists for ip in ips if ip and isinstance(ip, str))) or None
 
 
 class UserDataSource(Schema):
@@ -119,7 +119,7 @@ class CloudServerStatus(CommonStatus):
     """Observed state of a CloudServer."""
 
     addresses: Annotated[str | None, ReadBy(private_addresses), Column("Addresses", priority=1)] = None
-    """Private addresses of the network interfaces."""
+    """Private addresses of the server, separated by commas."""
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP")] = None
     """Address of the ElasticIP that is bound to the server."""
     volumeIDs: list[str] | None = None

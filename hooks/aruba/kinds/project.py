@@ -6,7 +6,7 @@ from pydantic import Field
 
 from hooks.aruba.model.kind import Collection, Kind, Names, Put
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, ReadBy
+from hooks.aruba.model.marks import At, Column, ReadBy
 from hooks.aruba.model.schema import CommonSpec, CommonStatus, Tenant
 from hooks.aruba.model.states import States
 
@@ -19,7 +19,7 @@ def read_description(live: Live) -> str:
 class ProjectSpec(CommonSpec):
     """A project of an Aruba Cloud account."""
 
-    tenant: Tenant = None
+    tenant: Annotated[Tenant, Column("Tenant", trailing=True)] = None
     """Tenant whose credentials the operator uses for this project and its contents. Required with Vault."""
 
     description: Annotated[str | None, At("description"), ReadBy(read_description), Field(max_length=1000)] = None

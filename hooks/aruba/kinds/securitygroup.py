@@ -25,7 +25,6 @@ SECURITY_GROUP = Kind(
     spec=SecurityGroupSpec,
     status=SecurityGroupStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups"),
-    located=False,
     fixed={"default": False, "preset": False},  # `preset` adds rules that open ports
     changes=(Put(("tags",), body=("default",), metadata=("name", "tags")),),
     sample={**VPC_FIELD, **PROJECT_FIELD},

@@ -199,7 +199,6 @@ SECURITY_RULE = Kind(
         "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups/{securitygroup}/securityRules",
         drops_tags=True,
     ),
-    located=False,
     # The API refuses a PUT with a location. It ignores the properties, but Aruba's clients send them (api §8.5).
     changes=(Put(("tags",), metadata=("name", "tags"), repeated=("direction", "protocol", "port", "target")),),
     replace=Replace(
@@ -211,6 +210,7 @@ SECURITY_RULE = Kind(
     ),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     impossible=IMPOSSIBLE,
+    warning_if_kept="The rule still allows its traffic: to stop that, delete it in the cloud",
     pointers=(
         Pointer(target_group, "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups", "target.value"),
     ),

@@ -204,7 +204,6 @@ SUBNET = Kind(
     spec=SubnetSpec,
     status=SubnetStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/subnets"),
-    located=False,
     fixed={"default": False},
     # The PUT contains the complete dhcp, so that ranges, routes and name servers from the console stay.
     changes=(

@@ -35,7 +35,6 @@ VPC_PEERING = Kind(
     spec=VPCPeeringSpec,
     status=VPCPeeringStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/vpcPeerings"),
-    located=False,
     group="connectivity",
     changes=(Put(("tags",), metadata=("name", "tags")),),
     checks=(Check(("remoteVpcReference",), vpcs_must_differ),),

@@ -70,7 +70,6 @@ VPC_PEERING_ROUTE = Kind(
     collection=Collection(
         "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/vpcPeerings/{vpcpeering}/vpcPeeringRoutes"
     ),
-    located=False,
     group="connectivity",
     changes=(Put(("tags",), metadata=("name", "tags")),),
     checks=(Check(("localCIDR", "remoteCIDR"), ranges_must_be_valid),),

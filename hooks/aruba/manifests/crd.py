@@ -119,15 +119,17 @@ def printer_columns(kind: Kind) -> list[dict[str, Any]]:
         printer_column("Resource ID", ".status.resourceID", priority=1),
         printer_column("Age", ".metadata.creationTimestamp", "date"),
         printer_column("Message", ".status.message", priority=1),
+        *_declared_columns(kind.spec, ".spec", trailing=True),
+        *_declared_columns(kind.status, ".status", trailing=True),
     ]
 
 
-def _declared_columns(model: type[BaseModel], path: str) -> Iterator[dict[str, Any]]:
+def _declared_columns(model: type[BaseModel], path: str, *, trailing: bool = False) -> Iterator[dict[str, Any]]:
     for name, info in model.model_fields.items():
         leaf = ".name" if any(isinstance(mark, To) for mark in info.metadata) else ""
         for mark in info.metadata:
-            if isinstance(mark, Column):
+            if isinstance(mark, Column) and mark.trailing == trailing:
                 yield printer_column(mark.name, f"{path}.{name}{leaf}", mark.type, mark.priority)
         for inner in (info.annotation, *get_args(info.annotation)):
             if isinstance(inner, type) and issubclass(inner, BaseModel):
-                yield from _declared_columns(inner, f"{path}.{name}")
+                yield from _declared_columns(inner, f"{path}.{name}", trailing=trailing)

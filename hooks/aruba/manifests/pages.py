@@ -215,7 +215,8 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
     facts.append(f"API path: `{kind.collection.path}{action}`")
     if kind.max_job_duration:
         minutes = kind.max_job_duration.total_seconds() / 60
-        facts.append(f"The cloud may work for {minutes:.0f} minutes before the timeout starts.")
+        exception = ", except when it creates an empty resource" if kind.created_quickly else ""
+        facts.append(f"The cloud may work for {minutes:.0f} minutes before the timeout starts{exception}.")
     if kind.overwrites:
         anchor = "restore-a-database" if kind.invocation else "overwrite-a-volume-with-a-backup"
         facts.append(f"It [runs at most once](../../reference/backups.md#{anchor}).")

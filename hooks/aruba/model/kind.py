@@ -326,7 +326,7 @@ class Kind:
     delete_query: Mapping[str, str] = field(default_factory=dict)
     """Query parameters that every DELETE contains, because the API's default would do harm."""
     located: bool = True
-    """Whether a create contains `metadata.location`. Children of a VPC have the location of the VPC."""
+    """Whether a create contains `metadata.location`. A PUT contains it only if its `Put` says so."""
     translation: Translation | None = None
     reference_checks: tuple[ReferenceCheck, ...] = ()
     siblings: tuple[Sibling, ...] = ()
@@ -374,6 +374,10 @@ class Kind:
     crd_may_be_missing: bool = False
     """Its group was released without it, so an installation may get the operator before this CRD."""
     resize: Resize | None = None
+    created_quickly: Callable[[Any], bool] | None = None
+    """Receives the spec, and says that this resource's creation is no long job, so `max_job_duration` is not added."""
+    warning_if_kept: str = ""
+    """Why it matters that the resource outlives its object. The Event of the release is then a Warning."""
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):

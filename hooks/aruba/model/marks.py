@@ -87,6 +87,8 @@ class Column(NamedTuple):
     name: str
     priority: int = 0
     type: str = "string"
+    trailing: bool = False
+    """It follows all other columns, so that scripts which read those by position keep working."""
 
 
 class Added(NamedTuple):

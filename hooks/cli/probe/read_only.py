@@ -56,7 +56,8 @@ async def _check_server(
     }
     problem = _describe_absence(live.get("linkedResources")) or next(filter(lacks.get, lacks), "")
     findings.record("server-links", problem)
-    unlisted = [name for name in ("networkInterfaces", "linkedResources") if live.get(name) and not row.get(name)]
+    members = ("networkInterfaces", "linkedResources", "privateIp")
+    unlisted = [name for name in members if live.get(name) and not row.get(name)]
     findings.record("server-list", f"no {unlisted[0]}" if unlisted else "")
     if boot := await _read_by_id(account, last_segment(live.get("bootVolume.uri")), resources):
         other = "" if live.id.lower() in users(boot) else "other links"

@@ -7,6 +7,7 @@ repeated.
 
 from collections.abc import Callable
 
+from hooks.aruba.engine.read.resource_status import resource_status
 from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.marks import CONNECTION
@@ -29,10 +30,9 @@ from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON, path_of
 
-COPIED_STATUS_FIELDS = frozenset(
-    {"origin", "account", "installation", "appliedSpec", "defaultedFields", "sentSecret", "secretDigest", "connection"}
-)
-COPIED_STATUS_SUFFIXES = ("ID", "IDs", "Reference")
+IDENTITY_FIELDS = frozenset({"account", "installation", "connection"})
+IDENTITY_SUFFIXES = ("ID", "IDs", "Reference")
+"""The fields of the status that an adoption would write. Here they are copied, because no adoption takes place."""
 RESUME_TIMEOUT = 10.0
 """Seconds to wait until the new object resumes. It does not resume if the user has suspended it or its Namespace."""
 
@@ -88,10 +88,10 @@ async def _copy_status(
 
     The reply of a pass that is still running can replace the status, so it is checked again when `is_settled` is true.
     """
-    copied = [
-        name for name in old.raw["status"] if name in COPIED_STATUS_FIELDS or name.endswith(COPIED_STATUS_SUFFIXES)
-    ]
-    status = {name: old.raw["status"][name] for name in copied}
+    status = resource_status(objects.catalog[old.key.kind], old.raw["status"])
+    for name, value in old.raw["status"].items():
+        if name in IDENTITY_FIELDS or name.endswith(IDENTITY_SUFFIXES):
+            status[name] = value
     for _ in range(MAX_ATTEMPTS):
         live = await objects.wait_until(new.key, is_settled)
         if live is None or live.uid != new.uid or live.resource_id:

@@ -86,7 +86,7 @@ class Quirks(BaseModel):
     server_links: Literal["noGroups", "noVolumes", "noAddress", "empty", "null"] | None = None
     """What `linkedResources` of a server lacks. Off: it has the security groups, the elastic IP and the volumes."""
     thin_server_list: bool = False
-    """In a list, `networkInterfaces` and `linkedResources` of a server are null, whatever a GET shows."""
+    """In a list, `networkInterfaces`, `linkedResources` and `privateIp` of a server are null, whatever a GET shows."""
     back_links: Literal["empty", "null"] | None = None
     """`linkedResources` of subnets, security groups, elastic IPs and volumes. Off: it names their servers."""
     early_active: bool = False

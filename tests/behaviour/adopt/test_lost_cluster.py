@@ -10,6 +10,7 @@ import pytest
 from tests.support import kinds
 from tests.support.console import last_call_number
 from tests.support.databases import set_password, until_reason_message, valid_password
+from tests.support.resizing import stack
 from tests.support.samples import all_samples, sample_secrets
 from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.shop import (
@@ -209,3 +210,36 @@ async def test_objects_saved_in_the_middle_of_a_rename_are_restored_without_a_cl
             await second.delete("BlockStorage", "shop")
             await until_all_ready(second)
         assert await first.writes(since) == []
+
+
+@pytest.mark.parametrize("source", SOURCES)
+@pytest.mark.sample(1)
+async def test_a_restore_does_not_correct_drift_that_is_only_reported(source):
+    network_only = [PROJECT, renamed(network()[1], "shop", drift_policy="report")]
+    network_only[1]["spec"]["tags"] = ["ours"]
+    async with running_system() as system:
+        await apply_and_wait(system, *deepcopy(network_only))
+        [resource] = await system.resources("VPC")
+        await system.admin("POST", f"resources/{resource['id']}", {"metadata": {"tags": [*resource["tags"], "theirs"]}})
+        saved, since = await lose_cluster(system), await last_call_number(system)
+        async with second_cluster(system) as target:
+            await target.annotate("Namespace", "default", adoption_policy="restore", allow_adoption_in="*")
+            await (target.apply(*network_only) if source == "git" else apply_saved_objects(saved, target))
+            for item in saved if source == "status" else ():
+                await restore_status(item, target)
+            await target.until_reason("VPC", "shop", "Drifted")
+            await target.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
+            await asyncio.sleep(120)
+            assert await system.writes(since) == []
+
+
+@pytest.mark.kinds("CloudServer")
+async def test_a_new_object_is_completed_while_the_namespace_restores_and_only_reports_drift():
+    """An attachment that follows the create is no drift."""
+    async with running_system() as system:
+        await system.ensure_namespace("default")
+        volumes = [item for item in stack() if item["kind"] != "CloudServer"]
+        await apply_and_wait(system, *volumes)
+        await system.annotate("Namespace", "default", adoption_policy="restore", drift_policy="report")
+        await apply_and_wait(system, stack()[-1])
+        assert await system.calls(method="POST", path="attachDetachDataVolumes$")

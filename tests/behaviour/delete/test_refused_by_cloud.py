@@ -168,3 +168,19 @@ async def test_a_delete_that_is_rejected_with_field_errors_is_reported_and_retri
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=2)
         assert resource not in await resource_ids(system)
+
+
+@pytest.mark.kinds("VPC")
+async def test_a_default_flag_that_the_cloud_keeps_is_not_cleared_again_every_few_seconds() -> None:
+    """The cloud accepts `default: false` for a VPC, and ignores it."""
+    async with running_system() as system:
+        resource = await kinds.create_subject(system, "VPC")
+        await system.admin("POST", f"resources/{resource}", {"properties": {"default": True}})
+        await system.inject_faults(
+            {"match": {"method": "PUT"}, "then": {"status": 200, "body": {}}},
+            {"match": {"method": "DELETE"}, "then": {"status": 400, "body": FIELD_ERRORS}},
+        )
+        await system.delete("Project", kinds.name("Project"))
+        await system.until(lambda: system.calls(method="PUT"))
+        await asyncio.sleep(45)
+        assert len(await system.calls(method="PUT")) == 2

@@ -18,7 +18,7 @@ import pytest
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
 from tests.behaviour.adopt.test_lost_cluster import lose_cluster
 from tests.support import databases, kinds
-from tests.support.checks import condition
+from tests.support.checks import condition, whole_message
 from tests.support.importing import run_import
 from tests.support.kinds import delete_subject
 from tests.support.manifests import cloud_object, name_of, ref
@@ -101,7 +101,7 @@ async def test_the_data_comes_back_after_the_loss_of_volume_database_server_and_
                 usable = [name for name, reason in (await ready_reasons(second, kind)).items() if reason == "Available"]
                 assert usable == copy_names_of_days(3, 4, stem=schedule_name)
                 assert ", ".join(reversed(usable)) in (await reason_and_message(second, schedule_name))[1]
-            assert "spec.backupReference" in (await second.status("BlockStorage", "shop"))["message"]
+            assert "spec.backupReference" in whole_message(await second.status("BlockStorage", "shop"))
 
             await second.patch("BlockStorage", "shop", {"spec": {"backupReference": ref(copy_name(4)), "image": None}})
             await end_restore(second)

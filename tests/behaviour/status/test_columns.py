@@ -15,6 +15,7 @@ from hooks.aruba.manifests import crds
 from tests.fakes.kubernetes.real_kubectl import Kubectl, kubectl
 from tests.support import kinds
 from tests.support.kinds import live_subject
+from tests.support.manifests import cloud_object
 from tests.support.pages import REPO_ROOT
 from tests.support.system import running_system
 from tests.support.time import virtual_loop
@@ -124,3 +125,13 @@ async def test_the_stack_of_the_demo_fits_120_columns_while_it_waits(tmp_path: P
     assert table.count("WaitingForReferences") == len(items)
     assert {"CIDR", "PORT", "TARGET", "FLAVOR", "SIZE"} <= set(table.split())
     assert max(line.index("AGE") for line in table.splitlines() if line.startswith("NAME")) + len("9m59s") <= 120
+
+
+@pytest.mark.real_time
+async def test_a_project_shows_its_tenant_after_the_other_columns(tmp_path: Path) -> None:
+    project = cloud_object("Project", "shop", {"tenant": "ARU-000001"}) | {"status": {"phase": "Active"}}
+    async with kubectl(tmp_path) as tool:
+        await create_with_status(tool, project)
+        shown = await columns(tool, "projects.arubacloud.com")
+    assert list(shown) == ["NAME", "PHASE", "READY", "REASON", "AGE", "TENANT"]
+    assert shown["TENANT"] == "ARU-000001"

@@ -104,3 +104,21 @@ async def test_a_second_detach_of_the_same_volume_gets_an_event() -> None:
         await asyncio.sleep(5)
         detaches = [event for event in await system.events() if "detach BlockStorage default/next" in event["message"]]
         assert [event["count"] for event in detaches] == [1, 1]  # two Events, not one with the count 2
+
+
+@pytest.mark.kinds("SecurityRule")
+async def test_a_rule_that_is_created_again_or_stays_without_its_object_gives_a_warning() -> None:
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:
+        old = await kinds.create_subject(system, "SecurityRule")
+        assert await event_texts(system, "SecurityRule", "Recreating") == []
+        await system.admin("DELETE", f"resources/{old}")
+        await asyncio.sleep(200)
+        assert await event_texts(system, "SecurityRule", "Recreating") == [
+            f"Warning: The resource {old} was deleted outside the operator, which now creates this SecurityRule again"
+        ]
+        await system.annotate("SecurityRule", kinds.name("SecurityRule"), delete_policy="orphan")
+        await system.delete_and_wait("SecurityRule", kinds.name("SecurityRule"))
+        await asyncio.sleep(1)
+        [released] = await event_texts(system, "SecurityRule", "Released")
+        assert released.startswith("Warning: ")
+        assert "still allows its traffic" in released

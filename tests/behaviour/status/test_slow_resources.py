@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import asyncio
+from datetime import datetime
 
 import pytest
 
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.support import kinds
 from tests.support.history import phase_sequence, recording
+from tests.support.manifests import cloud_object, ref
 from tests.support.system import System, running_system
 
 pytestmark = pytest.mark.kinds("DBaaS", "KaaS")
@@ -64,3 +66,22 @@ async def test_an_unreachable_cloud_or_an_unknown_state_does_not_extend_the_time
             [row] = await system.resources("DBaaS")
             await system.admin("POST", f"resources/{row['id']}", {"state": "Odd"})
         assert await minutes_to_timeout(system) == 10  # the usual timeout of a phase
+
+
+@pytest.mark.kinds("BlockStorage")
+async def test_an_empty_volume_fails_after_ten_minutes_and_one_with_an_image_says_until_when_it_waits() -> None:
+    async with running_system() as system:
+        await kinds.create_prerequisites(system, "BlockStorage")
+        await system.set_quirks(neverSettle="BlockStorage")
+        empty = {"projectReference": ref("shop")}
+        boot = empty | {"bootable": True, "image": "LU24-001"}
+        await system.apply(cloud_object("BlockStorage", "empty", empty), cloud_object("BlockStorage", "boot", boot))
+        await asyncio.sleep(12 * MINUTE)
+        assert (await system.status("BlockStorage", "empty"))["phase"] == "Failed"
+        status = await system.status("BlockStorage", "boot")
+        assert status["phase"] == "Provisioning"
+        limit = datetime.fromisoformat(status["message"].partition("becomes Failed by ")[2][:20])
+        await asyncio.sleep((limit - system.clock.now()).total_seconds() + MINUTE)
+        status = await system.status("BlockStorage", "boot")
+        assert status["phase"] == "Failed"
+        assert "becomes Failed" not in status["message"]

@@ -115,7 +115,7 @@ async def test_every_edit_reaches_the_cloud_once(quirks: Object) -> None:
         assert attached(system) == INITIAL_ATTACHMENTS
         status = await system.status(SERVER, "shop")
         assert status["publicIP"] == (await system.status("ElasticIP", "shop"))["address"]
-        assert ("addresses" in status) == (quirks.get("serverInterfaces") in ("withSubnet", "noSubnet"))
+        assert status["addresses"].split(", ")[0] == "192.168.1.10"  # `privateIp`, even if no interface is shown
         assert "message" not in status
         since = await last_call_number(system)
         await edit(system, **REPLACE_ALL)

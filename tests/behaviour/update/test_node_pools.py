@@ -19,6 +19,7 @@ from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_annotations, with_resource_id
 from tests.support.backoff import times_of
+from tests.support.cloud_commands import run_command
 from tests.support.cloud_plans import plan_report
 from tests.support.console import last_call_number
 from tests.support.edits import create_for_edits, edit, is_up_to_date, prepare_for_edits, try_patch
@@ -462,3 +463,17 @@ async def test_new_pools_share_the_nodes_of_the_pools_that_they_replace(maxima, 
         changes = [{"name": name, "nodes": None, "autoscaling": {"min": 1, "max": top}} for name, top in maxima.items()]
         await edit_and_wait(system, "nodePools", [without_none(MAIN_POOL | change) for change in changes])
         assert await node_counts(system, resource_id) == expected
+
+
+async def test_after_undelete_a_dropped_pool_is_still_removed(tmp_path, monkeypatch) -> None:
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))  # where `undelete` saves objects
+    later = JOBS_POOL | {"name": "later"}
+    async with running_system() as system:
+        resource_id = await kinds.create_subject(system, KAAS)
+        await edit_and_wait(system, "nodePools", [MAIN_POOL, later])
+        await system.annotate(KAAS, "shop", deletion_protection="true")
+        await system.delete(KAAS, "shop")
+        await asyncio.sleep(2)
+        assert await run_command(system, "undelete kaas/shop") == 0
+        await edit_and_wait(system, "nodePools", [later])
+        assert list(await node_counts(system, resource_id)) == ["later"]

@@ -58,6 +58,15 @@ KNOWN_DIFFERENCES = (
     KnownDifference(
         "PUT .*/cloudServers/.*", 400, "undeclared call", "a PUT that reaches the cloud is refused (api §8.9)"
     ),
+    *(
+        KnownDifference(
+            ".*/cloudServers.*",
+            status,
+            "(values/)?properties: additionalProperties",
+            "`privateIp` is newer than these files (api §8.9)",
+        )
+        for status in (200, 201, 202)
+    ),
     KnownDifference("PUT .*/cloudServers/.*", 404, "undeclared call", "as for any server that does not exist"),
     KnownDifference(
         "PUT .*/elasticIps/.*", 200, "undeclared body", "the response is declared without a body (api §8.7)"

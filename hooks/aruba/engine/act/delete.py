@@ -19,6 +19,7 @@ from hooks.aruba.engine.act.delete_leftovers import delete_innermost
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.deletion_guards import find_objections
+from hooks.aruba.engine.decide.failures import QUICK_RETRY
 from hooks.aruba.engine.decide.objections import strongest
 from hooks.aruba.engine.observe.leftovers import find_presets
 from hooks.aruba.engine.observe.name_checks import check_name_not_reused
@@ -183,6 +184,8 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
         return with_advice
     text = f"it is the default {assessment.kind}, so the operator has asked the cloud to remove that flag"
     advice = "If this message persists, make another resource the default in the console"
+    if text in assessment.previous.text_of("message"):  # the cloud may accept this request and then ignore it
+        refusal = refusal._replace(retry_after=max(refusal.retry_after or 0.0, QUICK_RETRY))
     return refusal._replace(cause=Cause.NOT_READY, text=text, advice=advice)
 
 

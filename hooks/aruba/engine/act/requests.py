@@ -109,7 +109,8 @@ def _set_confidential(kind: Kind, properties: Raw, values: Mapping[str, bytes]) 
 def flag_request(kind: Kind, path: str, put: Put, live: Live, flag: str, value: bool) -> Call:
     """Returns the PUT that changes one flag which no field of the spec has, and nothing else."""
     metadata = {"name": live.name, "tags": list(live.tags)}
-    location = {"location": {"value": live.meta("location.value")}} if kind.located else {}
+    has_location = kind.located and "location" in put.metadata
+    location = {"location": {"value": live.meta("location.value")}} if has_location else {}
     current = {name: live.get(name) for name in put.body if live.get(name) is not None}
     fixed = {name: kind.fixed[name] for name in put.body if name in kind.fixed}
     return Call("PUT", path, {"metadata": metadata | location, "properties": fixed | current | {flag: value}})

@@ -226,13 +226,13 @@ def _digest_of(change: Change, desired: Values) -> str:
 def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], desired_digest: str) -> bool:
     """Whether the changes are due to drift, not to an edit: the spec is still the last applied spec.
 
-    While the ID of a reference is unknown, a difference counts as drift. Differences that the Go operator left also
-    count as drift until the spec is edited.
+    While the ID of a reference is unknown, a difference counts as drift. So do the differences that are found in
+    a takeover from the Go operator or in a restore, until the spec is edited.
     """
     applied = ctx.previous.applied_spec
     if not changes:
         return False
-    return desired_digest in ("", applied) if applied else ctx.origin is Origin.GO_OPERATOR and not ctx.previous.resize
+    return desired_digest in ("", applied) if applied else ctx.starts_with_drift and not ctx.previous.resize
 
 
 def _find_immutable(kind: Kind, fields: list[FieldSpec], desired: Values, actual: Values) -> Iterator[ImmutableField]:

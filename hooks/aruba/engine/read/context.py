@@ -45,6 +45,7 @@ from hooks.aruba.model.annotations import (
     CreateMark,
     create_attempt,
     named_resource_id,
+    owner_tag,
     recorded_value,
     resource_name,
     tag_of,
@@ -165,6 +166,12 @@ class Context:
         """Whether drift is corrected or only reported. What the Go operator created is only reported by default."""
         go_operator = self.origin is Origin.GO_OPERATOR or self.previous.origin == TAKEN_OVER
         return (self.policies.drift or ("report" if go_operator else "correct")) == "correct"
+
+    @property
+    def starts_with_drift(self) -> bool:
+        """Whether the Go operator or a lost object has applied this spec, so that the first differences are no edit."""
+        has_created_it = self.origin is Origin.CREATED and self.owner_tag == owner_tag(self.parent.metadata.uid)
+        return self.origin is Origin.GO_OPERATOR or (self.policies.restoring and not has_created_it)
 
     @property
     def recreates_lost(self) -> bool:

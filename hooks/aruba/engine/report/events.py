@@ -64,10 +64,13 @@ def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iter
     """Yields Events for what the pass did."""
     keeps = assessment.goal in (Goal.RELEASE, Goal.ORPHAN)
     if step is Step.RELEASE and (keeps or assessment.situation.resource is ResourceState.NOT_OURS):
-        yield PassEvent(False, "Released", f"Released this object; {describe_release(assessment.previous)}")
+        yield _release_event(assessment)
     if not isinstance(outcome, Done):
         return
-    if step is Step.CREATE:
+    if step is Step.RECORD_INTENT and _has_lost_resource(assessment):
+        text = f"The resource {assessment.previous.resource_id} was deleted outside the operator"
+        yield PassEvent(True, "Recreating", f"{text}, which now creates this {assessment.kind} again")
+    elif step is Step.CREATE:
         id_suffix = f": {outcome.live.id}" if outcome.live is not None and outcome.live.id else ""
         yield PassEvent(False, "Created", f"Sent the request to create this {assessment.kind}{id_suffix}")
     elif step is Step.ADOPT and not outcome.rival and assessment.observation.live is not None:
@@ -82,6 +85,18 @@ def _action_events(step: Step, assessment: Assessment, outcome: Outcome) -> Iter
             yield PassEvent(False, "Changing", f"Sent the request to {action}")
     else:
         yield from _deletion_events(step, assessment, outcome)
+
+
+def _has_lost_resource(assessment: Assessment) -> bool:
+    is_gone = assessment.situation.resource is ResourceState.GONE
+    return is_gone and bool(assessment.previous.resource_id) and not assessment.deletes_for_resize
+
+
+def _release_event(assessment: Assessment) -> PassEvent:
+    previous, text = assessment.previous, f"Released this object; {describe_release(assessment.previous)}"
+    is_ours = bool(previous.resource_id) and assessment.situation.resource is not ResourceState.NOT_OURS
+    warning = assessment.kind.warning_if_kept if is_ours and not previous.delete_accepted else ""
+    return PassEvent(bool(warning), "Released", f"{text}. {warning}" if warning else text)
 
 
 def describe_release(previous: PreviousStatus) -> str:

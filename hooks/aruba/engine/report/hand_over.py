@@ -2,17 +2,14 @@
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.shared_advice import advise_take_over
+from hooks.aruba.engine.read.resource_status import resource_status
 from hooks.aruba.engine.report.errors import current_phase, current_reason
 from hooks.aruba.engine.report.progress import PassReport, status_retry_delay
 from hooks.aruba.model import remedies
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase, Reason
-from hooks.aruba.model.schema import CommonStatus
 from hooks.common.advice import Advice, Tool
 from hooks.common.kube_types.objects import Raw
-
-_RESOURCE_FIELDS = ("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces")
-"""The common fields that describe the resource, and not the progress of one object."""
 
 
 def report_moved(assessment: Assessment) -> PassReport:
@@ -54,6 +51,4 @@ def inherited_status(assessment: Assessment) -> Raw:
     old = assessment.move.predecessor
     if old is not None and assessment.move.continues_replacement:
         return {"replaces": [record.path for record in old.replaced if record.proven and record.collection]}
-    per_object = {*CommonStatus.model_fields, "connection", *(field.name for field in assessment.kind.references)}
-    old_status = old.status if old is not None and assessment.move.offered_id else {}
-    return {name: value for name, value in old_status.items() if name in _RESOURCE_FIELDS or name not in per_object}
+    return resource_status(assessment.kind, old.status) if old is not None and assessment.move.offered_id else {}

@@ -10,6 +10,7 @@ from typing import NamedTuple, Self
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.freshness import poll_times
+from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.aruba.model.states import StateClass, classify_state
@@ -25,6 +26,7 @@ MESSAGE_HOLD_TIME = timedelta(seconds=60)
 """How long a waiting object keeps a message that is still true. Each write starts a pass of all its users."""
 HEARTBEAT_INTERVAL = timedelta(minutes=5)
 """How often the status records the progress of a slow resource."""
+WAIT_LIMIT = "Without progress, the object becomes Failed by"
 
 
 class PassReport(NamedTuple):
@@ -119,22 +121,37 @@ def status_retry_delay(assessment: Assessment) -> float:
     return min(wait, requeue.MAX_WAIT)
 
 
-def _is_heartbeat_due(assessment: Assessment) -> bool:
-    """Whether it is time to record that the cloud is still working on a slow resource. An annotated timeout wins."""
-    now = assessment.now
-    kind = assessment.kind
-    live, last = assessment.observation.live, assessment.previous.phase_start
-    began = parse_time(assessment.previous.raw.get("phaseStartTime"))
-    if assessment.policies.timeout or last is None or began is None:
-        return False
+def _long_job_start(assessment: Assessment) -> datetime | None:
+    """Returns when the phase began, if the cloud works on a slow resource. An annotated timeout replaces that time."""
+    kind, live, spec = assessment.kind, assessment.observation.live, assessment.references.spec
+    is_creating = assessment.goal is Goal.KEEP and not assessment.previous.was_active
+    is_quick = is_creating and kind.created_quickly is not None and spec is not None and kind.created_quickly(spec)
+    if assessment.policies.timeout or not kind.max_job_duration or is_quick:
+        return None
     state = classify_state(kind.states, live.state) if live is not None and live.state else None
     too_early = bool(kind.source) and assessment.previous.condition("Ready").get("reason") == "DependencyNotReady"
     working = too_early or state in (StateClass.IN_PROGRESS, StateClass.DELETING)
-    return (
-        working
-        and now - began < kind.max_job_duration
-        and now - last >= min(HEARTBEAT_INTERVAL, assessment.timeout / 2)
-    )
+    return parse_time(assessment.previous.raw.get("phaseStartTime")) if working else None
+
+
+def _is_heartbeat_due(assessment: Assessment) -> bool:
+    """Whether it is time to record that the cloud is still working on a slow resource."""
+    now, last, began = assessment.now, assessment.previous.phase_start, _long_job_start(assessment)
+    if last is None or began is None or now - began >= assessment.kind.max_job_duration:
+        return False
+    return now - last >= min(HEARTBEAT_INTERVAL, assessment.timeout / 2)
+
+
+def with_wait_limit(assessment: Assessment, report: PassReport) -> PassReport:
+    """Says until when the operator waits for a long job, because the usual timeout does not apply to it."""
+    began = _long_job_start(assessment)
+    is_same_wait = report.phase in TIMED and report.phase == assessment.previous.phase and not report.restart_clock
+    if began is None or not is_same_wait or assessment.now - began < HEARTBEAT_INTERVAL:
+        return report
+    if not report.message or report.stalled or WAIT_LIMIT in report.message:
+        return report
+    limit = began + assessment.kind.max_job_duration + assessment.timeout
+    return report._replace(message=f"{report.message}. {WAIT_LIMIT} {format_time(limit)}")
 
 
 def has_progressed(assessment: Assessment) -> bool:

@@ -38,7 +38,13 @@ from hooks.aruba.engine.report.errors import (
     report_unreachable,
 )
 from hooks.aruba.engine.report.hand_over import report_moved
-from hooks.aruba.engine.report.progress import PassReport, has_progressed, next_attempt, report_unchanged
+from hooks.aruba.engine.report.progress import (
+    PassReport,
+    has_progressed,
+    next_attempt,
+    report_unchanged,
+    with_wait_limit,
+)
 from hooks.aruba.engine.report.resizing import report_resize, with_resize_note
 from hooks.aruba.engine.report.status import compose_status, keep_failure_message
 from hooks.aruba.engine.report.suspended import report_dry_run, report_suspended
@@ -81,7 +87,7 @@ def build_reply(
         return result
     result = with_replacement_note(assessment, with_resize_note(assessment, result))
     result = _with_retry_time(with_secret_readiness(result, secret), ended)
-    result = _apply_timeout(step, assessment, with_revert_warning(assessment, result))
+    result = with_wait_limit(assessment, _apply_timeout(step, assessment, with_revert_warning(assessment, result)))
     result = _sanitize_messages(_with_invalid_policies(assessment, result))
     status = with_connection_status(_build_status(step, assessment, outcome, result, ended), secret)
     status = with_remembered(assessment, result, status, ended)

@@ -165,9 +165,9 @@ def _waiting_changes(assessment: Assessment) -> list[str]:
 def _applied_spec(step: Step, assessment: Assessment) -> str:
     """Returns the digest of the spec if the cloud matches it, apart from fields that cannot change.
 
-    What the Go operator left different counts as applied, so that only later differences are drift.
+    What differs after a takeover or a restore counts as applied, so that only later differences are drift.
     """
-    first_after_takeover = assessment.origin is Origin.GO_OPERATOR and not assessment.previous.applied_spec
+    first_after_takeover = assessment.starts_with_drift and not assessment.previous.applied_spec
     diff = assessment.diff
     unapplied = diff.irreplaceable or diff.protected or (diff.drift and not first_after_takeover)
     if step is not Step.DONE or assessment.goal is not Goal.KEEP or unapplied:

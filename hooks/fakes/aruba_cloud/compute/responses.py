@@ -17,6 +17,7 @@ def cloud_server(world: World, resource: Resource) -> Json:
         "vpc": bodies.reference(world, hidden["vpc"]),
         "flavor": flavor_body(name) if name else None,
         "bootVolume": bodies.reference(world, hidden["boot"]),
+        "privateIp": next((interface["ip"] for interface in hidden["interfaces"]), None),
     }
     if world.quirks.server_interfaces is not None:
         properties["networkInterfaces"] = _interfaces(world, resource)

@@ -71,7 +71,7 @@ class CloudServerRules(KindRules):
         if resource.hidden.pop("early", False) and resource.state == "InCreation":
             body["status"]["state"] = "Active"
         if listed and world.quirks.thin_server_list:
-            body["properties"] |= {"networkInterfaces": None, "linkedResources": None}
+            body["properties"] |= {"networkInterfaces": None, "linkedResources": None, "privateIp": None}
         return body
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
