@@ -31,13 +31,16 @@ class Collection:
 
     def routes(self) -> list[Route]:
         omitting = partial(with_omissions, self.world, self.kind.name)
-        item_handlers: dict[str, Handler] = {"GET": omitting("read", self.handle_get), "DELETE": self.handle_delete}
-        if self.rules.put_status is not None:
-            item_handlers["PUT"] = self.handle_update
+        item_handlers = {"GET": omitting("read", self.handle_get), "DELETE": self.handle_delete}
+        item_handlers |= self.update_handlers()
         pattern = self.kind.pattern
         handlers = {"GET": omitting("list", self.handle_list), "POST": omitting("create", self.handle_create)}
         collection = endpoint(self.world, pattern, handlers)
         return [collection, endpoint(self.world, f"{pattern}/{{{self.kind.name.lower()}}}", item_handlers)]
+
+    def update_handlers(self) -> dict[str, Handler]:
+        """Returns the handlers that change a resource, by HTTP method."""
+        return {} if self.rules.put_status is None else {"PUT": self.handle_update}
 
     def handle_list(self, request: ApiRequest) -> Response:
         items = self._listed_resources(request)
@@ -84,7 +87,7 @@ class Collection:
         if not resource.settled and resource.state != self.rules.paused_state:
             raise wrong_state()
         self.rules.apply_update(self.world, resource, metadata, properties)
-        stores_tags = self.world.quirks.drops_tags.get(self.kind.name) in (None, "onCreate", "untilUpdate")
+        stores_tags = self.world.quirks.update_stores_tags(self.kind.name)
         resource.name, resource.tags = name, tags if stores_tags else []
         resource.updated, resource.revision = self.world.now(), resource.revision + 1
         on_updated = partial(self.rules.on_updated, self.world, resource)

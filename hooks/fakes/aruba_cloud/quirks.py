@@ -6,6 +6,7 @@ The simulator also assumes the following:
 
 - A group with rules and a key pair in use cannot be deleted (400). Aruba's clients delete the rules first.
 - A key pair is `Active` and shows its `value`. A server is `Stopped` after `poweroff`.
+- A PATCH of a server keeps the members that it omits, renames the server, and also works while it is `Stopped`.
 - Another key's project gives 403, and an expired token 401.
 - A password has at least 8 characters, of all four classes.
 - No backup expires. A scheduled upgrade of a KaaS never starts, and a PUT without the date cancels it.
@@ -95,15 +96,17 @@ class Quirks(BaseModel):
     """Associating a subnet or security group that the server has returns 400. Off: it changes nothing."""
     plain_user_data: bool = False
     """cloud-init gets `userData` as it was sent, so text in base64 does not run. Off: both forms run."""
+    server_resize: Literal["ignored", "refused"] | None = None
+    """What a PATCH of a server does with `variant`. Off: the server gets the flavor of that name (api §8.9)."""
     trial_account: bool = False
     """Every flavor but `CSO1A2` is refused, for the field `FlavorId` (api §10.3)."""
 
     omitted: list[Omission] = []
     """Members that responses lack, although the cloud stores them."""
     drops_tags: dict[str, TagLoss] = {"SecurityRule": "untilUpdate"}
-    """By CR kind: the tags of a request are not stored. With `onCreate`, a PUT stores them. With `afterCreate`, only
-    the response to the create repeats them. `untilUpdate` has both exceptions, so it assumes no more than the live
-    reports show: that reads of a new resource have no tags (api §8.5)."""
+    """By CR kind: the tags of a request are not stored. With `onCreate`, an update stores them. With `afterCreate`,
+    only the response to the create repeats them. `untilUpdate` has both exceptions, so it assumes no more than the
+    live reports show: that reads of a new resource have no tags (api §8.5)."""
     lists_omit_tags: bool = False
     """The items of a list have no tags; a GET shows them."""
     unique_names: bool = True
@@ -278,3 +281,6 @@ class Quirks(BaseModel):
     """A KaaS makes a volume in its project, as for a PVC, which its deletion keeps or deletes. Off: it makes none."""
     cluster_leaves_volume: bool = False
     """A deleted KaaS leaves a volume in its project."""
+
+    def update_stores_tags(self, kind_name: str) -> bool:
+        return self.drops_tags.get(kind_name) in (None, "onCreate", "untilUpdate")

@@ -248,3 +248,44 @@ async def test_a_key_pair_is_there_at_once_and_shows_its_value() -> None:
     assert "ownerId" not in response.json()["metadata"]  # unlike most kinds, a key pair does not show its account
     body["metadata"]["name"], body["properties"]["value"] = "key-3", "my key"
     assert (await cloud.call("POST", f"{project.compute}/keyPairs", body)).json()["errors"][0]["field"] == "Value"
+
+
+async def test_a_patch_replaces_the_tags_and_keeps_what_it_omits() -> None:
+    cloud, project = await project_with_server()
+    uri = project["server"]
+    response = await cloud.call("PATCH", uri, {"metadata": {"name": "web-1", "tags": ["first", "second"], **LOCATION}})
+    assert (response.status_code, state(response.json())) == (202, "Updating")
+    too_early = await cloud.call("PATCH", uri, {"metadata": {"tags": []}})
+    assert too_early.json()["errors"] == [{"fieldName": "Status", "errorMessage": "Invalid status"}]
+
+    for metadata, expected_tags in (({}, ["first", "second"]), ({"tags": ["third"]}, ["third"]), ({"tags": []}, [])):
+        await cloud.finish_transitions()
+        assert (await cloud.call("PATCH", uri, {"metadata": metadata})).status_code == 202
+        assert (await cloud.get(uri))["metadata"]["tags"] == expected_tags
+
+    await cloud.finish_transitions()
+    server = await cloud.get(uri)
+    assert state(server) == "Active"
+    assert server["metadata"]["name"] == "web-1"
+    assert server["properties"]["flavor"]["name"] == "CSO2A4"
+
+
+@pytest.mark.parametrize(
+    ("quirks", "variant", "status", "flavor"),
+    [
+        ({}, "CSO4A8", 202, "CSO4A8"),
+        ({}, "large", 400, "CSO2A4"),
+        ({"serverResize": "ignored"}, "CSO4A8", 202, "CSO2A4"),
+        ({"serverResize": "refused"}, "CSO4A8", 400, "CSO2A4"),
+        ({"trialAccount": True}, "CSO4A8", 400, "CSO2A4"),
+    ],
+)
+async def test_a_patch_with_a_variant(quirks: dict[str, Any], variant: str, status: int, flavor: str) -> None:
+    cloud, project = await project_with_server()
+    await cloud.set_quirks(**quirks)
+    body = {"metadata": {"tags": ["resized"]}, "properties": {"variant": variant}}
+    assert (await cloud.call("PATCH", project["server"], body)).status_code == status
+    await cloud.finish_transitions()
+    server = await cloud.get(project["server"])
+    assert server["properties"]["flavor"]["name"] == flavor
+    assert server["metadata"]["tags"] == (["resized"] if status == 202 else ["demo-tag"])

@@ -135,7 +135,7 @@ async def test_a_duplicate_name_and_associating_a_subnet_twice_may_be_refused() 
     again = {"subnetsToAssociate": [project.ref("subnet")]}
     assert (await cloud.call("POST", f"{project['server']}/associateDisassociateSubnets", again)).status_code == 400
     catalog = await cloud.get("/providers/Aruba.Compute/catalog/cloudServerFlavors")
-    assert {"name": "CSO1I1", "cpu": 1, "ram": 1} in catalog["values"]
+    assert {"name": "CSO1I1", "cpu": 1, "ram": 1} in catalog
 
 
 async def test_the_first_subnet_and_group_may_be_defaults_and_a_boot_volume_deleted_with_its_server() -> None:

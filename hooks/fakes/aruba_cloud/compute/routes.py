@@ -9,12 +9,12 @@ from types import MappingProxyType
 from starlette.responses import JSONResponse, Response
 from starlette.routing import Route
 
-from hooks.fakes.aruba_cloud import listing
 from hooks.fakes.aruba_cloud.api import ApiRequest, Handler, endpoint
 from hooks.fakes.aruba_cloud.collection import Collection
 from hooks.fakes.aruba_cloud.compute import actions
 from hooks.fakes.aruba_cloud.compute.flavors import FLAVORS, flavor_body
 from hooks.fakes.aruba_cloud.compute.keypair import KeyPairRules
+from hooks.fakes.aruba_cloud.compute.patch import patch_server
 from hooks.fakes.aruba_cloud.compute.server import CloudServerRules
 from hooks.fakes.aruba_cloud.validation import BodyReader
 from hooks.fakes.aruba_cloud.world import World
@@ -47,10 +47,18 @@ class ServerCollection(Collection):
         path = "/providers/aruba.compute/catalog/cloudserverflavors"
         return [*super().routes(), *routes, endpoint(self.world, path, {"GET": self.handle_flavor_list})]
 
+    def update_handlers(self) -> dict[str, Handler]:
+        return super().update_handlers() | {"PATCH": self.handle_patch}
+
+    def handle_patch(self, request: ApiRequest) -> Response:
+        server = self.find(request)
+        patch_server(self.world, server, BodyReader(request.body))
+        return JSONResponse(self.body(server), 202)
+
     def handle_flavor_list(self, request: ApiRequest) -> Response:
-        """Lists the flavor catalog, which belongs to no project (api §10.3)."""
+        """Lists the flavor catalog, which belongs to no project and has no pages (api §10.3)."""
         rows = [{member: flavor_body(name)[member] for member in ("name", "cpu", "ram")} for name in sorted(FLAVORS)]
-        return JSONResponse(listing.build_page(rows, dict, request.path, request.query, self.world.quirks))
+        return JSONResponse(rows)
 
     def handle_password(self, request: ApiRequest) -> Response:
         """Checks the request only; the simulator does not store passwords."""

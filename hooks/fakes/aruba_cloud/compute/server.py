@@ -35,20 +35,18 @@ class CloudServerRules(KindRules):
             raise invalid(("api-version", "api-version 1.1 is required"))
         reader = request.properties
         zone, flavor = reader.choice("dataCenter", ZONES), reader.text("flavorName", required=True)
-        if flavor and flavor not in flavors.FLAVORS:
-            reader.add_error("flavorName", errors.NO_FLAVOR)
+        if flavor:
+            check_flavor_exists(reader, "flavorName", flavor)
         for name in ("vpc", "bootVolume"):
             reader.uri(name, required=True)
         for name in ("subnets", "securityGroups"):
             reader.uris(name, required=not reader.flag("vpcPreset"))
         request.check()
         used = references.read_references(world, request)
-        if flavor and not flavors.supports_image(flavor, used.boot_volume.properties["image"]):
-            reader.add_error("flavorName", "flavor is too small for this image")
+        if flavor:
+            check_flavor_allowed(world, reader, "flavorName", flavor, used.boot_volume)
         if world.quirks.boot_volume_once and used.boot_volume.hidden.get("booted"):
             reader.add_error("bootVolume", "The volume belongs to another server")
-        if flavor and world.quirks.trial_account and flavor != flavors.TRIAL_FLAVOR:
-            reader.add_error("FlavorId", f"{flavors.flavor_body(flavor)['id']} not available for trial")
         return {"dataCenter": zone, "flavorName": flavor}
 
     def on_stored(self, world: World, resource: Resource, request: CreateRequest) -> None:
@@ -91,6 +89,19 @@ class CloudServerRules(KindRules):
 
     def check_deletable(self, world: World, resource: Resource, query: Mapping[str, str]) -> None:
         """A server can always be deleted, because no other resource depends on it."""
+
+
+def check_flavor_exists(reader: BodyReader, field: str, flavor: str) -> None:
+    if flavor not in flavors.FLAVORS:
+        reader.add_error(field, errors.NO_FLAVOR)
+
+
+def check_flavor_allowed(world: World, reader: BodyReader, field: str, flavor: str, boot_volume: Resource) -> None:
+    """Records an error if the image needs a larger flavor, or the account may not use this flavor."""
+    if not flavors.supports_image(flavor, boot_volume.properties["image"]):
+        reader.add_error(field, "flavor is too small for this image")
+    if world.quirks.trial_account and flavor != flavors.TRIAL_FLAVOR:
+        reader.add_error("FlavorId", f"{flavors.flavor_body(flavor)['id']} not available for trial")
 
 
 def _powers_off(world: World, user_data: str) -> bool:
