@@ -12,7 +12,7 @@ def plausible_quirks(lag: float) -> dict[str, Any]:
         *("networkFilter", "uriCasing", "emptyListIs404", "strictNames", "unsafeDefaults", "uniqueNames"),
         *("firstVpcDefault", "firstSubnetDefault", "firstGroupDefault", "basicKeepsRange", "putIgnoresDhcp"),
         *("thinServerList", "earlyActive", "refuseSecondAssociate", "trialAccount", "listsOmitTags", "deletedListed"),
-        *("oneRulePerPort", "targetKindAsSent", "advancedNeedsDhcp", "volumeLinksCopies", "bootVolumeOnce"),
+        *("oneRulePerPort", "targetKindAsSent", "volumeLinksCopies", "bootVolumeOnce"),
     )
     return {
         **dict.fromkeys(lags, lag),

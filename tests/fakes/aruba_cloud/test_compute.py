@@ -289,3 +289,12 @@ async def test_a_patch_with_a_variant(quirks: dict[str, Any], variant: str, stat
     server = await cloud.get(project["server"])
     assert server["properties"]["flavor"]["name"] == flavor
     assert server["metadata"]["tags"] == (["resized"] if status == 202 else ["demo-tag"])
+
+
+async def test_a_deleted_server_and_key_pair_can_be_read_with_a_flag() -> None:
+    cloud, project = await project_with_server()
+    for uri in (project["server"], project["key"]):
+        await cloud.call("DELETE", uri)
+        await cloud.finish_transitions()
+        assert (await cloud.call("GET", uri)).status_code == 404
+        assert state(await cloud.get(uri, ignoreDeletedStatus="true")) == "Deleted"

@@ -16,6 +16,7 @@ class KeyPairRules(KindRules):
     kind = KEY_PAIR
     regional = True
     shows_owner = False
+    deleted_flag = "ignoreDeletedStatus"
     put_status = None
     delete_has_body = True
 

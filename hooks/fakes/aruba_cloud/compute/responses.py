@@ -18,6 +18,7 @@ def cloud_server(world: World, resource: Resource) -> Json:
         "flavor": flavor_body(name) if name else None,
         "bootVolume": bodies.reference(world, hidden["boot"]),
         "privateIp": next((interface["ip"] for interface in hidden["interfaces"]), None),
+        "billingPlan": {"billingPeriod": "Hour"},
     }
     if world.quirks.server_interfaces is not None:
         properties["networkInterfaces"] = _interfaces(world, resource)

@@ -26,6 +26,7 @@ class CloudServerRules(KindRules):
     properties = staticmethod(responses.cloud_server)
     regional = True
     shows_owner = False
+    deleted_flag = "ignoreDeletedStatus"
     delete_has_body = True
     unsafe_flags = ("vpcPreset",)
     delete_flags = (CASCADE_FLAG,)
