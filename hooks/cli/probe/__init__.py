@@ -18,7 +18,7 @@ import uvloop
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
-from hooks.cli.probe import clusters, databases, trials
+from hooks.cli.probe import clusters, databases, server_changes, trials
 from hooks.cli.probe.account import AccountReader, ProbeError, or_raise
 from hooks.cli.probe.cleanup import clean_up
 from hooks.cli.probe.findings import ProbeFindings
@@ -134,6 +134,7 @@ async def _run_trials(
             server = await trials.probe_server(session, network) if scope.billable else None
             await probe_project(session.account, network.project.found, findings)
             if server is not None:
+                await server_changes.probe_tags(session, server.server)
                 await trials.probe_deletion(session, server)
             if scope.managed:
                 dbaas = await databases.probe_dbaas(session, network)

@@ -67,6 +67,10 @@ class RequestComparison:
         values = [*old.values, {**old.values[-1], **new}]
         self._requests[_key(found)] = _Requests(values, old.members | _other_members(kind, Live(body)))
 
+    def forget(self, found: FoundResource) -> None:
+        """Stops comparing the responses about a resource."""
+        self._requests.pop(_key(found), None)
+
     def compare(self, source: str, found: FoundResource) -> None:
         """Compares a response, if it is about a resource of the probe. `source` is create, put, get or list."""
         kind, live, requests = found.kind, found.live, self._requests.get(_key(found))

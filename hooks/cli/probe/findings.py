@@ -45,6 +45,8 @@ ASSUMPTIONS = MappingProxyType(
         "volumes-stay": "the volumes of a deleted server are kept",
         "boot-reuse": "a new server accepts the boot volume, the address and the name of a deleted one",
         "backup-stays": "the backup of a deleted volume is kept",
+        "patch-tags": "a PATCH replaces the tags of a server",
+        "patch-resize": "a PATCH with variant gives a running server another flavor",
         "dbaas-network": "a DBaaS shows its network and its private address",
         "date-form": "the creationDate of a database, user or grant has a fraction and a time zone",
         "date-zone": "that date is the time of creation",
@@ -113,6 +115,7 @@ _NO_CONTENTS = "the API cannot show whether the data is intact"
 LIMITS = MappingProxyType(
     {
         "volume-grows": "the API cannot show the size that a server sees",
+        "patch-resize": "the API cannot show a restart, or the memory that the server sees",
         "put-harmless": "the API cannot show a restart, or the tables",
         "database-download-format": "only the start of the file is checked, and it is not loaded",
         "database-restore-scope": "the API cannot show whether the tables of that database are overwritten",

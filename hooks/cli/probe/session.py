@@ -252,6 +252,18 @@ class ProbeSession:
         changed = {name: value for name, value in (body["properties"] | properties).items() if value is not None}
         return await self.send(Call("PUT", created.found.item_path, body | {"properties": changed}))
 
+    async def send_patch(
+        self, server: CreatedResource, tags: list[str], properties: Raw | None = None
+    ) -> Live | Failure:
+        """Sends a PATCH as soon as the server is ready. Later responses are no longer compared with its create."""
+        found = await self.wait_ready(server.found)
+        location = {"value": found.live.meta("location.value")}
+        body: Raw = {"metadata": {"name": found.live.name, "location": location, "tags": tags}}
+        if properties:
+            body["properties"] = properties
+        self._comparison.forget(found)
+        return await self.send(Call("PATCH", found.item_path, body))
+
     async def check_change(
         self, key: str, created: CreatedResource, spec: Raw, field: str, body: Raw | None = None
     ) -> None:

@@ -6,6 +6,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import POLL_INTERVAL, or_raise
 from hooks.cli.probe.data_loss import find_lost
+from hooks.cli.probe.server_changes import probe_resize
 from hooks.cli.probe.session import CreatedResource, ProbeSession, rejection_of
 from hooks.cli.probe.volumes import probe_growth
 
@@ -101,22 +102,32 @@ async def probe_server(session: ProbeSession, net: TrialNetwork) -> TrialServer:
 
 
 async def probe_deletion(session: ProbeSession, created: TrialServer) -> None:
-    """Deletes the server and its volumes. The snapshot is first, in case the volumes are deleted with the server."""
+    """Deletes the server and its volumes. The snapshot is first, in case the volumes are deleted with the server.
+
+    A second server reuses the boot volume, and is resized in place before it is deleted too.
+    """
     record = session.findings.record
     await session.delete(created.snapshot)
     await session.delete(created.server)
     lost = await find_lost(session, created.boot.found, created.data.found)
     boot_gone, data_gone = created.boot.found in lost, created.data.found in lost
     record("volumes-stay", "all" if data_gone else "boot" if boot_gone else "")
-    if not boot_gone:  # a resize depends on this
-        spec = {"flavorName": "CSO1A2"}
-        again = await session.create_with_retries("CloudServer", "probe-server", spec, *created.used)
-        record("boot-reuse", rejection_of(again))
-        if not isinstance(again, Failure):
-            await session.delete(again)
+    second_server = None if boot_gone else await _probe_boot_reuse(session, created)
     if not data_gone:
         await session.delete(created.data)
     record("backup-stays", "deleted" if await find_lost(session, created.backup.found) else "")
+    if second_server is None:
+        session.findings.note("patch-resize", "it needs a second server with the same boot volume")
+        return
+    await probe_resize(session, second_server)  # last, because a server that fails stops the probe
+    await session.delete(second_server)
+
+
+async def _probe_boot_reuse(session: ProbeSession, deleted: TrialServer) -> CreatedResource | None:
+    """Creates a server with what the deleted server used, as the operator does for another flavor."""
+    result = await session.create_with_retries("CloudServer", "probe-server", {"flavorName": "CSO1A2"}, *deleted.used)
+    session.findings.record("boot-reuse", rejection_of(result))
+    return None if isinstance(result, Failure) else result
 
 
 def _record_default(session: ProbeSession, created: CreatedResource) -> None:

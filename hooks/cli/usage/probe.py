@@ -28,8 +28,10 @@ TRIAL_NAMES = (
 MONTHLY_TRIAL = "kms-month"
 """It is billed for a whole month, so it runs only if it is named."""
 NETWORK_RESOURCES = "a project with a VPC, two subnets, a security group, four rules and two key pairs"
+LARGER_FLAVOR = "CSO1A4"
 BILLABLE_RESOURCES = (
-    "a CSO1A2 server, volumes of 20 and 30 GB, an address, a snapshot and a backup, all BILLED by the hour"
+    f"a CSO1A2 server that is resized to {LARGER_FLAVOR}, volumes of 20 and 30 GB, an address, a snapshot and a "
+    "backup, all BILLED by the hour"
 )
 MANAGED_RESOURCES = (
     "a DBO1A2 database server and a cluster of two K2A4 nodes with a volume and a load balancer, all BILLED by the hour"

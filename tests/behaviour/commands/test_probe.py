@@ -60,6 +60,7 @@ QUIRKS = [
     ("user-data", {"plainUserData": True}),  # user data in base64 does not run
     ("second-associate", {"refuseSecondAssociate": True}),  # 400 for a subnet or group that the server has
     ("incremental", {"incrementalNeedsFull": True}),  # an Incremental backup is refused without a Full one
+    *(("patch-resize", {"serverResize": value}) for value in ("ignored", "refused")),
 ]
 """A key of ASSUMPTIONS, and a quirk that contradicts it. hooks/fakes/aruba_cloud/quirks.py defines the quirks."""
 MANAGED_ASSUMPTIONS |= {"same-size", "password-sign", "put-harmless", "cluster-volumes-stay", "cluster-access"}
@@ -125,7 +126,8 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, option,
 async def test_all_plausible_quirks_together_stop_no_check_and_leave_nothing(tmp_path):
     cloud = await cloud_with_quirks(tmp_path, plausible_quirks(lag=20.0))  # seconds for which reads and lists lag
     assert await cloud.probe("--billable") == 1
-    assert cloud.assumptions_with("not tried").keys() == MANAGED_ASSUMPTIONS | TRIAL_ASSUMPTIONS
+    # The resize in place needs the second server, which the quirk `bootVolumeOnce` refuses.
+    assert cloud.assumptions_with("not tried").keys() == MANAGED_ASSUMPTIONS | TRIAL_ASSUMPTIONS | {"patch-resize"}
     assert "default-vpc" in cloud.assumptions_with("contradicted")
     assert (await cloud.resources(), cloud.journal.exists()) == ([], False)
 
