@@ -114,7 +114,7 @@ generate: $(VENV)/.test ## regenerate crds/, metacontroller/, component-operator
 	$(RUN) -m tools.docs.derived
 	$(RUN) -m tests.advice.catalog --write
 
-# The commit of Aruba's repository that the simulator follows. Its files are never committed here.
+# The commit of Aruba's repository against which the contract tests run by default. Its files are never committed here.
 OPENAPI_URL ?= https://github.com/Arubacloud/api.git
 OPENAPI_REVISION ?= 30a72aba346bb3d5c7d1db2e199748db1a9e2ce8
 
@@ -124,6 +124,11 @@ openapi: ## download Aruba's OpenAPI files for the contract tests into .download
 	git --git-dir=.downloads/draft/.git fetch --quiet --depth=1 "$(OPENAPI_URL)" $(OPENAPI_REVISION)
 	@git -C .downloads/draft -c core.autocrlf=false checkout --quiet FETCH_HEAD -- static/openapi
 	@rm -rf .downloads/openapi && mv .downloads/draft/static/openapi .downloads/ && rm -rf .downloads/draft
+
+# Make passes OPENAPI_REVISION on to the tests only if the caller sets it.
+.PHONY: contract
+contract: $(VENV)/.test openapi ## download Aruba's OpenAPI files, and run the contract tests: [OPENAPI_REVISION=HEAD for the newest files]
+	$(PYTEST) tests/fakes/contract
 
 .PHONY: ci-setup
 ci-setup: ## prepare the Debian container of the CI workflow for .ci/run (as root)

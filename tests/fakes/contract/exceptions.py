@@ -1,4 +1,6 @@
-"""Known differences between the simulator and the published OpenAPI files. An unused entry fails the test.
+"""Known differences between the simulator and the published OpenAPI files.
+
+An entry that the pinned files do not need fails a test. Newer files may need fewer entries (api §12).
 
 The files are generated and incomplete (api §12). Where clients have seen other responses from the real cloud, the
 simulator returns those.
@@ -16,7 +18,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
-from tests.fakes.contract.openapi import Violation
+from tests.fakes.contract.openapi import IS_PINNED, Violation
 
 
 @dataclass(frozen=True)
@@ -38,7 +40,27 @@ class KnownDifference:
 
 UNDECLARED = "undeclared status"
 
+PUBLISHED_LATER = (
+    *(
+        KnownDifference(
+            ".*/cloudServers.*",
+            status,
+            "(values/)?properties: additionalProperties",
+            "`privateIp`, `billingPlan` (api §8.9)",
+        )
+        for status in (200, 201, 202)
+    ),
+    *(
+        KnownDifference("PATCH .*/cloudServers/{id}", status, "undeclared call", "tags and `variant` (api §8.9)")
+        for status in (202, 400, 404)
+    ),
+    KnownDifference("GET .*/cloudServerFlavors", 200, "undeclared call", "the flavor catalog (api §10.3)"),
+    KnownDifference("GET .*Database/backups/.*", 200, "undeclared call", "a database backup by ID (api §8.19)"),
+)
+"""What the pinned files lack, but newer files declare. These entries do not apply to another revision."""
+
 KNOWN_DIFFERENCES = (
+    *(PUBLISHED_LATER if IS_PINNED else ()),
     KnownDifference(".*", 401, UNDECLARED, "any call may return 401; the files list it for a few (api §8, §12)"),
     KnownDifference(".*", 403, UNDECLARED, "a project of another client; listed for three deletes only (api §12)"),
     KnownDifference(
@@ -57,15 +79,6 @@ KNOWN_DIFFERENCES = (
     KnownDifference("PUT .*/keyPairs/.*", 405, "undeclared call", "a key pair has no PUT (api §8.6)"),
     KnownDifference(
         "PUT .*/cloudServers/.*", 400, "undeclared call", "a PUT that reaches the cloud is refused (api §8.9)"
-    ),
-    *(
-        KnownDifference(
-            ".*/cloudServers.*",
-            status,
-            "(values/)?properties: additionalProperties",
-            "`privateIp` is newer than these files (api §8.9)",
-        )
-        for status in (200, 201, 202)
     ),
     KnownDifference("PUT .*/cloudServers/.*", 404, "undeclared call", "as for any server that does not exist"),
     KnownDifference(
@@ -87,9 +100,6 @@ KNOWN_DIFFERENCES = (
     KnownDifference("POST .*/vpcPeeringRoutes", 201, "undeclared body", "a live run received an ID (api §8.16)"),
     KnownDifference(
         "PUT .*/vpcPeeringRoutes/{id}", 200, "undeclared body", "declared without a body, but the SDK reads one"
-    ),
-    KnownDifference(
-        "GET .*Database/backups/.*", 200, "undeclared call", "Aruba's SDK reads a backup by ID (api §8.19)"
     ),
     KnownDifference("GET .*/download", 200, "undeclared body", "the kubeconfig has no schema (api §8.15)"),
 )

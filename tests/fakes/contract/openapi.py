@@ -7,6 +7,7 @@ module removes the non-standard key `APIDOC` and converts `nullable` to JSON Sch
 from __future__ import annotations
 
 import json
+import os
 import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
@@ -14,8 +15,9 @@ from functools import cache, partial
 from typing import Any
 
 import jsonschema_rs
+import pytest
 
-from tests.support.shared import shared
+from tests.support.shared import DOWNLOADS, shared
 
 FILES = (
     "compute-provider.json",
@@ -29,6 +31,9 @@ FILES = (
     "storage-provider.json",
 )
 """The files that the simulator implements."""
+IS_PINNED = not os.environ.get("OPENAPI_REVISION")
+"""Whether the files are those of the Makefile's commit. `make contract OPENAPI_REVISION=...` tests another one."""
+needs_pinned_files = pytest.mark.skipif(not IS_PINNED, reason="needs the pinned OpenAPI files: unset OPENAPI_REVISION")
 
 
 @dataclass(frozen=True)
@@ -65,7 +70,8 @@ class Operation:
 
 def load_openapi(name: str) -> dict[str, Any]:
     """Loads one file, without `APIDOC`."""
-    document: dict[str, Any] = json.loads(shared(f"openapi/{name}").read_text(encoding="utf-8"))
+    file = shared(f"openapi/{name}") if IS_PINNED else DOWNLOADS / "openapi" / name
+    document: dict[str, Any] = json.loads(file.read_text(encoding="utf-8"))
     for path in document["paths"].values():
         for operation in path.values():
             operation.pop("APIDOC", None)

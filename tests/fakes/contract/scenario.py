@@ -166,6 +166,7 @@ async def _read_resources(cloud: CloudClient, uris: dict[str, str]) -> None:
         await cloud.call("GET", _collection(uri), filter='name:eq("demo")', limit=1)
         await cloud.call("GET", _collection(uri), limit=1, offset=1)
     await cloud.call("GET", "/projects/resources")
+    await cloud.call("GET", "/providers/Aruba.Compute/catalog/cloudServerFlavors")
     await cloud.call("GET", f"{uris['project']}/resources")
     vpc_id = id_of(uris["vpc"])
     await cloud.call("GET", uris["vpc"].upper().replace(vpc_id.upper(), vpc_id))  # in capitals, except for the VPC's ID
@@ -178,6 +179,7 @@ async def _update_resources(cloud: CloudClient, uris: dict[str, str]) -> None:
     await cloud.call("PUT", uris["data"], new | {"properties": {"sizeGb": 60, "dataCenter": "ITBG-1"}})
     await cloud.call("PUT", uris["vpc"], new)
     await cloud.finish_transitions()
+    await _patch_server(cloud, uris["server"])
     for action, body in _actions(uris):
         await cloud.call("POST", f"{uris['server']}/{action}", body)
         await cloud.call("GET", uris["server"])
@@ -188,6 +190,14 @@ async def _update_resources(cloud: CloudClient, uris: dict[str, str]) -> None:
     await cloud.admin("POST", f"/resources/{server_id}", {"state": "Disabled", "reasons": ["NoCredit"]})
     await cloud.call("GET", uris["server"])
     await cloud.admin("POST", f"/resources/{server_id}", {"state": "Active"})
+
+
+async def _patch_server(cloud: CloudClient, uri: str) -> None:
+    body = {"metadata": {"name": "web-1", "tags": ["other-tag"], **LOCATION}, "properties": {"variant": "CSO4A8"}}
+    await cloud.call("PATCH", uri, body)
+    await cloud.call("PATCH", uri, body)  # refused: the server is still changing
+    await cloud.call("PATCH", uri.replace(id_of(uri), UNKNOWN_ID), body)
+    await cloud.finish_transitions()
 
 
 def _actions(uris: dict[str, str]) -> list[tuple[str, Any]]:

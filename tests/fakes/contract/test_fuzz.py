@@ -21,7 +21,7 @@ from hooks.common.http import Response
 from tests.fakes.aruba_cloud.harness import CloudClient, id_of
 from tests.fakes.contract.exceptions import known_difference  # an accepted deviation from the OpenAPI files
 from tests.fakes.contract.jobs_and_backups import add_job_and_backup
-from tests.fakes.contract.openapi import FILES, find_violations, load_openapi  # FILES: the published OpenAPI files
+from tests.fakes.contract.openapi import FILES, find_violations, load_openapi, needs_pinned_files
 from tests.fakes.contract.scenario import add_keys_and_registry, add_services, create_resources
 from tests.support.time import virtual_loop
 
@@ -52,6 +52,7 @@ def test_every_response_is_declared_or_a_known_difference(shard: int, operations
         _fuzz(operation)
 
 
+@needs_pinned_files
 def test_all_implemented_operations_are_fuzzed(operations: list[Any]) -> None:
     assert len(operations) == 119  # the operations of FILES below /projects, without EXCLUDED_PATHS
 

@@ -6,7 +6,7 @@ from collections import Counter
 
 from tests.fakes.aruba_cloud.harness import CloudClient
 from tests.fakes.contract.exceptions import KNOWN_DIFFERENCES, known_difference
-from tests.fakes.contract.openapi import Violation, find_violations, operations
+from tests.fakes.contract.openapi import Violation, find_violations, needs_pinned_files, operations
 from tests.fakes.contract.scenario import run_scenario
 
 
@@ -20,7 +20,11 @@ def violations(cloud: CloudClient) -> list[Violation]:
 async def test_every_response_is_declared_or_a_known_difference() -> None:
     found = violations(await run_scenario())
     assert [violation for violation in found if known_difference(violation) is None] == []
-    needed = {known_difference(violation) for violation in found}
+
+
+@needs_pinned_files
+async def test_every_known_difference_occurs() -> None:
+    needed = {known_difference(violation) for violation in violations(await run_scenario())}
     assert [difference for difference in KNOWN_DIFFERENCES if difference not in needed] == [], (
         "these differences no longer occur"
     )
@@ -42,4 +46,8 @@ def test_invalid_responses_are_reported() -> None:
     assert {violation.problem for violation in bad} == {"metadata/id: type", "metadata: additionalProperties"}
     assert [violation.problem for violation in find_violations("GET", "/projects/1", 418, b"")] == ["undeclared status"]
     assert [violation.problem for violation in find_violations("PATCH", "/projects/1", 200, b"")] == ["undeclared call"]
+
+
+@needs_pinned_files
+def test_all_operations_are_loaded() -> None:
     assert len(operations()) == 183  # all that the implemented OpenAPI files declare
