@@ -184,7 +184,7 @@ async def _unset_default(refusal: Failure, assessment: Assessment, ports: Ports,
         return with_advice
     text = f"it is the default {assessment.kind}, so the operator has asked the cloud to remove that flag"
     advice = "If this message persists, make another resource the default in the console"
-    if text in assessment.previous.text_of("message"):  # the cloud may accept this request and then ignore it
+    if assessment.previous.refused_since is not None:  # the cloud may accept this request and then ignore it
         refusal = refusal._replace(retry_after=max(refusal.retry_after or 0.0, QUICK_RETRY))
     return refusal._replace(cause=Cause.NOT_READY, text=text, advice=advice)
 

@@ -26,7 +26,6 @@ MESSAGE_HOLD_TIME = timedelta(seconds=60)
 """How long a waiting object keeps a message that is still true. Each write starts a pass of all its users."""
 HEARTBEAT_INTERVAL = timedelta(minutes=5)
 """How often the status records the progress of a slow resource."""
-WAIT_LIMIT = "Without progress, the object becomes Failed by"
 
 
 class PassReport(NamedTuple):
@@ -148,10 +147,11 @@ def with_wait_limit(assessment: Assessment, report: PassReport) -> PassReport:
     is_same_wait = report.phase in TIMED and report.phase == assessment.previous.phase and not report.restart_clock
     if began is None or not is_same_wait or assessment.now - began < HEARTBEAT_INTERVAL:
         return report
-    if not report.message or report.stalled or WAIT_LIMIT in report.message:
+    if not report.message or report.stalled:
         return report
     limit = began + assessment.kind.max_job_duration + assessment.timeout
-    return report._replace(message=f"{report.message}. {WAIT_LIMIT} {format_time(limit)}")
+    text = f"{report.message}. Without progress, the object becomes Failed by {format_time(limit)}"
+    return report._replace(message=text)
 
 
 def has_progressed(assessment: Assessment) -> bool:
