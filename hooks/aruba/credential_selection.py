@@ -9,6 +9,7 @@ from typing import NamedTuple
 from hooks.aruba.credentials.credential import Credential, CredentialSource, StaticCredentials
 from hooks.aruba.credentials.tenant_cache import (
     CacheAges,
+    LookupObserver,
     LookupRunner,
     TenantCredentialCache,
     ThreadedRunner,
@@ -51,10 +52,10 @@ class SwitchingCredentials:
 def credential_source(
     current: Callable[[], Settings],
     clock: Clock,
-    on_lookup: Callable[[str, str], None] = ignore_outcome,
+    on_lookup: LookupObserver = ignore_outcome,
     vault: VaultPort | None = None,
 ) -> SwitchingCredentials:
-    """Returns the source that `current` settings select. `on_lookup` receives outcome and text of each Vault lookup."""
+    """Returns the source that `current` settings select. `on_lookup` receives the result of each Vault lookup."""
 
     def read_api_key() -> tuple[str, str]:
         settings = current()

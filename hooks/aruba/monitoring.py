@@ -25,6 +25,9 @@ class CloudMetrics:
         self._calls = metrics.counter("cloud_requests", "Requests to the Aruba Cloud API.", *call, "status")
         self._durations = metrics.histogram("cloud_request_duration_seconds", "Their duration.", *call)
         self._credentials = metrics.counter("credentials", "Token requests.", "tenant_mode", "outcome")
+        self._key_failures = metrics.counter(
+            "tenant_key_failures", "Attempts to use a missing or refused API key of a tenant.", "tenant", "outcome"
+        )
         self._ages = metrics.histogram(
             "listing_age_seconds", "Age of listings when used.", "collection", buckets=_AGE_BUCKETS
         )
@@ -42,6 +45,10 @@ class CloudMetrics:
     def count_credential(self, tenant_mode: str, outcome: str) -> None:
         """Counts one attempt to get a token; `tenant_mode` is `single` or `vault`."""
         self._credentials.labels(*self._limit_labels(tenant_mode=tenant_mode, token=outcome)).inc()
+
+    def count_key_failure(self, tenant: str, outcome: str) -> None:
+        """Counts a failure that concerns one tenant in Vault mode; `outcome` is `missing`, `denied` or `refused`."""
+        self._key_failures.labels(*self._limit_labels(tenant=tenant, token=outcome)).inc()
 
     def record_listing_age(self, collection: str, seconds: float) -> None:
         self._ages.labels(*self._limit_labels(collection=collection)).observe(seconds)
@@ -80,7 +87,7 @@ class PeerMonitor:
         if method == "POST" and collection in self._kinds:
             self._metrics.count_create(self._kinds[collection], _create_outcome(status))
 
-    def record_vault(self, outcome: str, text: str) -> None:
+    def record_vault(self, tenant: str, outcome: str, text: str) -> None:
         """Records one lookup in Vault. A tenant's missing or unusable secret does not mean that Vault is failing."""
         self._metrics.count_credential("vault", outcome)
         peer = self.peers.setdefault(VAULT, PeerHealth(self._clock))
@@ -88,8 +95,16 @@ class PeerMonitor:
             peer.record_failure(text)
         else:
             peer.record_success()
+        if outcome in (LookupOutcome.MISSING, LookupOutcome.DENIED):
+            self._metrics.count_key_failure(tenant, outcome)
         if outcome != LookupOutcome.OK:
-            self._telemetry.log.warning("no credentials from Vault", outcome=outcome, error=text)
+            self._telemetry.log.warning("no credentials from Vault", tenant=tenant, outcome=outcome, error=text)
+
+    def record_refused_key(self, tenant: str, text: str) -> None:
+        """Records that the cloud has refused an API key. Without Vault, all tenants share the key."""
+        if self._settings().vault_enabled:
+            self._metrics.count_key_failure(tenant, "refused")
+        self._telemetry.log.warning("the cloud refuses the API key", tenant=tenant, error=text)
 
 
 def _create_outcome(status: int) -> str:

@@ -96,6 +96,7 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
         monitoring.record_cloud,
         monitoring.record_listing_age,
         shapes=BodyParser(kind.collection for kind in catalog),
+        observe_refusal=monitoring.record_refused_key,
     )
     new_delayer = partial(ReplyDelayer, clock.sleep, current.replicas)
     ports = Ports(cloud_port, kube_port, kube_port, Outputs(kube_port.secrets, cloud_port.download))

@@ -11,8 +11,8 @@ from starlette.responses import Response
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import condition_of
+from hooks.common.log_fields import log_context
 from hooks.common.telemetry import Telemetry
-from hooks.common.telemetry.log import log_context
 from hooks.common.webhook_api.controller import Controller
 from hooks.common.webhook_api.replies import Reply, RetryLater
 from hooks.common.webhook_api.requests import CustomizeCall, DecoratorCall, Parent, SyncCall

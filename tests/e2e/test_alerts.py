@@ -16,6 +16,7 @@ VPC_LABELS = 'customresource_kind="VPC",namespace="shop",name="main"'
 FAILED, READY = f'aruba_object_phase{{{VPC_LABELS},phase="Failed"}}', f"aruba_object_ready{{{VPC_LABELS}}}"
 HOOK_CALLS = 'aruba_hook_duration_seconds_count{outcome="ok"}'
 OVERDUE = 'aruba_schedule_overdue_timestamp_seconds{namespace="shop",name="nightly"}'
+REFUSED_KEY = 'aruba_tenant_key_failures_total{tenant="acme",outcome="refused"}'
 NO, YES, RISING, RECENTLY, ABSENT = "0x70", "1x70", "0+1x70", "0x60 1x10", "_x70"
 """Series of 70 minutes in promtool's notation: always 0, always 1, +1 each minute, 1 for the last ten, no samples."""
 HEALTHY = {
@@ -47,6 +48,7 @@ HEALTHY = {
         (dict.fromkeys(HEALTHY, ABSENT), None),
         ({'aruba_credentials_total{outcome="refused"}': RISING}, "ArubaCredentialsFailing"),
         ({'aruba_credentials_total{outcome="refused"}': RECENTLY}, None),
+        ({REFUSED_KEY: RISING, 'aruba_credentials_total{outcome="refused"}': RISING}, "ArubaCredentialsFailing"),
         ({'aruba_cloud_requests_total{status="503"}': RISING}, "ArubaCloudFailing"),
         ({'aruba_cloud_requests_total{status="0"}': RISING}, "ArubaCloudFailing"),  # status 0: no response
     ],
@@ -54,6 +56,18 @@ HEALTHY = {
 def test_only_the_right_alert_fires(tmp_path, series, alert):
     expected = [{"labels": f'{{alertname="{alert}"}}', "value": 1}] if alert else []
     firing = 'sum by (alertname) (ALERTS{alertstate="firing"})'
+    check_firing(tmp_path, series, firing, expected)
+
+
+def test_the_alert_about_a_key_names_its_tenant_and_one_about_vault_names_none(tmp_path):
+    series = {REFUSED_KEY: RISING, 'aruba_credentials_total{outcome="unreachable"}': RISING}
+    labels = ('{outcome="refused",tenant="acme"}', '{outcome="unreachable"}')
+    expected = [{"labels": text, "value": 1} for text in labels]
+    check_firing(tmp_path, series, 'sum by (tenant, outcome) (ALERTS{alertstate="firing"})', expected)
+
+
+def check_firing(tmp_path, series, firing, expected):
+    """Checks the samples of the query `firing`, if these series replace the healthy ones."""
     test = {
         "interval": "1m",
         "input_series": [{"series": name, "values": values} for name, values in (HEALTHY | series).items()],

@@ -56,12 +56,18 @@ groups:
             --namespace {{ $labels.namespace }}
           runbook_url: docs/troubleshooting.md#a-backup-is-overdue
       - alert: ArubaCredentialsFailing
-        expr: sum by (outcome) (rate(aruba_credentials_total{outcome!~"ok|found"}[10m])) > 0
+        # There is one alert for each tenant whose own key fails. Other failures concern all tenants, and name none.
+        expr: >-
+          sum by (tenant, outcome) (rate(aruba_tenant_key_failures_total[10m])) > 0
+          or on (outcome) sum by (outcome) (rate(aruba_credentials_total{outcome!~"ok|found"}[10m])) > 0
         for: 15m
         labels:
           severity: critical
         annotations:
-          summary: The Aruba operator cannot log in with at least one API key ({{ $labels.outcome }}).
+          summary: >-
+            The Aruba operator cannot log in with
+            {{ if $labels.tenant }}the API key of tenant {{ $labels.tenant }}{{ else }}at least one API key{{ end }}
+            ({{ $labels.outcome }}).
           description: >-
             The key may have expired, or the operator cannot read it from Vault.
             To see the affected objects, run: kubectl get aruba --all-namespaces -o wide

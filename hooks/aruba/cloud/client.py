@@ -61,13 +61,18 @@ def ignore_age(collection: str, seconds: float) -> None:
     """Default for `observe_age`: does nothing."""
 
 
+def ignore_refusal(tenant: str, text: str) -> None:
+    """Default for `observe_refusal`: does nothing."""
+
+
 class CloudClient:
     """Implements `CloudPort`. Errors are returned as a `Failure`, including IDs that are not valid in a URL.
 
     `endpoints` returns the current URLs from the settings; `observe_age` receives the age of each listing that is used.
+    `observe_refusal` receives the tenant and the error whenever an operation fails because its API key is refused.
     """
 
-    def __init__(  # noqa: PLR0913 - the last three are optional
+    def __init__(  # noqa: PLR0913 - the last four are optional
         self,
         endpoints: Callable[[], CloudUrls],
         credentials: CredentialSource,
@@ -79,6 +84,7 @@ class CloudClient:
         observe_age: Callable[[str, float], None] = ignore_age,
         *,
         shapes: BodyParser = DEFAULT_PARSER,
+        observe_refusal: Callable[[str, str], None] = ignore_refusal,
     ) -> None:
         self._parser = shapes
         self._endpoints = endpoints
@@ -88,6 +94,7 @@ class CloudClient:
         self._rng = rng
         self._limits = limits
         self._observe_age = observe_age
+        self._observe_refusal = observe_refusal
         self._connections: MutableMapping[tuple[str, CloudUrls], _Connection] = LRUCache(MAX_SESSIONS)
         self._current_pass: ContextVar[PassTicket | None] = ContextVar("pass", default=None)
         """The pass of the running task. A shared read inherits it from the pass that starts it."""
@@ -206,18 +213,30 @@ class CloudClient:
             result = await operation(connection)
             if await connection.session.wait_if_queued(result):
                 result = await operation(connection)
-            if not isinstance(result, Failure) or result.cause is not Cause.CREDENTIALS:
+            if not isinstance(result, Failure):
                 return result
-            self._credentials.report_rejected(tenant, connection.credential)
-            if no_retry:
-                return _name_secret(result, tenant, connection)
+            if result.cause is Cause.CREDENTIALS:
+                self._credentials.report_rejected(tenant, connection.credential)
+            if no_retry or result.cause is not Cause.CREDENTIALS:
+                return self._attribute_failure(result, tenant, connection)
             renewed = await self._get_connection(tenant, deadline)
             if isinstance(renewed, Failure):
                 return renewed
             result = result if renewed.credential == connection.credential else await operation(renewed)
-            return _name_secret(result, tenant, renewed) if isinstance(result, Failure) else result
+            return self._attribute_failure(result, tenant, renewed) if isinstance(result, Failure) else result
         except InvalidPath as error:  # a retry cannot help
             return Failure(Cause.SEMANTIC, str(error), sent=False)
+
+    def _attribute_failure(self, failure: Failure, tenant: str, connection: _Connection) -> Failure:
+        """Adds whose key is refused or lacks a permission, if each tenant has its own, and reports a refused key."""
+        location = connection.credential.location
+        is_refused = failure.cause is Cause.CREDENTIALS
+        if location and (is_refused or failure.lacks_permission):
+            text = f"{failure.text}. The key of tenant {tenant} is the Vault secret {location}"
+            failure = failure._replace(text=text)
+        if is_refused:
+            self._observe_refusal(tenant, failure.text)
+        return failure
 
     async def _get_connection(self, tenant: str, deadline: Deadline) -> _Connection | Failure:
         credential = await self._credentials.get_credential(tenant, deadline.remaining(self._clock.monotonic()))
@@ -238,11 +257,3 @@ class CloudClient:
         listings = ListingCache(session, pager, self._transport.tasks, self._clock)
         items = ItemCache(session, listings, self._transport.tasks, self._clock, self._parser)
         return _Connection(credential, session, listings, items, VisibilityCheck(session, listings, items))
-
-
-def _name_secret(failure: Failure, tenant: str, connection: _Connection) -> Failure:
-    """Adds whose key the cloud has refused, if each tenant has its own."""
-    location = connection.credential.location
-    if failure.cause is not Cause.CREDENTIALS or not location:
-        return failure
-    return failure._replace(text=f"{failure.text}. The key of tenant {tenant} is the Vault secret {location}")

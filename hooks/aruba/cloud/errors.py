@@ -15,6 +15,8 @@ from hooks.common.http.retry_after import parse_http_date, parse_retry_after
 from hooks.common.text import MAX_LINE_LENGTH, one_line, redact
 
 MAX_RETRY_AFTER = 600.0
+QUOTA_ADVICE = "Ask Aruba to raise the quota, or delete resources that you no longer need"
+GATEWAY_ADVICE = "A gateway or firewall has rejected the request: check the proxy and the network"
 
 _CAUSE_BY_STATUS = {
     401: Cause.CREDENTIALS,
@@ -47,7 +49,8 @@ def classify_response(status: int, headers: Mapping[str, str], body: bytes, now:
     suffix = f" (HTTP {status}, trace {problem.trace})" if problem.trace else f" (HTTP {status})"
     text = f"{problem.title.rstrip('.')}: {detail}" if detail else problem.title
     # The API's 401 can come without a problem document, but an HTML page is always that of a gateway.
-    refused = problem.from_api or status == 429 or (status == 401 and not body.lstrip().startswith(b"<"))
+    is_page = body.lstrip().startswith(b"<")
+    refused = problem.from_api or status == 429 or (status == 401 and not is_page)
     sent = not 400 <= status < 500 or status == 408 or not refused
     return Failure(
         _cause_of(status, problem),
@@ -60,7 +63,15 @@ def classify_response(status: int, headers: Mapping[str, str], body: bytes, now:
         sent=sent,
         unexplained=not (sent or any(error.field for error in problem.errors) or status == 429),
         fields=tuple(error.field for error in problem.errors if error.field),
+        advice=_advise_on_forbidden(text, is_page) if status == 403 else "",
     )
+
+
+def _advise_on_forbidden(text: str, is_page: bool) -> str:
+    """Returns the advice for a 403 that no permission would resolve; empty for any other."""
+    if is_page:
+        return GATEWAY_ADVICE
+    return QUOTA_ADVICE if "quota" in text.lower() else ""
 
 
 def connection_failure(error: Exception, host: str) -> Failure:

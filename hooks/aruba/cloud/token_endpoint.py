@@ -93,7 +93,7 @@ class TokenEndpoint:
     def _to_failure(self, response: RawResponse) -> Failure:
         """Classifies an error response. Only 400, 401 and 403 blame the credential, and never in an HTML page."""
         failure = classify_response(response.status, response.headers, response.body, self._clock.now())
-        failure = redact_failure(failure, self._credential.secret_encodings)
+        failure = redact_failure(failure, self._credential.secret_encodings)._replace(advice="")
         if response.status in (400, 401, 403) and response.body.lstrip().startswith(b"<"):
             text = (
                 f"a gateway or firewall in front of {self.host} rejected the request: check the proxy and the network"

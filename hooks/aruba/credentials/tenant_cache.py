@@ -28,6 +28,8 @@ LOOKUP_TIMEOUT = 30.0
 
 LookupRunner = Callable[[Callable[[str], VaultLookup], str], Awaitable[VaultLookup]]
 """Runs the lookup of one tenant without blocking the event loop."""
+LookupObserver = Callable[[str, str, str], None]
+"""Receives the tenant, the outcome and the error text of a lookup."""
 
 
 class CacheAges(NamedTuple):
@@ -53,16 +55,16 @@ class _Entry:
     lookup: asyncio.Task[None] | None = None
 
 
-def ignore_outcome(outcome: str, text: str) -> None:
+def ignore_outcome(tenant: str, outcome: str, text: str) -> None:
     """Default for `observe`: does nothing."""
 
 
 class TenantCredentialCache:
     """The credentials of all tenants.
 
-    `look_up` reads one tenant's secret and `run` executes it. `ages` returns the current settings. `observe` receives
-    the outcome and the error text of each lookup. If the result of `settings` changes, each tenant is read again at
-    its next use, so that a new secret ID proves itself before the old one is revoked.
+    `look_up` reads one tenant's secret and `run` executes it. `ages` returns the current settings. If the result of
+    `settings` changes, each tenant is read again at its next use, so that a new secret ID proves itself before the old
+    one is revoked.
     """
 
     def __init__(
@@ -71,7 +73,7 @@ class TenantCredentialCache:
         ages: Callable[[], CacheAges],
         clock: Clock,
         run: LookupRunner,
-        observe: Callable[[str, str], None] = ignore_outcome,
+        observe: LookupObserver = ignore_outcome,
         settings: Callable[[], object] = lambda: None,
     ) -> None:
         self._look_up = look_up
@@ -94,7 +96,7 @@ class TenantCredentialCache:
             self._start_lookup(tenant, entry)
         lookup = entry.lookup if entry.rejected or not self._is_usable(entry) else None
         if lookup is not None and not await wait_for_task(lookup, seconds):  # the lookup continues
-            return no_credentials(f"the credentials could not be read within {seconds:.0f} s")
+            return no_credentials(f"no credentials for tenant {tenant}: Vault did not answer within {seconds:.0f} s")
         if entry.credential is not None and self._is_usable(entry):
             return entry.credential
         return no_credentials(f"no credentials for tenant {tenant}: {entry.error or 'the secret could not be read'}")
@@ -130,7 +132,7 @@ class TenantCredentialCache:
             result = await self._run(self._look_up, tenant)
         finally:
             entry.lookup, entry.rejected = None, False
-        self._observe(result.outcome, result.text)
+        self._observe(tenant, result.outcome, result.text)
         now = self._clock.monotonic()
         if result.credential is not None:
             entry.credential, entry.read_at, entry.error = result.credential, now, ""

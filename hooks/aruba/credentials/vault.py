@@ -59,6 +59,8 @@ def _explain_refused_login(config: VaultConfig, refusal: VaultError) -> LoginRef
         return InvalidSecretIdError(f"{text}. If the secret ID has expired, store a new one")
     if config.auth == "approle" and isinstance(refusal, Forbidden):
         return LoginRefusedError(f"{text}. Either role-path is wrong, or failed logins have locked the role")
+    if config.auth == "kubernetes" and isinstance(refusal, Forbidden):
+        return LoginRefusedError(f"{text}. Check the role, and that Vault can verify tokens with a TokenReview")
     return LoginRefusedError(text)
 
 

@@ -49,6 +49,7 @@ from hooks.aruba.model.phases import Phase
 from hooks.aruba.model.ports import Ports
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.log_fields import add_log_fields
 from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
 from hooks.common.reconcile.ports import PassClock
 from hooks.common.reconcile.reply_cache import RETRY_WHEN_STORED, CallFreshness, ReplyCache
@@ -113,6 +114,7 @@ async def _run_pass(
         subject = "Namespace or Project" if omitted(kind, call.parent.spec) else "Namespace"
         return retry_kubernetes(call.parent, read, ports.clock.now(), f"cannot read the {subject}: ")
     ctx, dependents = read
+    add_log_fields(tenant=ctx.tenant or None)
     ctx.first_poll_delay = cache.durations.first_poll(kind, meta.uid, ctx.previous)
     ctx.shows_last_reply = freshness is CallFreshness.CURRENT
     ctx.is_flapping = ctx.previous.phase == Phase.ACTIVE and cache.replies.is_flapping(call.parent)

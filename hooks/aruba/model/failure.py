@@ -66,5 +66,10 @@ class Failure(NamedTuple):
     def category(self) -> str:
         return CATEGORY.get(self.cause, "transient")
 
+    @property
+    def lacks_permission(self) -> bool:
+        """Whether this is a 403 without another known cause, such as a quota. That cause would have its own advice."""
+        return self.cause is Cause.FORBIDDEN and not self.advice
+
 
 CONCERNS_ALL = AFFECT_ALL_REQUESTS  # released name

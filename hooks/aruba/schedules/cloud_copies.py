@@ -25,6 +25,7 @@ from hooks.aruba.schedules.observe import CloudCopies, CloudCopy, CopyState, Sch
 from hooks.aruba.schedules.schedule import Schedule
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.log_fields import add_log_fields
 from hooks.common.times import parse_time
 from hooks.common.webhook_api.requests import Parent, SyncCall
 
@@ -46,6 +47,7 @@ async def with_cloud_copies(
     ctx = await _context_of_new_copy(schedule, facts, catalog, settings, ports, deadline)
     if isinstance(ctx, KubeFailure):
         return ctx
+    add_log_fields(tenant=ctx.tenant or None)
     if ctx.path is None or ctx.tenant_violations or any(item.reason == NOT_PERMITTED for item in ctx.violations):
         return facts
     search = _CloudSearch(schedule, facts, ctx, ports, deadline.within(ports.clock.monotonic(), READ_TIMEOUT))

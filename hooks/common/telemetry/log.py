@@ -6,18 +6,17 @@ Field names are those of the Go operator where it has them.
 import json
 import logging
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from contextlib import contextmanager, suppress
-from contextvars import ContextVar
+from collections.abc import Callable, Iterable
+from contextlib import suppress
 from datetime import datetime
 from functools import lru_cache, partial
-from types import MappingProxyType
 from typing import Any, TextIO, cast
 
 import msgspec
 import structlog
 from structlog.typing import EventDict, FilteringBoundLogger
 
+from hooks.common.log_fields import CONTEXT_FIELDS
 from hooks.common.times import format_precise
 
 Log = FilteringBoundLogger
@@ -46,8 +45,6 @@ _TOKEN = re.compile(r"\beyJ[\w-]{8,}(?:\.[\w-]*){1,4}|\b(?:hv[sbr]|s)\.[A-Za-z0-
 """Matches JWTs and Vault tokens."""
 _SEPARATOR = re.compile(r"[\s=:.]")
 """Every match of the two patterns above contains one of these, and most fields of a line do not."""
-CONTEXT_FIELDS: ContextVar[Mapping[str, Any]] = ContextVar("about", default=MappingProxyType({}))
-"""The fields that `log_context` has set for the current task."""
 
 
 def create_logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Log:
@@ -60,17 +57,6 @@ def create_logger(stream: TextIO, level: str, now: Callable[[], datetime]) -> Lo
         cache_logger_on_first_use=True,
     )
     return cast("Log", log)
-
-
-@contextmanager
-def log_context(**fields: Any) -> Iterator[None]:
-    """Adds these fields to every line that the current task logs inside the `with` block."""
-    before = CONTEXT_FIELDS.get()
-    CONTEXT_FIELDS.set({**before, **{key: value for key, value in fields.items() if value is not None}})
-    try:
-        yield
-    finally:
-        CONTEXT_FIELDS.set(before)
 
 
 def _render_line(now: Callable[[], datetime], log: Any, method: str, event: EventDict) -> str:

@@ -136,7 +136,7 @@ async def test_cached_credentials_are_used_for_a_limited_time(unshared_bao: Open
         lambda: CacheAges(refresh_after=10, expire_after=100),
         clock,
         ThreadedRunner(),
-        lambda outcome, _: outcomes.append(outcome),  # receives the outcome and error text of each lookup
+        lambda _tenant, outcome, _text: outcomes.append(outcome),  # called after each lookup
     )
     assert await tenants.get_credential("t-100") == CREDENTIAL
     unshared_bao.seal()

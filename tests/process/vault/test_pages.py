@@ -85,7 +85,9 @@ async def test_the_pages_for_setup_and_rotation_work(unshared_bao: OpenBao, tmp_
     assert await fresh.get_credential("ARU-000001") == Credential("cmp-5a1b7c", "secret-one")
     messages: list[str] = []
     old = settings(unshared_bao, role_id=role, role_secret=first)
-    revoked = credential_source(lambda: old, AdjustableClock(), on_lookup=lambda outcome, text: messages.append(text))
+    revoked = credential_source(
+        lambda: old, AdjustableClock(), on_lookup=lambda _tenant, _outcome, text: messages.append(text)
+    )
     await revoked.get_credential("ARU-000001")
     assert "the login at auth/approle is refused: invalid role or secret ID" in messages[0]
 

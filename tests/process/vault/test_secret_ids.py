@@ -56,7 +56,9 @@ async def test_the_secret_id_rotates_without_a_restart(
 ) -> None:
     clock, lookups, secret_id = AdjustableClock(), [], mounts.new_secret_id()
     watcher = mounted_settings(tmp_path, mounts, proxy.url, secret_id, file_name)
-    source = credential_source(lambda: reloaded(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
+    source = credential_source(
+        lambda: reloaded(watcher), clock, on_lookup=lambda _tenant, outcome, _text: lookups.append(outcome)
+    )
     assert await source.get_credential("t-100") == CREDENTIAL  # the API key of the tenant t-100
     (tmp_path / file_name).write_text(mounts.new_secret_id())
     mounts.revoke(secret_id)
@@ -84,7 +86,9 @@ async def test_a_revoked_secret_id_is_reported(mounts: VaultMounts, proxy: Proxy
     clock, lookups, secret_id = AdjustableClock(), [], mounts.new_secret_id()
     mounts.revoke(secret_id)
     watcher = mounted_settings(tmp_path, mounts, proxy.url, secret_id)
-    source = credential_source(lambda: reloaded(watcher), clock, on_lookup=lambda outcome, _: lookups.append(outcome))
+    source = credential_source(
+        lambda: reloaded(watcher), clock, on_lookup=lambda _tenant, outcome, _text: lookups.append(outcome)
+    )
     for _ in range(50):
         failure = await source.get_credential("t-100")
         assert isinstance(failure, Failure)
@@ -153,7 +157,7 @@ async def test_a_changed_secret_id_is_tried_although_all_keys_are_cached(
     lookups = asyncio.Queue()
     watcher = mounted_settings(tmp_path, mounts, proxy.url, mounts.new_secret_id())
     source = credential_source(
-        lambda: reloaded(watcher), StoppedClock(), lambda outcome, _: lookups.put_nowait(outcome)
+        lambda: reloaded(watcher), StoppedClock(), lambda _tenant, outcome, _text: lookups.put_nowait(outcome)
     )
     assert await source.get_credential("t-100") == CREDENTIAL
     assert await lookups.get() is LookupOutcome.OK

@@ -17,7 +17,7 @@ from typing import Any
 from starlette.responses import JSONResponse
 
 from hooks.common.clock import Random
-from hooks.common.telemetry.log import CONTEXT_FIELDS
+from hooks.common.log_fields import CONTEXT_FIELDS
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET

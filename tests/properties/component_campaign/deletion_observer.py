@@ -10,7 +10,7 @@ from collections import defaultdict
 from contextvars import ContextVar
 from typing import NamedTuple
 
-from hooks.common.telemetry.log import CONTEXT_FIELDS
+from hooks.common.log_fields import CONTEXT_FIELDS
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.model.status import Key

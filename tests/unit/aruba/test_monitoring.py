@@ -9,7 +9,7 @@ from prometheus_client import ProcessCollector
 
 from hooks.aruba.monitoring import CloudMetrics
 from hooks.aruba.operator import METRICS_PREFIX
-from hooks.common.telemetry.metrics import Metrics
+from hooks.common.telemetry.metrics import MAX_LABEL_VALUES, Metrics
 
 
 def test_the_documented_metrics_and_labels_are_used():
@@ -42,3 +42,13 @@ def test_the_reference_page_lists_every_metric_with_its_labels():
         if not isinstance(metric, ProcessCollector)
     ]
     assert sorted(listed) == sorted(registered)
+
+
+def test_the_number_of_tenants_in_the_metrics_is_bounded():
+    metrics = Metrics(METRICS_PREFIX)
+    cloud = CloudMetrics(metrics)
+    for number in range(MAX_LABEL_VALUES + 3):
+        cloud.count_key_failure(f"t-{number}", "missing")
+    value = metrics.registry.get_sample_value
+    assert value("aruba_tenant_key_failures_total", {"tenant": "t-0", "outcome": "missing"}) == 1
+    assert value("aruba_tenant_key_failures_total", {"tenant": "other", "outcome": "missing"}) == 3

@@ -10,11 +10,12 @@ from typing import NamedTuple
 from hooks.aruba.engine.act.stale_calls import StaleCheck, check_before_secret
 from hooks.aruba.engine.decide import connection_secret as decide
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.failures import PERMISSION_ADVICE
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.secrets import advise_role_binding, read_secret, rotated_key
-from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.output import Accepted, Download, Written
 from hooks.aruba.model.ports import Outputs, Ports
@@ -166,8 +167,9 @@ class _SecretWriter:
         response = await self._download(self._ctx.tenant, f"{self._ctx.resource_path}/{key.name}", self._deadline)
         readers = ((key.key, key.read), *key.more)
         values = {name: b"" if isinstance(response, Failure) else read(response) for name, read in readers}
-        if isinstance(response, Failure) and response.cause is Cause.FORBIDDEN:
-            return _MissingValue("the API key has no permission to download it: grant that permission", keep_old=True)
+        if isinstance(response, Failure) and response.lacks_permission:
+            text = f"{self._ctx.api_key_label} has no permission to download it. {PERMISSION_ADVICE}"
+            return _MissingValue(text, keep_old=True)
         failed = _MissingValue("the download from the cloud failed. The operator retries", keep_old=True)
         return values if all(values.values()) else failed
 

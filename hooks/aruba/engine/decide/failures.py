@@ -18,7 +18,7 @@ QUICK_RETRY_PERIOD = 5 * MINUTE
 QUICK_RETRY = 50.0
 """Seconds until such a retry. The rest of a minute is left for the reads before the request."""
 FIRST_RETRY_IF_INVALID = 15.0
-QUOTA_ADVICE = "Ask Aruba to raise the quota, or delete resources that you no longer need"
+PERMISSION_ADVICE = "If the API key is meant to allow this, grant it the missing permission"
 
 
 class FailureRule(NamedTuple):
@@ -59,7 +59,7 @@ WRITE_RULES = {
     Cause.NOT_VISIBLE: FailureRule("TenantUnreadable", MINUTE, "Check the credentials and the API's address"),
     Cause.THROTTLED: FailureRule("Throttled", MINUTE),
     Cause.CREDENTIALS: FailureRule("CredentialsUnavailable", 2 * MINUTE),
-    Cause.FORBIDDEN: FailureRule("Forbidden", 5 * MINUTE, "Grant the missing permission to the API key"),
+    Cause.FORBIDDEN: FailureRule("Forbidden", 5 * MINUTE, PERMISSION_ADVICE),
     Cause.TECHNICAL: FailureRule("ApiUnreachable", 25.0),
     Cause.BUSY: FailureRule("Throttled", 10.0),
 }
@@ -78,15 +78,8 @@ MAX_BACKOFF_BY_REASON = MappingProxyType(
 """The maximum backoff after a failed create or change, by the reason in the status."""
 
 
-def exceeds_quota(failure: Failure) -> bool:
-    """Whether a 403 is about a quota, so that no permission is missing."""
-    return failure.cause is Cause.FORBIDDEN and "quota" in f"{failure.title} {failure.detail}".lower()
-
-
 def rule_for(failure: Failure, deleting: bool) -> FailureRule:
     rule = (DELETE_RULES if deleting else WRITE_RULES)[failure.cause]
-    if exceeds_quota(failure):
-        rule = rule._replace(advice=QUOTA_ADVICE)
     return rule._replace(reason=failure.reason or rule.reason, advice=failure.advice or rule.advice)
 
 

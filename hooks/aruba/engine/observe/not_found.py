@@ -90,7 +90,8 @@ def _is_missing_long_enough(ctx: Context) -> bool:
 
 
 def _nothing_visible_failure(ctx: Context) -> Failure:
-    cause = f"the API shows neither {_project_label(ctx)} nor any other project, which may be an error"
+    account = f" of tenant {ctx.tenant}" if ctx.settings.vault else ""
+    cause = f"the API shows neither {_project_label(ctx)} nor any other project{account}, which may be an error"
     text = f"{cause}: the operator creates and deletes nothing"
     return Failure(Cause.NOT_VISIBLE, text, title="Nothing is visible")
 
@@ -103,8 +104,8 @@ def _no_project_failure(ctx: Context) -> Failure:
 
 def _other_account_failure(ctx: Context) -> Failure:
     text = (
-        f"the API does not show {_project_label(ctx)}, and the API key is not the one that the resource was created "
-        "with: the operator creates and deletes nothing until that API key is restored"
+        f"the API does not show {_project_label(ctx)}, and {ctx.api_key_label} is not the one that the resource was "
+        "created with: the operator creates and deletes nothing until that API key is restored"
     )
     return Failure(Cause.NOT_VISIBLE, text, title="Another API key")
 

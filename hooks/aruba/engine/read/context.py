@@ -291,6 +291,11 @@ class Context:
         return self.subject.applier.tool not in (Tool.HAND, Tool.COMPONENT) and not self.as_object.allows_deletion
 
     @property
+    def api_key_label(self) -> str:
+        """The API key in a message. Only with Vault does each tenant have its own key."""
+        return f"the API key of tenant {self.tenant}" if self.settings.vault else "the API key"
+
+    @property
     def namespace_subject(self) -> Subject:
         return namespace_subject(*self.namespaces_used[0])
 

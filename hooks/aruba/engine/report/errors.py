@@ -110,7 +110,7 @@ def _assumption_advice(assessment: Assessment, failure: Failure) -> str:
 def _rotation_advice(assessment: Assessment, failure: Failure) -> str:
     """Explains a 403 to a new password. The cloud also responds in this way if it does not offer the request."""
     is_rotation = bool(assessment.diff.changes) and isinstance(assessment.diff.changes[0].change, Rotate)
-    if not is_rotation or failure.cause is not Cause.FORBIDDEN or failure.advice or failures.exceeds_quota(failure):
+    if not is_rotation or not failure.lacks_permission:
         return ""
     return "Either the API key lacks a permission, or the cloud does not support this change"
 

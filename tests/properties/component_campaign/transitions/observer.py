@@ -8,7 +8,7 @@ from __future__ import annotations
 from math import inf
 from typing import NamedTuple
 
-from hooks.common.telemetry.log import CONTEXT_FIELDS
+from hooks.common.log_fields import CONTEXT_FIELDS
 from hooks.fakes.kubernetes.registry.store import StoreEvent
 from tests.properties.component_campaign.transitions.source import PVC, VERSION, Version, is_kept, volume_of
 from tests.properties.driver.result import Log

@@ -10,7 +10,8 @@ from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 
-from hooks.common.telemetry.log import HIDDEN, MAX_FIELD_LENGTH, create_logger, log_context, redirect_loggers
+from hooks.common.log_fields import log_context
+from hooks.common.telemetry.log import HIDDEN, MAX_FIELD_LENGTH, create_logger, redirect_loggers
 
 
 def logger_and_reader(level="info"):
