@@ -323,6 +323,11 @@ spec:
                 creationTime:
                   description: Time when the cloud created the backup.
                   type: string
+                sizeGB:
+                  description: Size of the volume in GB when the operator first saw the backup. The cloud does not report
+                    it.
+                  type: integer
+                  format: int64
                 projectReference:
                   description: The reference derived from spec.volumeReference, if the spec omits projectReference.
                   type: object

@@ -35,6 +35,7 @@ from hooks.aruba.engine.observe.ownership import find_owners
 from hooks.aruba.engine.observe.replacement import diff_with_replacement
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.observe.rotation import with_rotation
+from hooks.aruba.engine.observe.seed_minimum import with_minimums
 from hooks.aruba.engine.read.context import Context, build_context
 from hooks.aruba.engine.read.live_state import read_deletion_state, read_live_state
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy
@@ -124,6 +125,7 @@ async def _run_pass(
     if observation.failure is not None and observation.failure.cause is Cause.BUSY:
         return retry_cloud(observation.failure, 2)
     observation = await forget_moved(ctx, observation, ports.kube, deadline)
+    ctx.references = with_minimums(ctx, observation)
     deletion = DeletionState(dependents) if dependents else None
     deletion = deletion or await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)

@@ -7,7 +7,7 @@ from pydantic import Field
 from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS
 from hooks.aruba.model.kind import Collection, Holder, Kind, Names, Put, Refusal
 from hooks.aruba.model.live import Live, creation_time
-from hooks.aruba.model.marks import At, Column, ReadBy, Source, To
+from hooks.aruba.model.marks import At, Column, OfSource, ReadBy, Source, To
 from hooks.aruba.model.schema import CommonStatus, OfVolumeSpec, Ref
 from hooks.common.kube_types.objects import raw_at
 
@@ -37,6 +37,8 @@ class BackupStatus(CommonStatus):
     """Time when the retention ends, if the cloud reports it."""
     creationTime: Annotated[str | None, ReadBy(creation_time)] = None
     """Time when the cloud created the backup."""
+    sizeGB: Annotated[int | None, OfSource("sizeGB")] = None
+    """Size of the volume in GB when the operator first saw the backup. The cloud does not report it."""
 
 
 def incremental_advice(spec: BackupSpec) -> str | None:

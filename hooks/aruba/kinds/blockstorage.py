@@ -9,7 +9,7 @@ from hooks.aruba.kinds.elasticip import OLD_PERIODS, Period, used_by
 from hooks.aruba.kinds.samples import PROJECT_FIELD, ZONAL_FIELDS
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put
 from hooks.aruba.model.live import Live
-from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, ReadBy, Seed, To, UsedBy
+from hooks.aruba.model.marks import At, CaseInsensitive, Column, Grows, Ignored, ReadBy, Seed, SeedMinimum, To, UsedBy
 from hooks.aruba.model.schema import CommonStatus, Ref, RegionalSpec
 
 CREATE_ONLY = Ignored("it is only used at creation")
@@ -27,7 +27,7 @@ class BlockStorageSpec(RegionalSpec):
     zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
     """Data center of the volume, for example ITBG-1. "" means no zone, so a server in any zone can use it."""
     sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384)] = 20
-    """Size in GB. It can be increased later, but not decreased."""
+    """Size in GB. It can be increased later, but not decreased. A volume from a copy gets at least the copy's size."""
     billingPeriod: Annotated[Period, At("billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the volume. The API accepts only Hour."""
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None
@@ -49,6 +49,8 @@ class BlockStorageStatus(CommonStatus):
     """Size of the volume in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
     usedBy: Annotated[str | None, UsedBy(used_by), Column("Used By", priority=1)] = None
     """The object that uses the volume, or else the cloud resource, as collection and ID."""
+    minimumSizeGB: Annotated[int | None, SeedMinimum("sizeGB")] = None
+    """Initial size of a volume that was made from a copy. A smaller spec.sizeGB has no effect."""
 
 
 def image_when_bootable(spec: BlockStorageSpec) -> str | None:

@@ -191,6 +191,21 @@ class Of(NamedTuple):
     field: str
 
 
+class OfSource(NamedTuple):
+    """The status field of a copy keeps the first value that the operator saw in this status field of its source."""
+
+    field: str
+
+
+class SeedMinimum(NamedTuple):
+    """The status field is a minimum for the spec's `field`, if the resource starts with the data of a `Seed`.
+
+    The create takes the minimum from the status field of the same name of the referenced object.
+    """
+
+    field: str
+
+
 CONNECTION = "arubacloud.com/connection"
 """The type of the Secrets that the operator writes."""
 SECRETS_ROLE = "aruba-cloud-operator-secrets"

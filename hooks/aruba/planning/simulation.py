@@ -8,6 +8,7 @@ from functools import partial
 from math import ceil
 from typing import NamedTuple
 
+from hooks.aruba.engine.observe.seed_minimum import raise_to_minimums
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.other_object import ids_in
 from hooks.aruba.engine.read.policies import EngineSettings
@@ -178,7 +179,8 @@ class PlanSimulation:
         deadline = Deadline(self._clock.monotonic() + PASS_TIMEOUT)
         reply = await reconcile(kind, self._catalog, call, self._ports, self._settings, deadline)
         events = self._objects.events[events_before:]
-        self._record_calls(key, self._resources.sent[calls_before:], events)
+        status = {} if isinstance(reply, RetryLater) else reply.status
+        self._record_calls(key, self._resources.sent[calls_before:], events, status)
         if not isinstance(reply, RetryLater):
             self._record_ownership(kind, parent, reply.status, events)
         if isinstance(reply, RetryLater):
@@ -216,7 +218,7 @@ class PlanSimulation:
             for detached_id in before - after:
                 self._resources.release(detached_id)
 
-    def _record_calls(self, key: ObjectKey, calls: list[Call], events: list[str]) -> None:
+    def _record_calls(self, key: ObjectKey, calls: list[Call], events: list[str], status: Raw) -> None:
         kind, item = self._kinds[key[0]], self._objects.get(key) or {}
         action = partial(PlannedAction, kind.names.kind, f"{key[1]}/{key[2]}")
         for call in calls:
@@ -233,7 +235,8 @@ class PlanSimulation:
             elif self._resources.last_change is not None:
                 self._record_change(key, call, self._resources.last_change, events)
             else:
-                values, remark = tuple(created_values(item.get("spec") or {})), _describe_overwrite(kind, item)
+                values = tuple(created_values(raise_to_minimums(kind, item.get("spec") or {}, status)))
+                remark = _describe_overwrite(kind, item)
                 self.planned.append(action(call, PlanVerb.ADD, values, remark, irreversible=bool(remark)))
 
     def _record_ownership(self, kind: Kind, parent: Parent, status: Raw, events: list[str]) -> None:

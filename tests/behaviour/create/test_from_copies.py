@@ -7,6 +7,7 @@ import asyncio
 import pytest
 import yaml
 
+from tests.behaviour.adopt.test_lost_cluster import lose_cluster, restore
 from tests.behaviour.delete.test_copies import (
     BACKUP,
     PAGE,
@@ -15,9 +16,15 @@ from tests.behaviour.delete.test_copies import (
     create_volume_with_copies,
     delete_in_console,
 )
+from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
+from tests.support.cloud_plans import exit_codes, plan_report
+from tests.support.console import last_call_number
+from tests.support.manifests import cloud_object, ref
 from tests.support.pages import steps
+from tests.support.second_cluster import restore_status, second_cluster
 from tests.support.system import System, running_system
+from tests.support.types import Object
 
 pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 RESTORED = ("BlockStorage", "restored")  # kind and name, like SNAPSHOT, BACKUP and PROJECT
@@ -108,3 +115,85 @@ async def test_a_volume_with_both_a_snapshot_and_a_backup_as_source_is_refused()
         await asyncio.sleep(20)
         assert "are both sources" in (await system.status(*RESTORED))["message"]
         assert await requested_copies(system) == []
+
+
+def large_volume_with_copy(copy_kind: str) -> list[Object]:
+    """Returns a Project, a volume of 100 GB and its copy, all named `shop`."""
+    return [
+        kinds.subject("Project"),
+        cloud_object("BlockStorage", "shop", {"projectReference": ref("shop"), "sizeGB": 100}),
+        cloud_object(copy_kind, "shop", {"volumeReference": ref("shop")}),
+    ]
+
+
+def volume_from(copy_kind: str, **spec) -> Object:
+    seed = {f"{copy_kind.lower()}Reference": ref("shop")}
+    return cloud_object(*RESTORED, {"projectReference": ref("shop"), **seed, **spec})
+
+
+async def size_when_ready(system: System) -> int:
+    """Waits until all objects are Ready, and returns the size of the restored volume, which must have no message."""
+    await system.until(lambda: all_active_and_ready(system))
+    status = await system.status(*RESTORED)
+    assert "message" not in status
+    return int(status["sizeGB"])
+
+
+@pytest.mark.parametrize(
+    ("copy_kind", "spec", "size"),
+    [
+        pytest.param("Backup", {}, 100, marks=pytest.mark.quick),
+        ("Snapshot", {}, 100),
+        ("Backup", {"sizeGB": 50}, 100),
+        ("Snapshot", {"sizeGB": 120}, 120),
+    ],
+)
+async def test_the_volume_gets_at_least_the_size_of_its_copy_as_the_plan_says(copy_kind, spec, size) -> None:
+    async with running_system() as system:
+        await system.apply_until_active(*large_volume_with_copy(copy_kind))
+        await system.patch("BlockStorage", "shop", {"spec": {"sizeGB": 200}})  # the copy keeps its size
+        await system.until(lambda: all_active_and_ready(system))
+        await system.annotate(copy_kind, "shop", reconcile_at="now")
+        volume = volume_from(copy_kind, **spec)
+        assert f"    sizeGB: {size}" in (await plan_report(system, volume)).lines
+        since = await last_call_number(system)
+        await system.apply(volume)
+        assert await size_when_ready(system) == size
+        assert [call["method"] for call in await system.writes(since)] == ["POST"]
+        assert exit_codes(await plan_report(system, volume)) == (0, 0)  # no changes
+
+
+async def test_the_larger_volume_stays_ready_without_its_reference_and_can_grow() -> None:
+    async with running_system() as system:
+        await system.apply(*large_volume_with_copy("Backup"), volume_from("Backup"))
+        assert await size_when_ready(system) == 100
+        await system.patch(*RESTORED, {"spec": {"backupReference": None, "tags": ["restored"]}})
+        assert await size_when_ready(system) == 100
+        await system.patch(*RESTORED, {"spec": {"sizeGB": 150}})
+        assert await size_when_ready(system) == 150
+
+
+async def test_the_larger_volume_is_ready_after_a_restore_of_the_objects() -> None:
+    async with running_system() as first:
+        manifests = [*large_volume_with_copy("Backup"), volume_from("Backup")]
+        await first.apply_until_active(*manifests)
+        saved, writes = await lose_cluster(first), await first.writes()
+        async with second_cluster(first) as second:
+            await restore(second, "git", manifests, saved)
+            assert await size_when_ready(second) == 100
+        assert await first.writes() == writes
+
+
+async def test_an_existing_volume_that_is_smaller_than_its_copy_is_not_changed() -> None:
+    """The volume is as an earlier release has left it: with the default size, and without a minimum in its status."""
+    async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud
+        project, original, snapshot = large_volume_with_copy("Snapshot")
+        original["spec"]["sizeGB"] = 20
+        await system.apply_until_active(project, original, snapshot, volume_from("Snapshot"))
+        await restore_status(volume_from("Snapshot") | {"status": {"minimumSizeGB": None}}, system)
+        snapshot_id, writes = (await system.status("Snapshot", "shop"))["resourceID"], await system.writes()
+        await system.admin("POST", f"resources/{snapshot_id}", {"properties": {"sizeGb": 100}})
+        await asyncio.sleep(60)
+        assert (await system.status("Snapshot", "shop"))["sizeGB"] == 100
+        assert await size_when_ready(system) == 20
+        assert await system.writes() == writes

@@ -105,7 +105,8 @@ spec:
                   type: string
                   default: ITBG-1
                 sizeGB:
-                  description: Size in GB. It can be increased later, but not decreased.
+                  description: Size in GB. It can be increased later, but not decreased. A volume from a copy gets at least
+                    the copy's size.
                   type: integer
                   format: int32
                   default: 20
@@ -355,6 +356,10 @@ spec:
                 usedBy:
                   description: The object that uses the volume, or else the cloud resource, as collection and ID.
                   type: string
+                minimumSizeGB:
+                  description: Initial size of a volume that was made from a copy. A smaller spec.sizeGB has no effect.
+                  type: integer
+                  format: int64
                 projectID:
                   description: ID of the cloud resource that spec.projectReference refers to (Project).
                   type: string

@@ -18,6 +18,7 @@ from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
 from hooks.aruba.engine.observe.owned_items import item_records
 from hooks.aruba.engine.observe.ownership import conflict_record
 from hooks.aruba.engine.observe.rotation import secret_status
+from hooks.aruba.engine.observe.seed_minimum import minimum_fields
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.bindings import next_bindings, redirected_references
 from hooks.aruba.engine.read.context import Goal
@@ -37,7 +38,7 @@ from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.long_form import omitted
-from hooks.aruba.model.marks import At, Of, ReadBy, UsedBy
+from hooks.aruba.model.marks import At, Of, OfSource, ReadBy, UsedBy
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.common.advice.details import details_of
 from hooks.common.kube_types.objects import Raw
@@ -70,6 +71,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status["refusedSince"] = _refused_since(step, assessment, outcome, report)
     status["replaces"] = _replaced_paths(step, assessment, outcome)
     status.update(_cloud_fields(step, assessment, outcome, report, live))
+    status.update(minimum_fields(assessment, assessment.observation))
     status["lostResourceID"] = None if status.get("resourceID") else _lost_resource_id(assessment)
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
     status.update(_secret_fields(step, assessment, outcome))
@@ -271,6 +273,8 @@ def _kind_fields(assessment: Assessment, live: Live) -> Raw:
             fields[name] = _scalar(live.get(marker.path))
         elif isinstance(marker, Of):
             fields[name] = _scalar(_from_reference(assessment, live, marker))
+        elif isinstance(marker, OfSource):
+            fields[name] = _scalar(_from_source(assessment, live, name, marker))
         elif isinstance(marker, UsedBy):
             attached = [user for user in assessment.users if is_attached(assessment.kind, user, live.id)]
             users = list_first([f"{user.namespace}/{user.name}" for user in attached])
@@ -304,6 +308,15 @@ def _from_reference(assessment: Assessment, live: Live, mark: Of) -> Any:
         attached = as_set(assessment.references.ids(field))  # the create attached it, and the cloud may hide that
     objects = [ref for ref in assessment.references.for_field(mark.reference) if ref.id.lower() in attached]
     return objects[0].status.get(mark.field) if objects else None
+
+
+def _from_source(assessment: Assessment, live: Live, name: str, mark: OfSource) -> Any:
+    """Returns the value that was recorded for this copy, or else the one that its source has now."""
+    previous, source = assessment.previous, assessment.kind.source
+    assert source is not None, "only a copy has this mark"
+    is_same_copy = previous.confirmed and live.id == previous.text_of("resourceID")
+    recorded = previous.raw.get(name) if is_same_copy else None
+    return recorded or _from_reference(assessment, live, Of(source.name, mark.field))
 
 
 def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
