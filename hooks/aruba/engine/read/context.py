@@ -45,7 +45,6 @@ from hooks.aruba.model.annotations import (
     CreateMark,
     create_attempt,
     named_resource_id,
-    owner_tag,
     recorded_value,
     resource_name,
     tag_of,
@@ -170,7 +169,7 @@ class Context:
     @property
     def starts_with_drift(self) -> bool:
         """Whether the Go operator or a lost object has applied this spec, so that the first differences are no edit."""
-        has_created_it = self.origin is Origin.CREATED and self.owner_tag == owner_tag(self.parent.metadata.uid)
+        has_created_it = self.origin is Origin.CREATED and self.attempt.at is not None
         return self.origin is Origin.GO_OPERATOR or (self.policies.restoring and not has_created_it)
 
     @property

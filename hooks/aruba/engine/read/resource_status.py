@@ -1,17 +1,32 @@
 """Which fields of a status describe the resource, and so follow it to a new object in a rename and in `undelete`."""
 
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.schema import CommonStatus
+from hooks.aruba.model.marks import At, Of, OfSource, ReadBy, SeedMinimum, UsedBy
 from hooks.common.kube_types.objects import Raw
 
-RESOURCE_FIELDS = frozenset({"origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces"})
-"""The common fields that follow the resource. The others describe the progress of one object, or are read again."""
+RESOURCE_FIELDS = frozenset(
+    {
+        *("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces"),
+        *("seenSecret", "sentSecret", "secretDigest", "pendingSecret"),
+        *("volumeIDs", "flavorName", "resize"),
+    }
+)
+"""The records that follow the resource: of all kinds, of those with a password or key, and of a server.
+
+tests/behaviour/rename/test_transfers.py lists the fields that belong to one object, and fails for any other field.
+"""
+_RESOURCE_MARKS = (At, Of, OfSource, ReadBy, SeedMinimum, UsedBy)
+
+
+def resource_fields(kind: Kind) -> frozenset[str]:
+    """Returns those records, what the kind's marks say about the resource, and the IDs and items that it has."""
+    marked = (name for name, mark in kind.status_marks if isinstance(mark, _RESOURCE_MARKS))
+    ids = (field.id_field for field in kind.references)
+    owned_items = (field.owned_items_field for field in kind.keyed)
+    return RESOURCE_FIELDS.union(marked, ids, owned_items)
 
 
 def resource_status(kind: Kind, status: Raw) -> Raw:
-    """Returns what only this status knows, such as the accepted password and the node pools that the operator made.
-
-    A kind's own fields follow the resource, except for its connection Secret and its references.
-    """
-    per_object = {*CommonStatus.model_fields, "connection", *(field.name for field in kind.references)}
-    return {name: value for name, value in status.items() if name in RESOURCE_FIELDS or name not in per_object}
+    """Returns what only this status knows, such as the accepted password and the node pools that the operator made."""
+    fields = resource_fields(kind)
+    return {name: value for name, value in status.items() if name in fields}
