@@ -24,7 +24,7 @@ class DBaaSGrantSpec(InDbaasSpec):
     userReference: Annotated[Ref, To("DBaaSUser"), Ignored("it is the name of the grant"), Column("User")]
     """The user."""
     role: Annotated[str, At("role.name"), CaseInsensitive(), Column("Role"), Field(min_length=1)] = "liteadmin"
-    """The role."""
+    """Role of the user in the database: liteadmin, readwrite or readonly. The cloud checks the value."""
     connectionSecret: ConnectionSecret | None = None
     """Secret for the keys host, port, database, username, password and, if the DBaaS has an ElasticIP, publicHost."""
 

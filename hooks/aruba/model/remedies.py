@@ -254,7 +254,7 @@ ALLOW_RESTORE = Remedy(
 DOWNLOAD_BACKUP = Remedy(
     "download-backup",
     "A database backup cannot be restored into another database or DBaaS",
-    "If the original is lost, delete this object, and load the backup with a database client. To save it to a file",
+    "For any other database, delete this object, and load the backup with a database client. To save it to a file",
     "kubectl aruba download {name} -n {namespace}",
 )
 RUN_NOW = Remedy(

@@ -61,6 +61,20 @@ async def run_restore(system):
     await until_object_has_reason(system, "Available")  # the reason of a finished restore
 
 
+async def test_a_backup_of_another_environment_is_explained_before_a_grant_is_asked_for():
+    async with running_system() as system:
+        await system.apply_until_active(*kinds.prerequisites(DATABASE), database(allow_restore="undo"))
+        await system.ensure_namespace("prod")
+        item = restore()
+        item["spec"]["backupReference"] = {"name": "nightly", "namespace": "prod"}
+        await system.apply(item)
+        status = (await system.until_reason(KIND, "undo", "ReferenceNotPermitted"))["status"]
+        assert "can only overwrite the database that it was made of" in status["message"]
+        assert "kubectl aruba download nightly -n prod" in status["message"]
+        assert "allow-references-from" not in status["message"]
+        assert "allow-references-from" in whole_message(status)
+
+
 async def test_the_server_of_another_namespace_must_consent_for_its_databases_without_an_object():
     async with running_system() as system:
         await system.apply_until_active(*kinds.prerequisites(DATABASE))

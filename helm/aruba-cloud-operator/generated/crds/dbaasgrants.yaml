@@ -128,7 +128,8 @@ spec:
                   required:
                     - name
                 role:
-                  description: The role.
+                  description: 'Role of the user in the database: liteadmin, readwrite or readonly. The cloud checks the
+                    value.'
                   type: string
                   default: liteadmin
                   minLength: 1

@@ -184,7 +184,7 @@ def check_tenancy(
     unknown = not in_spec and (project.raw is None if project is not None else bool(omitted(kind, parent.spec)))
     spec_errors = () if in_spec == call_tenant or unknown else _check_tenant(in_spec, meta, own_namespace)
     for_changes = [*spec_errors, *_check_tenant_required(kind, in_spec, settings)]
-    for_changes += _check_grants(parent, references, namespaces)
+    for_changes += _check_grants(kind, parent, references, namespaces)
     if settings.references == SAME_TENANT and not (unknown and project is None):
         for_changes += _check_same_tenant(parent, references, in_spec)
     for_calls = () if unknown and not call_tenant else _check_tenant(call_tenant, meta, own_namespace)
@@ -242,22 +242,32 @@ def _denies(other: str, own: str, namespaces: Mapping[str, Grants]) -> bool:
     return other != own and other in namespaces and own not in namespaces[other].grants
 
 
-def _check_grants(parent: Parent, references: ResolvedRefs, namespaces: Mapping[str, Grants]) -> list[Violation]:
-    """Returns a violation for each denied reference. The text does not reveal whether the object exists.
+def _check_grants(
+    kind: Kind, parent: Parent, references: ResolvedRefs, namespaces: Mapping[str, Grants]
+) -> Iterator[Violation]:
+    """Yields a violation for each denied reference. The text does not reveal whether the object exists.
 
     The Namespace that counts is the one in which the object is now, which a move may have changed.
     """
     own = parent.metadata.namespace or ""
-    denied = {str(other): other.namespace for other in references.objects if _denies(other.namespace, own, namespaces)}
-    return [
-        Violation(
-            "ReferenceMustBeGranted",
-            f"the reference to {target} is not permitted{namespaces[namespace].remark}",
-            NOT_PERMITTED,
-            (remedies.GRANT_REFERENCES.advise(other=namespace, own=own, key=REFERENCE_GRANTS),),
-        )
-        for target, namespace in denied.items()
-    ]
+    denied = {str(other): other for other in references.objects if _denies(other.namespace, own, namespaces)}
+    for other in denied.values():
+        text = f"the reference to {other} is not permitted{namespaces[other.namespace].remark}"
+        advice = [remedies.GRANT_REFERENCES.advise(other=other.namespace, own=own, key=REFERENCE_GRANTS)]
+        if _is_backup_from_elsewhere(kind, other, references):
+            text = f"a backup can only overwrite the database that it was made of; in addition, {text}"
+            advice.insert(0, remedies.DOWNLOAD_BACKUP.advise(other.subject))
+        yield Violation("ReferenceMustBeGranted", text, NOT_PERMITTED, tuple(advice))
+
+
+def _is_backup_from_elsewhere(kind: Kind, other: OtherObject, references: ResolvedRefs) -> bool:
+    """Whether this is the backup of a restore, in another Namespace than the database to overwrite.
+
+    It is then probably the backup of another database, so a grant would not help. Without the grant, that is unknown.
+    """
+    if kind.invocation is None or kind.overwrites is None or other.field != kind.invocation.reference:
+        return False
+    return any(target.namespace != other.namespace for target in references.for_field(kind.overwrites.name))
 
 
 def _check_same_tenant(parent: Parent, references: ResolvedRefs, tenant: str) -> list[Violation]:
