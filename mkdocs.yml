@@ -49,6 +49,7 @@ nav:
       - Servers:
           - cloud/user-data.md
           - cloud/resize-server.md
+          - cloud/rebuild-server.md
           - cloud/schedule.md
       - Networks:
           - cloud/firewall.md

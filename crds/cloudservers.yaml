@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: cloudservers.arubacloud.com
   annotations:
-    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReferences","kind":"Subnet","idField":"status.subnetIDs"},{"field":"spec.securityGroupReferences","kind":"SecurityGroup","idField":"status.securityGroupIDs"},{"field":"spec.keyPairReference","kind":"KeyPair","idField":"status.keyPairID"},{"field":"spec.bootVolumeReference","kind":"BlockStorage","idField":"status.bootVolumeID"},{"field":"spec.dataVolumeReferences","kind":"BlockStorage","idField":"status.dataVolumeIDs"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"},{"field":"spec.userDataFrom.secretKeyRef","kind":"Secret","group":""}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.tags"},{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.zone"},{"field":"spec.flavorName","ifFailed":"status.flavorName"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.keyPairReference","ifFailed":"restore"},{"field":"spec.bootVolumeReference","ifFailed":"restore"},{"field":"spec.dataVolumeReferences","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"},{"field":"spec.userData"},{"field":"spec.userDataFrom.secretKeyRef"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
+    component-operator.cs.sap.com/kind-description: '{"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReferences","kind":"Subnet","idField":"status.subnetIDs"},{"field":"spec.securityGroupReferences","kind":"SecurityGroup","idField":"status.securityGroupIDs"},{"field":"spec.keyPairReference","kind":"KeyPair","idField":"status.keyPairID"},{"field":"spec.bootVolumeReference","kind":"BlockStorage","idField":"status.bootVolumeID"},{"field":"spec.dataVolumeReferences","kind":"BlockStorage","idField":"status.dataVolumeIDs"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"},{"field":"spec.userDataFrom.secretKeyRef","kind":"Secret","group":""}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.zone"},{"field":"spec.flavorName","ifFailed":"status.flavorName"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.keyPairReference","ifFailed":"restore"},{"field":"spec.bootVolumeReference","ifFailed":"restore"},{"field":"spec.dataVolumeReferences","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"},{"field":"spec.userData","ifFailed":"restore"},{"field":"spec.userDataFrom.secretKeyRef","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
 spec:
   group: arubacloud.com
   scope: Namespaced
@@ -110,6 +110,13 @@ spec:
                   type: string
                 resizePolicy:
                   description: With Replace, an edit of flavorName replaces the server, which is down meanwhile. If omitted,
+                    it is Refuse.
+                  type: string
+                  enum:
+                    - Refuse
+                    - Replace
+                rebuildPolicy:
+                  description: With Replace, another boot volume, key pair or user data replaces the server. If omitted,
                     it is Refuse.
                   type: string
                   enum:
@@ -457,7 +464,7 @@ spec:
                     the server.
                   type: string
                 resize:
-                  description: The resize that is under way.
+                  description: The resize or rebuild that is under way.
                   type: object
                   properties:
                     resourceID:
@@ -472,10 +479,35 @@ spec:
                     deleteAccepted:
                       description: Whether the cloud has accepted the request to delete the resource.
                       type: boolean
+                    rebuiltFields:
+                      description: The edited fields, if it is a rebuild.
+                      type: array
+                      items:
+                        type: string
+                    tags:
+                      description: Tags of the old resource that the spec does not have. The new resource gets them too.
+                      type: array
+                      items:
+                        type: string
+                    losses:
+                      description: What the new resource may not get of the old one.
+                      type: array
+                      items:
+                        type: string
                   required:
                     - resourceID
                     - previous
                     - stopped
+                builtFrom:
+                  description: The boot volume, key pair and digest of the user data with which the server was created.
+                  type: array
+                  items:
+                    type: string
+                managedTags:
+                  description: The tags that come from the spec. The operator removes no other tags.
+                  type: array
+                  items:
+                    type: string
                 projectReference:
                   description: The reference derived from spec.vpcReference, if the spec omits projectReference.
                   type: object
@@ -566,15 +598,6 @@ spec:
           x-kubernetes-validations:
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.tags) && has(oldSelf.spec) && has(oldSelf.spec.tags) && self.spec.tags == oldSelf.spec.tags)
-                || (!(has(self.spec) && has(self.spec.tags)) && !(has(oldSelf.spec) && has(oldSelf.spec.tags)))
-                || (has(oldSelf.status.differingFields) && 'tags' in oldSelf.status.differingFields)
-              message: tags cannot be changed once the resource exists. Revert the edit, or create another CloudServer with
-                a new name
-              reason: FieldValueForbidden
-              fieldPath: .spec.tags
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)
@@ -607,8 +630,10 @@ spec:
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.keyPairReference)) == (has(oldSelf.spec) && has(oldSelf.spec.keyPairReference))
                 || (has(oldSelf.status.differingFields) && 'keyPairReference' in oldSelf.status.differingFields)
-              message: keyPairReference cannot be added or removed once the resource exists. Revert the edit, or create
-                another CloudServer with a new name
+                || (has(self.spec) && has(self.spec.rebuildPolicy) && self.spec.rebuildPolicy == 'Replace' && has(oldSelf.status.builtFrom))
+                || has(oldSelf.status.resize)
+              message: keyPairReference cannot be added or removed once the resource exists, unless spec.rebuildPolicy is
+                Replace, which replaces the server and keeps its volumes and its public address
               reason: FieldValueForbidden
               fieldPath: .spec.keyPairReference
             - rule: |-
@@ -616,8 +641,10 @@ spec:
                 || (has(self.spec) && has(self.spec.userData) && has(oldSelf.spec) && has(oldSelf.spec.userData) && self.spec.userData == oldSelf.spec.userData)
                 || (!(has(self.spec) && has(self.spec.userData)) && !(has(oldSelf.spec) && has(oldSelf.spec.userData)))
                 || (has(oldSelf.status.differingFields) && 'userData' in oldSelf.status.differingFields)
-              message: userData cannot be changed once the resource exists. Revert the edit, or create another CloudServer
-                with a new name
+                || (has(self.spec) && has(self.spec.rebuildPolicy) && self.spec.rebuildPolicy == 'Replace' && has(oldSelf.status.builtFrom))
+                || has(oldSelf.status.resize)
+              message: userData cannot be changed once the resource exists, unless spec.rebuildPolicy is Replace, which
+                replaces the server and keeps its volumes and its public address
               reason: FieldValueForbidden
               fieldPath: .spec.userData
             - rule: |-
@@ -625,7 +652,9 @@ spec:
                 || (has(self.spec) && has(self.spec.userDataFrom) && has(self.spec.userDataFrom.secretKeyRef) && has(oldSelf.spec) && has(oldSelf.spec.userDataFrom) && has(oldSelf.spec.userDataFrom.secretKeyRef) && self.spec.userDataFrom.secretKeyRef == oldSelf.spec.userDataFrom.secretKeyRef)
                 || (!(has(self.spec) && has(self.spec.userDataFrom) && has(self.spec.userDataFrom.secretKeyRef)) && !(has(oldSelf.spec) && has(oldSelf.spec.userDataFrom) && has(oldSelf.spec.userDataFrom.secretKeyRef)))
                 || (has(oldSelf.status.differingFields) && 'userDataFrom.secretKeyRef' in oldSelf.status.differingFields)
-              message: userDataFrom.secretKeyRef cannot be changed once the resource exists. Revert the edit, or create
-                another CloudServer with a new name
+                || (has(self.spec) && has(self.spec.rebuildPolicy) && self.spec.rebuildPolicy == 'Replace' && has(oldSelf.status.builtFrom))
+                || has(oldSelf.status.resize)
+              message: userDataFrom.secretKeyRef cannot be changed once the resource exists, unless spec.rebuildPolicy is
+                Replace, which replaces the server and keeps its volumes and its public address
               reason: FieldValueForbidden
               fieldPath: .spec.userDataFrom.secretKeyRef

@@ -357,7 +357,9 @@ spec:
                 || (has(self.spec) && has(self.spec.value) && has(oldSelf.spec) && has(oldSelf.spec.value) && self.spec.value == oldSelf.spec.value)
                 || (!(has(self.spec) && has(self.spec.value)) && !(has(oldSelf.spec) && has(oldSelf.spec.value)))
                 || (has(oldSelf.status.differingFields) && 'value' in oldSelf.status.differingFields)
-              message: value cannot be changed once the resource exists. Revert the edit, or create another KeyPair with
-                a new name
+              message: 'value cannot be changed once the resource exists. Revert the edit. For another key, add a KeyPair
+                with a new name, and set it in the CloudServer''s keyPairReference, together with rebuildPolicy: Replace.
+                The old key stays on the boot volume until you remove it from authorized_keys, or give the server a new
+                boot volume too'
               reason: FieldValueForbidden
               fieldPath: .spec.value

@@ -492,8 +492,8 @@ spec:
                 || (has(self.spec) && has(self.spec.engine) && has(oldSelf.spec) && has(oldSelf.spec.engine) && self.spec.engine == oldSelf.spec.engine)
                 || (!(has(self.spec) && has(self.spec.engine)) && !(has(oldSelf.spec) && has(oldSelf.spec.engine)))
                 || (has(oldSelf.status.differingFields) && 'engine' in oldSelf.status.differingFields)
-              message: engine cannot be changed once the resource exists. Revert the edit, or create another DBaaS with
-                a new name
+              message: engine cannot be changed once the resource exists. Revert the edit. For another value, add a second
+                DBaaS, copy the data with the database's own tools, such as mysqldump, and switch the application to it
               reason: FieldValueForbidden
               fieldPath: .spec.engine
             - rule: |-
@@ -501,8 +501,9 @@ spec:
                 || (has(self.spec) && has(self.spec.flavorName) && has(oldSelf.spec) && has(oldSelf.spec.flavorName) && self.spec.flavorName == oldSelf.spec.flavorName)
                 || (!(has(self.spec) && has(self.spec.flavorName)) && !(has(oldSelf.spec) && has(oldSelf.spec.flavorName)))
                 || (has(oldSelf.status.differingFields) && 'flavorName' in oldSelf.status.differingFields)
-              message: flavorName cannot be changed once the resource exists. Revert the edit, or create another DBaaS with
-                a new name
+              message: flavorName cannot be changed once the resource exists. Revert the edit. For another value, add a
+                second DBaaS, copy the data with the database's own tools, such as mysqldump, and switch the application
+                to it
               reason: FieldValueForbidden
               fieldPath: .spec.flavorName
             - rule: |-

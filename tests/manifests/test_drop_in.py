@@ -14,7 +14,15 @@ from tests.support.go_samples import sample_names, samples
 from tests.support.kinds import GO_OPERATOR_KINDS
 
 CIDR = r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$"
-ADDITIONAL_FIELDS = {"userData", "userDataFrom", "powerState", "resizePolicy", "snapshotReference", "backupReference"}
+ADDITIONAL_FIELDS = {
+    "userData",
+    "userDataFrom",
+    "powerState",
+    "resizePolicy",
+    "rebuildPolicy",
+    "snapshotReference",
+    "backupReference",
+}
 """Fields that the Go operator lacks."""
 
 

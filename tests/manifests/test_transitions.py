@@ -92,7 +92,9 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
         if name == "kubernetesVersion":
             assert rule["message"].endswith("Set it to status.kubernetesVersion")
-        elif "resizePolicy" not in rule["message"]:
+        elif name in CATALOG[kind].edit_advice:
+            assert "Revert the edit" in rule["message"]
+        elif "Policy is Replace" not in rule["message"]:
             assert "Revert the edit" in rule["message"]
             assert ("create another" in rule["message"]) == (kind != "DBaaSGrant"), "two grants cannot have one user"
         assert rule["reason"] == "FieldValueForbidden"
@@ -110,7 +112,7 @@ def test_the_rules_refuse_only_edits_of_immutable_fields(crd_of, kind, subtests)
                 check_reference_can_name_another_object(crd_of[kind], kind, field.name)
                 if field.optional and field.inherited is None:  # `inherited`: it defaults to that of another object
                     check_cannot_be_added_or_removed(crd_of[kind], kind, field.name)
-            elif mutability_of(CATALOG[kind], field) in (Mutability.BOUND, Mutability.RESIZES):
+            elif mutability_of(CATALOG[kind], field) in (Mutability.BOUND, Mutability.RESIZES, Mutability.REBUILDS):
                 check_immutable_once_created(crd_of[kind], kind, field.name)
                 if field.optional:
                     check_cannot_be_added_or_removed(crd_of[kind], kind, field.name)

@@ -51,7 +51,7 @@ def assert_passes(variant, seed, **options):
 
 
 def first_data_seed(episode, stack):
-    plans = ((seed, data.draw_plan(seed)) for seed in filterfalse(data.runs_copies_variant, range(1, 10_000)))
+    plans = ((seed, data.draw_plan(seed)) for seed in filterfalse(data.other_variant, range(1, 10_000)))
     return next(seed for seed, plan in plans if (plan.objects, plan.extras) == (stack, (episode,)))
 
 
@@ -151,7 +151,7 @@ def test_the_seeds_of_the_ci_contain_every_fault_and_all_frequent_stacks_and_epi
     drawn = {name for plan in map(draw_plan, in_ci["aruba"]) for name in (plan.objects, *plan.faults, *plan.extras)}
     # The shares are per 1,000 seeds, so these stacks are expected at least once.
     assert drawn >= {*(name for name, share in STACKS.items() if share * len(in_ci["aruba"]) >= 1000), *FAULTS, *EXTRAS}
-    data_seeds = filterfalse(data.runs_copies_variant, in_ci["data"])
+    data_seeds = filterfalse(data.other_variant, in_ci["data"])
     episodes = {name for seed in data_seeds for name in data.draw_plan(seed).extras}
     # An episode with a weight above 5 counts as frequent.
     assert episodes | dict(RARE_DATA_EPISODES).keys() >= {name for name, weight in data.EPISODES.items() if weight > 5}

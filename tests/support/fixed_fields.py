@@ -32,7 +32,7 @@ IMMUTABLE_FIELDS = [
     for kind in kinds.WITH_ID
     for field in kinds.KINDS[kind].fields
     if field.name not in kinds.KINDS[kind].mutable
-    and field.name not in (IGNORED_FIELD, "connectionSecret.name", "resizePolicy")
+    and field.name not in (IGNORED_FIELD, "connectionSecret.name", "resizePolicy", "rebuildPolicy")
     and not field.name.startswith("dhcp.")  # they must fit the range, and have tests of their own
     and field.name not in supplied_fields(kind)
     and not (field.supplies or field.confidential or field.seed or field.on_delete)
@@ -50,7 +50,9 @@ def immutable_fields(kind: str) -> list[str]:
 
 def refused_fields(kind: str) -> list[str]:
     """Returns the immutable fields whose edit is refused. An edit of the others replaces the resource."""
-    return [field for field in immutable_fields(kind) if field not in kinds.KINDS[kind].replace.fields]
+    declared = kinds.KINDS[kind]
+    followed = [declared.owner.name] if declared.replace.follows_owner else []
+    return [field for field in immutable_fields(kind) if field not in (*declared.replace.fields, *followed)]
 
 
 def other_value(kind: str, field: str) -> Any:

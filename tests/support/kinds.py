@@ -27,8 +27,8 @@ CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)
 IN_A_PROJECT = [name for name in WITH_ID if name != "Project"]  # kinds that are inside a project
 WITH_STATE = [name for name in WITH_ID if kind_data(name).ready_state is not None]
 """Kinds whose resources report a state. The others are ready as soon as they exist."""
-WITH_EDITABLE_TAGS = [name for name in WITH_ID if "tags" in kind_data(name).edits]
-"""Kinds whose tags can be changed."""
+WITH_EDITABLE_TAGS = [name for name in WITH_ID if kind_data(name).edits.get("tags")]
+"""Kinds whose tags a PUT makes equal to those of the spec."""
 GO_OPERATOR_KINDS = sorted(SERVER_KINDS)
 """The kinds that the Go operator has."""
 

@@ -1,12 +1,14 @@
-"""A server with a boot volume, a data volume and an address, and checks of what a resize must keep."""
+"""A server with a boot volume, a data volume and an address, and checks of what its replacement must keep."""
 
 from __future__ import annotations
 
+from base64 import b64decode
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from typing import Any
 
 from tests.support.checks import condition, whole_message
+from tests.support.manifests import cloud_object
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 from tests.support.types import Object
@@ -43,6 +45,26 @@ async def data_resource_ids(system: System) -> set[str]:
 
 async def resize(system: System, flavor: str = NEW_FLAVOR, **spec: Any) -> None:
     await system.patch(*SERVER, {"spec": {"flavorName": flavor, "resizePolicy": "Replace", **spec}})
+
+
+def boot_volume(name: str, **spec: Any) -> Object:
+    return copy_of_part("BlockStorage", name, **spec)
+
+
+def copy_of_part(kind: str, name: str, **spec: Any) -> Object:
+    """Returns the stack's first object of this kind under another name."""
+    item = next(item for item in stack() if item["kind"] == kind)
+    return cloud_object(kind, name, item["spec"] | spec)
+
+
+async def rebuild(system: System, **spec: Any) -> None:
+    await system.patch(*SERVER, {"spec": {"rebuildPolicy": "Replace", **spec}})
+
+
+def built_from(server: Any) -> tuple[str, str | None, str]:
+    """Returns the names of the boot volume and the key pair of a simulated server, and its user data."""
+    key = server.hidden["key"]
+    return server.hidden["boot"].name, key and key.name, b64decode(server.hidden["userData"]).decode()
 
 
 async def until_server_has_reason(

@@ -19,7 +19,7 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
-WRITES = ("POST", "PUT", "DELETE")
+WRITES = ("POST", "PUT", "PATCH", "DELETE")
 
 
 class StubbedCloud:

@@ -14,9 +14,10 @@ PROMISED_EXPORTS = """
     Accepted Action Added At AtLeast AtMeta BaseSpec ByName CaseInsensitive Check Collection Column CommonSpec
     CommonStatus Confidential ConnectedStatus ConnectionSecret DefaultFrom Download Exclusive Follows From Grows
     Holder Ignored Impossible InDbaasSpec InKmsSpec InVpcSpec Inherited Invocation Keyed Kind Live LocatedSpec Names
-    Of OfSource OfVolumeSpec OnDelete Output Overwrites PASSWORD Part Pointer Prerequisite Put ReadBy Ref ReferenceCheck
-    Refusal RegionalSpec Remote Replace Resize ResizeRecord Rotate RotatingStatus Schema SecretKey Seed SeedMinimum Seen
-    Sibling Source States Supplies Switch TagInName To Translation USER_DATA Unless UsedBy Version Within
+    Of OfSource OfVolumeSpec OnDelete Output Overwrites PASSWORD Part Pointer Prerequisite Put ReadBy Rebuild Ref
+    ReferenceCheck Refusal RegionalSpec Remote Replace ReportedContents Resize ResizeRecord Rotate RotatingStatus
+    Schema SecretKey Seed SeedMinimum Seen Sibling Source States Supplies Switch TagInName To Translation USER_DATA
+    Unless UsedBy Version Within
 """.split()
 
 

@@ -11,6 +11,7 @@ spec:
     - shop
   flavorName: CSO2A4
   resizePolicy: Refuse
+  rebuildPolicy: Refuse
   vpcReference:
     name: shop-net
   subnetReferences:

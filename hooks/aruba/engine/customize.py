@@ -39,7 +39,15 @@ def related_rules(kind: Kind, catalog: Catalog, parent: Parent, requires_grants:
         ),
         *_user_rules(watched_users(kind, catalog), parent.metadata.uid),
         *_user_rules(affected_kinds(kind, catalog, parent.spec), parent.metadata.uid),
+        *_content_rules(kind, catalog, parent.metadata.uid),
     ]
+
+
+def _content_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRule]:
+    """Selects the children of a kind that reports its contents. One that is moving in has only the label of a user."""
+    if child := catalog.reported_child(kind):
+        yield _label_rule(child, {f"{OWNER_LABEL}{kind.names.singular}": uid})
+        yield from _user_rules([child], uid)
 
 
 def _dependent_rules(kind: Kind, catalog: Catalog, uid: str) -> Iterator[RelatedRule]:

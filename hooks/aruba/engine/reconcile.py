@@ -33,6 +33,7 @@ from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.overwrite_consent import check_sibling_consent
 from hooks.aruba.engine.observe.ownership import find_owners
 from hooks.aruba.engine.observe.replacement import diff_with_replacement
+from hooks.aruba.engine.observe.reported_contents import observe_contents
 from hooks.aruba.engine.observe.resource import observe
 from hooks.aruba.engine.observe.rotation import with_rotation
 from hooks.aruba.engine.observe.seed_minimum import with_minimums
@@ -157,6 +158,7 @@ async def _run_pass(
 async def _observe_cloud(ctx: Context, ports: Ports, deadline: Deadline) -> Observation:
     observation = await observe(ctx, ports.cloud, deadline)
     observation = await observe_attachments(ctx, observation, ports.cloud, deadline)
+    observation = await observe_contents(ctx, observation, ports.cloud, deadline)
     return await check_sibling_consent(ctx, observation, ports, deadline)
 
 

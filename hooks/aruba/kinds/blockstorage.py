@@ -76,6 +76,11 @@ def is_empty(spec: BlockStorageSpec) -> bool:
     return not (spec.image or spec.snapshotReference or spec.backupReference)
 
 
+_REBUILD = "and set it in the CloudServer's bootVolumeReference, together with rebuildPolicy: Replace"
+_RETURN_TO_COPY = (
+    "Revert the edit. To return to a copy, add a BlockStorage with a new name and this field, and refer to it in the"
+    " CloudServer. For a boot volume, also set the server's rebuildPolicy to Replace"
+)
 _IMAGE = "(has(self.image) && self.image != '')"
 _BOOTABLE = "(has(self.bootable) && self.bootable)"
 _SOURCES = f"size([{_IMAGE}, has(self.snapshotReference), has(self.backupReference)].filter(one, one))"
@@ -104,6 +109,11 @@ BLOCK_STORAGE = Kind(
         Holder("Aruba.Storage/backups", "sourceVolume", "nothing confirms that a backup outlives its volume"),
     ),
     impossible=IMPOSSIBLE,
+    edit_advice={
+        "image": f"Revert the edit. For another image, add a BlockStorage with a new name and that image, {_REBUILD}",
+        "snapshotReference": _RETURN_TO_COPY,
+        "backupReference": _RETURN_TO_COPY,
+    },
     recreate=False,
     max_job_duration=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.1)
     created_quickly=is_empty,

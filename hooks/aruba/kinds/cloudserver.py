@@ -1,12 +1,23 @@
 """CloudServer: responses have another shape than requests, and changes need actions instead of a PUT (api §8.9)."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
 from hooks.aruba.kinds.samples import PROJECT_FIELD, VPC_FIELD, ZONAL_FIELDS
-from hooks.aruba.model.kind import Action, Check, Collection, Impossible, Kind, Names, ReferenceCheck, Refusal, Switch
+from hooks.aruba.model.kind import (
+    Action,
+    Check,
+    Collection,
+    Impossible,
+    Kind,
+    Names,
+    Put,
+    ReferenceCheck,
+    Refusal,
+    Switch,
+)
 from hooks.aruba.model.live import Ids, Live, last_segment
 from hooks.aruba.model.marks import (
     Added,
@@ -21,7 +32,7 @@ from hooks.aruba.model.marks import (
     ReadBy,
     To,
 )
-from hooks.aruba.model.resize import Resize, ResizeRecord
+from hooks.aruba.model.resize import Rebuild, Resize, ResizeRecord
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, SecretKey
 
 POWER_STATES = {"active": "On", "running": "On", "stopped": "Off", "poweredoff": "Off", "shutdown": "Off"}
@@ -89,6 +100,8 @@ class CloudServerSpec(InVpcSpec):
     """Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory."""
     resizePolicy: Annotated[Literal["Refuse", "Replace"] | None, Ignored("it only permits a resize")] = None
     """With Replace, an edit of flavorName replaces the server, which is down meanwhile. If omitted, it is Refuse."""
+    rebuildPolicy: Annotated[Literal["Refuse", "Replace"] | None, Ignored("it only permits a rebuild")] = None
+    """With Replace, another boot volume, key pair or user data replaces the server. If omitted, it is Refuse."""
     vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
     """The VPC of the server's subnets."""
     subnetReferences: Annotated[tuple[Ref, ...], To("Subnet"), At("subnets"), ReadBy(subnet_ids), Field(min_length=1)]
@@ -127,7 +140,11 @@ class CloudServerStatus(CommonStatus):
     flavorName: str | None = None
     """The flavor that the spec asked for and the server has. Only an edit away from it resizes the server."""
     resize: ResizeRecord | None = None
-    """The resize that is under way."""
+    """The resize or rebuild that is under way."""
+    builtFrom: list[str] | None = None
+    """The boot volume, key pair and digest of the user data with which the server was created."""
+    managedTags: list[str] | None = None
+    """The tags that come from the spec. The operator removes no other tags."""
 
 
 def boot_volume_is_no_data_volume(spec: CloudServerSpec) -> str | None:
@@ -149,6 +166,15 @@ def flavor_fits_image(spec: CloudServerSpec, referenced: Mapping[str, Mapping[st
     return None
 
 
+def replacement_losses(spec: CloudServerSpec, live: Live) -> Iterator[str]:
+    """Yields what a new server may not get. No create request can ask for a private address (api §8.9)."""
+    address = private_addresses(live)
+    yield f"its private address may change{f' from {address}' if address else ''}"
+    key_pair = last_segment(live.get("keyPair.uri"))
+    if key_pair and spec.keyPairReference is None:
+        yield f"the new server does not get the key pair {key_pair}"
+
+
 def flavor_advice(spec: CloudServerSpec) -> str:
     """Names the refused flavor, because the cloud's message has only an internal ID (api §10.3)."""
     advice = "choose another one, such as CSO1A2 for a trial account, or ask Aruba to enable it"
@@ -163,7 +189,7 @@ CLOUD_SERVER = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Compute/cloudServers", create_version="1.1"),
     fixed={"vpcPreset": False},
     delete_query={"deleteBootVolumeOnCascade": "false"},  # the boot volume has an object of its own
-    changes=(  # sent in this order, one per pass; all other changes are refused, also those of tags
+    changes=(  # sent in this order, one per pass
         Action("associateDisassociateSubnets", "subnetReferences", "subnetsToAssociate", "subnetsToDisassociate"),
         Action(
             "associateDisassociateSecurityGroups",
@@ -176,6 +202,7 @@ CLOUD_SERVER = Kind(
         ),
         Action("attachDetachDataVolumes", "dataVolumeReferences", "volumesToAttach", "volumesToDetach"),
         Switch("powerState", {"On": "poweron", "Off": "poweroff"}),
+        Put(("tags",), method="PATCH", keeps_other_tags=True),
     ),
     checks=(Check(("bootVolumeReference", "dataVolumeReferences"), boot_volume_is_no_data_volume),),
     impossible=(
@@ -188,7 +215,16 @@ CLOUD_SERVER = Kind(
     refusals=(Refusal(r"\bFlavorId:", flavor_advice),),
     recreate=False,
     stateless=True,
-    resize=Resize("flavorName", "resizePolicy", flavor_fits_image, stopped=("powerState", "Off")),
+    resize=Resize(
+        "flavorName",
+        "resizePolicy",
+        flavor_fits_image,
+        stopped=("powerState", "Off"),
+        rebuild=Rebuild(
+            ("bootVolumeReference", "keyPairReference", "userData", "userDataFrom.secretKeyRef"), "rebuildPolicy"
+        ),
+        losses=replacement_losses,
+    ),
     cel=(("!has(self.userData) || !has(self.userDataFrom)", "set either userData or userDataFrom", ".userDataFrom"),),
     sample={
         "flavorName": "CSO2A4",
@@ -203,6 +239,7 @@ CLOUD_SERVER = Kind(
         **ZONAL_FIELDS,
         "flavorName": "CSO2A4",
         "resizePolicy": "Refuse",
+        "rebuildPolicy": "Refuse",
         **VPC_FIELD,
         "subnetReferences": [{"name": "shop-front", "namespace": "default"}],
         "securityGroupReferences": [{"name": "shop-web", "namespace": "default"}],

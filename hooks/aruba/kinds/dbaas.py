@@ -165,6 +165,11 @@ DBAAS = Kind(
         Refusal(r"\bFlavor\b.*not found", flavor_advice),
         Refusal(r"\bDataCenter cannot be modified", zone_advice, also_changes=True),
     ),
+    edit_advice=dict.fromkeys(
+        ("flavorName", "engine"),
+        "Revert the edit. For another value, add a second DBaaS, copy the data with the database's own tools, such as"
+        " mysqldump, and switch the application to it",
+    ),
     held_by=(Holder("Aruba.Database/backups", "dbaas", "nothing confirms that a backup outlives its DBaaS"),),
     recreate=False,
     irreplaceable=True,

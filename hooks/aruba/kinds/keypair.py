@@ -29,6 +29,13 @@ KEY_PAIR = Kind(
     status=KeyPairStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Compute/keyPairs"),
     states=States.SHOWN_OR_EXISTS,
+    edit_advice={
+        "value": (
+            "Revert the edit. For another key, add a KeyPair with a new name, and set it in the CloudServer's"
+            " keyPairReference, together with rebuildPolicy: Replace. The old key stays on the boot volume until you"
+            " remove it from authorized_keys, or give the server a new boot volume too"
+        )
+    },
     impossible=(
         Impossible(
             "!self.value.matches('(ssh|ecdsa|sk)-[^ ]+[[:space:]]+AAAA')",

@@ -3,7 +3,8 @@
 from typing import Annotated
 
 from hooks.aruba.kinds.samples import PROJECT_FIELD, REGIONAL_FIELDS, VPC_FIELD
-from hooks.aruba.model.kind import Collection, Kind, Names, Put
+from hooks.aruba.kinds.securityrule import describe_rule
+from hooks.aruba.model.kind import Collection, Kind, Names, Put, ReportedContents
 from hooks.aruba.model.marks import To
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
 
@@ -18,6 +19,9 @@ class SecurityGroupSpec(InVpcSpec):
 class SecurityGroupStatus(CommonStatus):
     """Observed state of a SecurityGroup."""
 
+    unmanagedRules: list[str] | None = None
+    """Rules in the cloud that have no SecurityRule object, at most 50. The operator does not delete them."""
+
 
 SECURITY_GROUP = Kind(
     names=Names("SecurityGroup", "securitygroups", "sg", "arusg"),
@@ -27,6 +31,13 @@ SECURITY_GROUP = Kind(
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups"),
     fixed={"default": False, "preset": False},  # `preset` adds rules that open ports
     changes=(Put(("tags",), body=("default",), metadata=("name", "tags")),),
+    reported_contents=ReportedContents(
+        "SecurityRule",
+        "unmanagedRules",
+        describe_rule,
+        "the cloud also has rules that no SecurityRule manages",
+        "Delete them in the cloud, or write manifests for them with kubectl aruba import",
+    ),
     sample={**VPC_FIELD, **PROJECT_FIELD},
     full_sample={**REGIONAL_FIELDS, **VPC_FIELD, **PROJECT_FIELD},
 )

@@ -149,6 +149,15 @@ def allows_tcp(rule: Live, direction: str, port: int | None = None) -> bool:
     return port is None or ports is None or int(ports[1]) <= port <= int(ports[2] or ports[1])
 
 
+def describe_rule(rule: Live) -> str:
+    """Returns the traffic that a rule in the cloud allows, such as `Ingress TCP 22 from 0.0.0.0/0`."""
+    rule = from_response(rule)
+    direction, target = str(rule.get("direction") or ""), rule.get("target.value")
+    port = "on all ports" if rule.get("port") == "*" else rule.get("port")
+    peer = target and f"{'to' if direction.lower() == 'egress' else 'from'} {target}"
+    return " ".join(str(part) for part in (direction, rule.get("protocol"), port, peer) if part)
+
+
 def _normalize_target(kind: Any, value: Any) -> Any:
     """Reduces a group to its ID and removes host bits from a range, because the API changes their spelling."""
     if str(kind).lower() == "securitygroup" and value is not None:
@@ -207,6 +216,7 @@ SECURITY_RULE = Kind(
             *("target.type", "target.value", "target.securityGroupReference", "target.elasticIPReference"),
         ),
         unique=("direction", "protocol", "port"),
+        follows_owner=True,
     ),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     impossible=IMPOSSIBLE,

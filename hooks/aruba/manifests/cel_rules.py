@@ -32,6 +32,7 @@ class Mutability(StrEnum):
     GROWS = "increase only"
     REPLACES = "replaces"
     RESIZES = "with resizePolicy"
+    REBUILDS = "with rebuildPolicy"
     BOUND = "until created"
     RENAMES = "rename only"
     SEEDS = "no effect"
@@ -44,10 +45,10 @@ def mutability_of(kind: Kind, field: FieldSpec) -> Mutability:
         return Mutability.NEVER
     if field.grows:
         return Mutability.GROWS
-    if field.name in kind.replace.fields:
+    if field.name in kind.replace.fields or (kind.replace.follows_owner and field is kind.owner):
         return Mutability.REPLACES
-    if kind.resize is not None and field.name == kind.resize.field:
-        return Mutability.RESIZES
+    if kind.resize is not None and (field.name == kind.resize.field or field in kind.rebuild_fields):
+        return Mutability.RESIZES if field.name == kind.resize.field else Mutability.REBUILDS
     if field.seed:
         return Mutability.SEEDS
     if kind.is_bound(field):
@@ -78,13 +79,14 @@ def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule |
         opt_in = f"unless spec.{kind.resize.policy} is Replace, which replaces the server and keeps its volumes"
         text = f"{name} cannot be changed once the resource exists, {opt_in}"
         return _build_rule(_cel_or(NOT_CREATED, *_cel_unchanged(name), *exemptions), text, f".spec.{name}")
+    if mutability is Mutability.REBUILDS:
+        return _rebuild_rule(kind, field, exemptions)
     if mutability is Mutability.BOUND:
         text = f"{name} cannot be changed once the resource exists. {advice}"
         return _build_rule(_cel_or(NOT_CREATED, *_cel_unchanged(name), *exemptions), text, f".spec.{name}")
     if mutability in (Mutability.RENAMES, Mutability.SEEDS) and field.optional and field.inherited is None:
         text = f"{name} cannot be added{'' if field.seed else ' or removed'} once the resource exists. {advice}"
-        same = f"({_cel_has('self', name)}) == ({_cel_has('oldSelf', name)})"
-        return _build_rule(_cel_or(NOT_CREATED, same, *exemptions), text, f".spec.{name}")
+        return _build_rule(_cel_or(NOT_CREATED, _cel_same_presence(name), *exemptions), text, f".spec.{name}")
     if mutability is Mutability.GROWS:
         verb = "be raised" if field.version else "grow" if field.default is not None else "be turned on or raised"
         if field.version:
@@ -95,6 +97,34 @@ def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule |
             f".spec.{name}",
         )
     return None
+
+
+def _rebuild_rule(kind: Kind, field: FieldSpec, exemptions: list[str]) -> CelRule | None:
+    """Allows an edit with the policy, once the status can show the operator that it is one.
+
+    During a replacement, a revert must be possible even if it removes the policy.
+    """
+    assert kind.resize is not None
+    assert kind.resize.rebuild is not None
+    if field.to is not None and not field.optional:
+        return None
+    name, policy = field.name, kind.resize.rebuild.policy
+    unchanged = _cel_unchanged(name) if field.to is None else (_cel_same_presence(name),)
+    consent = f"({_cel_is_replace(policy)} && has(oldSelf.status.builtFrom))"
+    rule = _cel_or(NOT_CREATED, *unchanged, *exemptions, consent, "has(oldSelf.status.resize)")
+    text = (
+        f"{name} cannot be {'changed' if field.to is None else 'added or removed'} once the resource exists, unless"
+        f" spec.{policy} is Replace, which replaces the server and keeps its volumes and its public address"
+    )
+    return _build_rule(rule, text, f".spec.{name}")
+
+
+def _cel_is_replace(policy: str) -> str:
+    return f"{_cel_has('self', policy)} && {_cel_path('self', policy)} == 'Replace'"
+
+
+def _cel_same_presence(name: str) -> str:
+    return f"({_cel_has('self', name)}) == ({_cel_has('oldSelf', name)})"
 
 
 def _cel_differs(field: FieldSpec) -> str:
@@ -108,7 +138,7 @@ def _cel_resizes(resize: Resize) -> list[str]:
     has_value, value = _cel_has("self", resize.field), _cel_path("self", resize.field)
     agreed, previous = f"oldSelf.status.{resize.field}", "oldSelf.status.resize.previous"
     return [
-        f"({_cel_has('self', resize.policy)} && {_cel_path('self', resize.policy)} == 'Replace')",
+        f"({_cel_is_replace(resize.policy)})",
         f"({has_value} && has({agreed}) && {value} == {agreed})",
         f"({has_value} && has(oldSelf.status.resize) && has({previous}) && {value} == {previous})",
     ]
@@ -116,6 +146,8 @@ def _cel_resizes(resize: Resize) -> list[str]:
 
 def _edit_advice(kind: Kind, name: str) -> str:
     """Returns the advice for a refused edit."""
+    if name in kind.edit_advice:
+        return kind.edit_advice[name]
     if kind.invocation:
         return f"A {kind} runs only once. Create another {kind} with a new name"
     by_name = kind.collection.by_name

@@ -123,7 +123,8 @@ def _irreversible(kind: Kind, field: FieldSpec) -> IrreversibleField | None:
         actual = f"status.{field.name}" if field.name in kind.status.model_fields else None
         return IrreversibleField(field=path, grows=field.grows, ifFailed=actual)
     is_password = field.confidential and field.name in kind.mutable
-    if mutability in (Mutability.REPLACES, Mutability.RENAMES) or field.keyed or field.exclusive or is_password:
+    needs_new_resource = mutability in (Mutability.REPLACES, Mutability.RENAMES, Mutability.REBUILDS)
+    if needs_new_resource or field.keyed or field.exclusive or is_password:
         return IrreversibleField(field=path, ifFailed=RESTORE)
     return IrreversibleField(field=path) if mutability is not Mutability.FREE or field.on_delete else None
 

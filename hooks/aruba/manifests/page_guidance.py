@@ -112,6 +112,7 @@ FIELD_LINKS = {
     "BlockStorage.backupReference": _VOLUME_FROM_COPY,
     "CloudServer.flavorName": "../catalog.md#flavors",
     "CloudServer.resizePolicy": "../resizing.md",
+    "CloudServer.rebuildPolicy": "../resizing.md",
     "CloudServer.dataVolumeReferences": "../phases.md#a-server-with-a-missing-data-volume",
     "CloudServer.powerState": "../../cloud/how-it-works.md#changes-and-drift",
     "CloudServer.userData": "../secrets.md#user-data",

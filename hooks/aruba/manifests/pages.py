@@ -30,6 +30,7 @@ _MUTABILITY_LEGEND = {
     Mutability.GROWS: "Once the resource exists, the value can only increase.",
     Mutability.REPLACES: "A change [replaces](../manifests.md#immutable-fields) the cloud resource.",
     Mutability.RESIZES: "With `resizePolicy: Replace`, a change [replaces the server](../resizing.md).",
+    Mutability.REBUILDS: "With `rebuildPolicy: Replace`, a change [replaces the server](../resizing.md).",
     Mutability.SEEDS: "The field can change, but has no effect once the resource exists.",
 }
 _COMMON_INTRO = (

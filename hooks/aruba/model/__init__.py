@@ -22,6 +22,7 @@ from hooks.aruba.model.kind import (
     ReferenceCheck,
     Refusal,
     Replace,
+    ReportedContents,
     Rotate,
     Sibling,
     Switch,
@@ -63,7 +64,7 @@ from hooks.aruba.model.marks import (
     Within,
 )
 from hooks.aruba.model.output import Accepted, ConnectedStatus, ConnectionSecret, Download, From, Output
-from hooks.aruba.model.resize import Resize, ResizeRecord
+from hooks.aruba.model.resize import Rebuild, Resize, ResizeRecord
 from hooks.aruba.model.schema import (
     BaseSpec,
     CommonSpec,
@@ -132,12 +133,14 @@ __all__ = [
     "Prerequisite",
     "Put",
     "ReadBy",
+    "Rebuild",
     "Ref",
     "ReferenceCheck",
     "Refusal",
     "RegionalSpec",
     "Remote",
     "Replace",
+    "ReportedContents",
     "Resize",
     "ResizeRecord",
     "Rotate",

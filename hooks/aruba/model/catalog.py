@@ -58,6 +58,10 @@ class Catalog:
         """Returns the kinds that this kind owns: its deletion deletes their objects."""
         return self._children[kind.names.kind]
 
+    def reported_child(self, kind: Kind) -> Kind | None:
+        """Returns the kind whose resources this kind reports if they have no object."""
+        return self.get(kind.reported_contents.kind) if kind.reported_contents else None
+
     def below(self, kind: Kind) -> tuple[Kind, ...]:
         """Returns the owned kinds at any depth."""
         return tuple(k for child in self.children(kind) for k in (child, *self.below(child)))

@@ -111,6 +111,9 @@ class Put(NamedTuple):
     """Nested properties that the API refuses if a member is missing. The request then omits them."""
     required: tuple[str, ...] = ()
     """Immutable fields without which the API refuses the request. If one is hidden, even a schema default is sent."""
+    method: str = "PUT"
+    keeps_other_tags: bool = False
+    """Tags that the spec has never had are no difference, and are not removed. The status needs `managedTags`."""
 
 
 class Action(NamedTuple):
@@ -166,6 +169,21 @@ class Replace(NamedTuple):
     fields: tuple[str, ...]
     unique: tuple[str, ...] = ()
     """Fields whose combination the cloud may allow only once in a collection. An edit may then delete first."""
+    follows_owner: bool = False
+    """An edit of the reference to the owner replaces the resource too, with one inside the new owner."""
+
+
+class ReportedContents(NamedTuple):
+    """Resources of the child `kind` that have no object are listed in the status `field`, and named in the message.
+
+    `describe` receives such a resource. `text` introduces them in the message, and `advice` is the next step.
+    """
+
+    kind: str
+    field: str
+    describe: Callable[[Live], str]
+    text: str
+    advice: str
 
 
 def rule(test: Callable[..., Any]) -> str:
@@ -378,6 +396,9 @@ class Kind:
     """Receives the spec, and says that this resource's creation is no long job, so `max_job_duration` is not added."""
     warning_if_kept: str = ""
     """Why it matters that the resource outlives its object. The Event of the release is then a Warning."""
+    edit_advice: Mapping[str, str] = field(default_factory=dict)
+    """By field: what to do instead of an edit that the API server refuses."""
+    reported_contents: ReportedContents | None = None
 
     def __post_init__(self) -> None:
         if bool(self.output) != ("connectionSecret.name" in self.by_name and "connection" in self.status.model_fields):
@@ -427,6 +448,15 @@ class Kind:
     def attachments(self) -> tuple[FieldSpec, ...]:
         """The references that actions change."""
         return tuple(self.by_name[change.field] for change in self.changes if isinstance(change, Action))
+
+    @cached_property
+    def rebuild_fields(self) -> tuple[FieldSpec, ...]:
+        rebuild = self.resize.rebuild if self.resize else None
+        return tuple(self.by_name[name] for name in rebuild.fields) if rebuild else ()
+
+    @cached_property
+    def keeps_other_tags(self) -> bool:
+        return any(isinstance(change, Put) and change.keeps_other_tags for change in self.changes)
 
     @cached_property
     def rotation(self) -> Rotate | None:

@@ -1,10 +1,21 @@
-"""`Resize`, and the record of a resize that is under way (protocol §16.1)."""
+"""`Resize` and `Rebuild`, and the record of such a replacement that is under way (protocol §16.1)."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
+from hooks.aruba.model.live import Live
 from hooks.aruba.model.schema import Schema
 from hooks.common.kube_types.objects import Raw
+
+
+class Rebuild(NamedTuple):
+    """An edit of one of `fields` replaces the resource as a resize does, if the spec field `policy` is `Replace`.
+
+    The fields are single references or confidential values. The status needs `builtFrom`.
+    """
+
+    fields: tuple[str, ...]
+    policy: str
 
 
 class Resize(NamedTuple):
@@ -20,10 +31,13 @@ class Resize(NamedTuple):
     """Receives the spec and, by field, the specs of the referenced objects. Returns why the value cannot work."""
     stopped: tuple[str, str]
     """The field of a `Switch` and its value for a stopped resource. The new resource is stopped if the old one was."""
+    rebuild: Rebuild | None = None
+    losses: Callable[[Any, Live], Iterable[str]] = lambda spec, live: ()
+    """Receives the spec and the old resource. Returns what the new resource may not get, one clause each."""
 
 
 class ResizeRecord(Schema):
-    """A resize that has begun and is not complete."""
+    """A resize or a rebuild that has begun and is not complete."""
 
     resourceID: str
     """ID of the resource that the resize deletes."""
@@ -33,3 +47,9 @@ class ResizeRecord(Schema):
     """Whether the resource was switched off, so that the new one is switched off too."""
     deleteAccepted: bool | None = None
     """Whether the cloud has accepted the request to delete the resource."""
+    rebuiltFields: list[str] | None = None
+    """The edited fields, if it is a rebuild."""
+    tags: list[str] | None = None
+    """Tags of the old resource that the spec does not have. The new resource gets them too."""
+    losses: list[str] | None = None
+    """What the new resource may not get of the old one."""

@@ -8,6 +8,7 @@ from functools import partial
 from math import ceil
 from typing import NamedTuple
 
+from hooks.aruba.engine.observe.rebuild import OMITTED, parse_values
 from hooks.aruba.engine.observe.seed_minimum import raise_to_minimums
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.other_object import ids_in
@@ -45,7 +46,6 @@ PASS_TIMEOUT = 22.0
 RESIZE_WARNINGS = (
     "the server is down until the new one is ready",
     "the operator does not delete its volumes or its public address, and gives them to the new server",
-    "its private address may change",
 )
 REPLACEMENT_WARNINGS = ("it is deleted after the new one is ready, or before, if the cloud does not allow both",)
 
@@ -194,11 +194,20 @@ class PlanSimulation:
         return changed or self._objects.get(key) != item, after if _is_ready(reply.status) else min(after, MAX_RESYNC)
 
     def _record_resize(self, key: ObjectKey, call: Call, name: str, item: Raw) -> None:
-        """Records the DELETE of a resize, which frees the volumes and the address for the new server."""
-        kind, change = self._kinds[key[0]], FieldChange(name, item["status"].get(name), item["spec"][name])
-        path, remark = f"{key[1]}/{key[2]}", f"{call.path.rpartition('/')[2]}, replaced for a resize"
-        action = PlannedAction(str(kind), path, call, PlanVerb.DESTROY, (change,), remark, warnings=RESIZE_WARNINGS)
-        self.planned.append(action)
+        """Records the DELETE of a resize or a rebuild, which frees the volumes and the address for the new server."""
+        kind, record = self._kinds[key[0]], item["status"].get("resize") or {}
+        rebuilt = record.get("rebuiltFields") or []
+        changes = [_rebuilt_value(kind, field, item) for field in rebuilt]
+        if item["status"].get(name, item["spec"][name]) != item["spec"][name]:
+            changes.append(FieldChange(name, item["status"][name], item["spec"][name]))
+        warnings = [*RESIZE_WARNINGS, *record.get("losses", ())]
+        if any(kind.by_name[field].exclusive for field in rebuilt):
+            warnings.append("the new server starts from the other boot volume, without the files on the old one")
+        path = f"{key[1]}/{key[2]}"
+        remark = f"{call.path.rpartition('/')[2]}, replaced for a {'rebuild' if rebuilt else 'resize'}"
+        self.planned.append(
+            PlannedAction(str(kind), path, call, PlanVerb.DESTROY, tuple(changes), remark, warnings=tuple(warnings))
+        )
         for field in (field for field in kind.references if field.exclusive):
             for used_id in ids_in(item["status"], field.id_field):
                 self._resources.release(used_id)
@@ -268,6 +277,16 @@ async def simulate(
     kinds = {kind.names.plural: kind.names.kind for kind in catalog}
     reported = dict.fromkeys((*(key for key in applied if not _has_moved(objects.get(key))), *objects.deleted))
     return simulation.planned, [_final_status(kinds[key[0]], key, objects) for key in reported]
+
+
+def _rebuilt_value(kind: Kind, name: str, item: Raw) -> FieldChange:
+    """Returns the old and the new object of an edited reference. User data is never shown."""
+    if kind.by_name[name].to is None:
+        return FieldChange(name, "(hidden)", "(changed)")
+    old = parse_values(item["status"].get("builtFrom") or ()).get(name, OMITTED)
+    references = named_references(kind, item["spec"], item["metadata"].get("namespace"))
+    new = next((f"{ref.namespace}/{ref.name}" for field, ref in references if field.name == name), OMITTED.name)
+    return FieldChange(name, old.name, new)
 
 
 def _has_moved(item: Raw | None) -> bool:

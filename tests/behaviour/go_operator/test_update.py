@@ -23,10 +23,8 @@ from tests.support.system import running_system
 
 pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1)]
 
-KINDS_WITH_MUTABLE_TAGS = [kind for kind in kinds.WITH_ID if "tags" in kinds.KINDS[kind].mutable]
 
-
-@pytest.mark.parametrize("kind", KINDS_WITH_MUTABLE_TAGS)
+@pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 @pytest.mark.go_scenario(16)  # the scenario's number in scenarios.md
 @pytest.mark.cloud_keeps_tags
 async def test_an_edit_of_the_tags_is_sent(kind: str) -> None:

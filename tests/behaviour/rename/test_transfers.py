@@ -28,7 +28,7 @@ OBJECT_FIELDS = {
     *("nextAttemptTime", "refusedSince", "missingSince", "lastError", "readFailure", "remainingCopies", "conflict"),
     *("lastChange", "waitingChanges", "lostResourceID", "lastHandledReconcileAt"),
     # What each object proves or reads for itself.
-    *("resourceID", "account", "installation", "cloudState", "differingFields", "namesakes"),
+    *("resourceID", "account", "installation", "cloudState", "differingFields", "namesakes", "unmanagedRules"),
     # What depends on its name, its references or its Namespace.
     *("boundReferences", "inheritedPolicies", "connection"),
 }

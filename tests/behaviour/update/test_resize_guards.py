@@ -275,7 +275,7 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
             f"- CloudServer default/shop  ({old_id}, replaced for a resize)",
             "    the server is down until the new one is ready",
             "    the operator does not delete its volumes or its public address, and gives them to the new server",
-            "    its private address may change",
+            f"    its private address may change from {(await system.status(*SERVER))['addresses']}",
             f"    flavorName: {OLD_FLAVOR} → {NEW_FLAVOR}",
             "+ CloudServer default/shop",
         ]

@@ -19,8 +19,6 @@ from tests.support.types import Object
 
 pytestmark = pytest.mark.every_kind("VPC")
 
-KINDS_WITH_MUTABLE_TAGS = [kind for kind in kinds.WITH_ID if "tags" in kinds.KINDS[kind].mutable]
-
 
 class OlderSchemaView(Delivery):
     """Gives Metacontroller's cache objects of an older schema: without a new field, or with a removed field."""
@@ -43,7 +41,7 @@ class OlderSchemaView(Delivery):
 
 @pytest.mark.sample(3)
 @pytest.mark.parametrize("has_removed_field", [True, False], ids=["a field is gone", "a field is new"])
-@pytest.mark.parametrize("kind", KINDS_WITH_MUTABLE_TAGS)
+@pytest.mark.parametrize("kind", kinds.WITH_EDITABLE_TAGS)
 @pytest.mark.field_case(113)
 @pytest.mark.cloud_keeps_tags
 async def test_an_object_works_although_metacontroller_shows_it_with_an_older_schema(

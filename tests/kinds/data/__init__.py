@@ -61,7 +61,7 @@ class KindData:
     recreated: bool
     """Whether a lost resource is created again by default. Never for one that holds data or an address."""
     edits: Mapping[str, tuple[Any, ...]] = field(default_factory=dict)
-    """Every mutable field, with at least two new values, each unlike the one before. Empty if it has only one."""
+    """Every mutable field, with at least two new values, each unlike the one before. Empty if it has its own tests."""
     other_spelling: Object = field(default_factory=dict)
     """A change in the cloud that only spells the subject's values in another way."""
     drift: tuple[Object, str] = ({}, "")

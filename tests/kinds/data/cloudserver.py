@@ -28,7 +28,6 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "bootVolumeReference": SHOP,
     },
     immutable={
-        "tags": ImmutableValues(rejected_by_rule(["abc"], "TagsFit"), valid=["other-tag"]),  # "abc" is too short
         "region": ImmutableValues(rejected_by_rule("ITBG-Other", "RegionMustMatchVPC")),
         "projectReference": ImmutableValues(OTHER_TENANT),
         "zone": ImmutableValues(rejected_by_rule("ITBG-2", "ZoneMustMatchBootVolume")),
@@ -41,6 +40,7 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "userDataFrom.secretKeyRef": ImmutableValues(),
     },
     edits={
+        "tags": (),  # a server keeps tags from the console, so tests/behaviour/update/test_server_tags.py has its tests
         "subnetReferences": ([SHOP, NEXT], [NEXT]),
         "securityGroupReferences": ([SHOP, NEXT], [NEXT]),
         "elasticIPReference": (NEXT, None, SHOP),

@@ -88,6 +88,15 @@ def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, 
     assert set(reader.run(GET_RESOURCE_IDS).split()) == reader.resource_ids() == before
 
 
+@with_kubectl_and_in_component()
+def test_the_guide_to_a_rebuild_can_be_followed(reader: GuideReader, checkout: Path) -> None:
+    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    before = reader.resource_ids()
+    apply_diffs("docs/cloud/rebuild-server.md", checkout / "website/server.yaml")
+    assert "Warning" not in reader.follow_page("docs/cloud/rebuild-server.md")
+    assert len(before - reader.resource_ids()) == len(reader.resource_ids() - before) == 1, "only the server is new"
+
+
 @pytest.mark.parametrize(
     "guides",
     [("firewall", "user-data", "schedule", "volume-backups", "peering"), ("database", "kubernetes", "vpn")],

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from itertools import pairwise
+from typing import Any
 
 from hooks.aruba.model.annotations import RECONCILE_AT
 from tests.properties.campaign.chaos import Chaos
@@ -27,31 +28,49 @@ JOB = {"serverReference": ref("shop"), "action": "PowerOn", "at": "2035-01-01T00
 
 
 async def run_seed(seed: int) -> Result:
-    return await run_plan(seed, draw_plan(seed)._replace(objects="resize"), _scenario, kinds=["ScheduledJob"])
+    return await run_plan(seed, draw_plan(seed)._replace(objects="resize"), scenario, kinds=["ScheduledJob"])
 
 
-class ResizingUser(User):
-    """A user whose last manifest is the server."""
+class ReplacingUser(User):
+    """A user whose last manifest is the server, and whose edits replace it."""
 
+    policy = "resizePolicy"
     edits = 0
 
-    async def set_flavor(self, flavor: str) -> None:
-        self.edits += 1
-        self.wanted[-1]["spec"]["flavorName"] = flavor
-        self._log(f"the server gets the flavor {flavor}")
-        await self._patch_field(self.wanted[-1], "flavorName")
+    @staticmethod
+    def further_objects() -> list[Object]:
+        return []
 
-    async def resize(self, seconds: float) -> None:
-        """Resizes the server. Then edits or replaces its manifest again, often at a write of the operator."""
+    async def edit(self) -> None:
+        await self.set_field("flavorName", self._rng.choice(FLAVORS if self.edits else FLAVORS[1:]))
+
+    async def set_field(self, field: str, value: object) -> None:
+        self.edits += 1
+        self.wanted[-1]["spec"][field] = value
+        self._log(f"the server gets {value!r} for {field}")
+        await self._patch_field(self.wanted[-1], field)
+
+    def expected_attachments(self) -> dict[str, set[str]]:
+        return ATTACHED
+
+    def wrong_server(self, state: str) -> list[str]:
+        found = [
+            (server.properties["flavorName"], server.state, _attachments(server)) for server in servers(self._system)
+        ]
+        expected = (self.wanted[-1]["spec"]["flavorName"], state, self.expected_attachments())
+        return [] if found == [expected] else [f"the servers are {found}"]
+
+    async def replace_server(self, seconds: float) -> None:
+        """Edits the server. Then edits or replaces its manifest again, often at a write of the operator."""
         rng, traffic = self._rng, self._harness.traffic
-        await self.set_flavor(rng.choice(FLAVORS[1:]))  # any flavor but the original
+        await self.edit()
         for _ in range(rng.choice((0, 1, 2, 4))):
             pause = rng.uniform(0.0, seconds / 2)
             await (traffic.wait_for(rng.choice(WRITE_MOMENTS), pause) if rng.random() < 0.7 else asyncio.sleep(pause))
             if "replace" in self._extras and rng.random() < 0.5:
                 await self._replace(self.wanted[-1])
             else:
-                await self.set_flavor(rng.choice(FLAVORS))
+                await self.edit()
 
     async def _request_reconcile(self, item: Object) -> None:
         """Does not look for a resource with the object's name: the job that is being replaced has that name too."""
@@ -62,27 +81,28 @@ class ResizingUser(User):
         await super().follow_advice()
         message = whole_message(await self._system.status(*SERVER))
         if "may not use" in message and f"set spec.flavorName to {OLD_FLAVOR}" in message:
-            await self.set_flavor(OLD_FLAVOR)
+            await self.set_field("flavorName", OLD_FLAVOR)
 
 
-async def _scenario(harness: ArubaHarness) -> None:
+async def scenario(harness: ArubaHarness, user_class: type[ReplacingUser] = ReplacingUser) -> None:
     system, rng, problems = harness.system, harness.rng, harness.problems
-    wanted = [cloud_object("ScheduledJob", "shop", JOB), *stack(resizePolicy="Replace")]
+    wanted = [cloud_object("ScheduledJob", "shop", JOB), *user_class.further_objects()]
+    wanted += stack(**{user_class.policy: "Replace"})
     await harness.set_lasting_quirks(more={}, trialAccount=rng.random() < 0.2)  # refuses all flavors but OLD_FLAVOR
     state = rng.choice(("Active", "Stopped"))
     harness.log(f"the server is {state}")
     chaos = harness.chaos = Chaos(harness)
-    user = harness.user = ResizingUser(harness, wanted)
+    user = harness.user = user_class(harness, wanted)
     await system.apply(*wanted)
     await harness.expect(user.all_active, "not all Active before the resize")
     if state == "Stopped":
         await call(system, "POST", f"{(await stored_resource(system, *SERVER))['uri']}/poweroff", {})
     kept, seconds = await data_resource_ids(system), rng.choice((8.0, 20.0, 45.0))
-    await run_concurrently(chaos.inject_faults(seconds, rng.randint(2, 8)), user.resize(seconds))
+    await run_concurrently(chaos.inject_faults(seconds, rng.randint(2, 8)), user.replace_server(seconds))
     if "delete" not in harness.plan.extras or rng.random() < 0.6:  # otherwise the deletion may interrupt the resize
         await chaos.end_faults()
         await harness.expect(user.all_active, "not all Active")
-        problems += [] if problems else await _wrong_server(system, wanted[-1], state)
+        problems += [] if problems else user.wrong_server(state) or await _wrong_job(system)
     problems += [f"lost {resource}" for resource in kept - await data_resource_ids(system)]
     problems += await _wrong_history(system, user.edits)
     if not problems:
@@ -93,13 +113,11 @@ async def _scenario(harness: ArubaHarness) -> None:
         await harness.check_writes(copies)
 
 
-async def _wrong_server(system: System, manifest: Object, state: str) -> list[str]:
-    found = [
-        (server.properties["flavorName"], server.state, {k: {item.name for item in server.linked(k)} for k in ATTACHED})
-        for server in servers(system)
-    ]
-    if found != [(manifest["spec"]["flavorName"], state, ATTACHED)]:
-        return [f"the servers are {found}"]
+def _attachments(server: Any) -> dict[str, set[str]]:
+    return {kind: {item.name for item in server.linked(kind)} for kind in ATTACHED}
+
+
+async def _wrong_job(system: System) -> list[str]:
     jobs = [system.simulator.world.store.find(job["id"]) for job in await system.resources("ScheduledJob")]
     return [] if [job.hidden["server"] for job in jobs] == servers(system) else ["the job has not followed its server"]
 

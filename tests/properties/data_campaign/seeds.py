@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from types import ModuleType
+
 from hooks.common.clock import seeded_random
+from tests.properties.campaign import rebuild
 from tests.properties.campaign.plan import Plan
 from tests.properties.data_campaign import console, database_restore, removals, renames, restores, situations
 from tests.properties.data_campaign.cluster import FAULTS
@@ -33,14 +36,16 @@ def draw_plan(seed: int) -> Plan:
     return Plan(stack, tuple(faults), tuple(rng.choices(list(EPISODES), list(EPISODES.values()), k=count)))
 
 
-def runs_copies_variant(seed: int) -> bool:
-    """Whether this seed runs the variant `copies`. That is rare, because its seeds cost twice as much."""
-    return seed % 8 == 6
+def other_variant(seed: int) -> ModuleType | None:
+    """Returns the variant that this seed runs instead. That is rare, because those seeds cost twice as much."""
+    if seed % 8 == 6:
+        return copies
+    return rebuild if seed % 16 in (9, 13) else None
 
 
 async def run_seed(seed: int) -> Result:
-    if runs_copies_variant(seed):
-        return await copies.run_seed(seed)
+    if variant := other_variant(seed):
+        return await variant.run_seed(seed)
     harness = DataHarness(draw_plan(seed), seed)
     return await harness.run(_scenario(harness))
 

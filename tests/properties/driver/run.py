@@ -39,6 +39,7 @@ VARIANTS = {
     "managed": Variant("campaign.managed"),
     "groups": Variant("campaign.groups"),
     "resize": Variant("campaign.resize"),
+    "rebuild": Variant("campaign.rebuild"),
     "schedules": Variant("campaign.schedules"),
     "data": Variant("data_campaign.seeds", "data_campaign.planted:FAULTS", range(1, 31)),
     "copies": Variant("data_campaign.copies.seeds", "data_campaign.planted:SCHEDULE_FAULTS"),

@@ -460,8 +460,9 @@ spec:
                 || (has(self.spec) && has(self.spec.image) && has(oldSelf.spec) && has(oldSelf.spec.image) && self.spec.image == oldSelf.spec.image)
                 || (!(has(self.spec) && has(self.spec.image)) && !(has(oldSelf.spec) && has(oldSelf.spec.image)))
                 || (has(oldSelf.status.differingFields) && 'image' in oldSelf.status.differingFields)
-              message: image cannot be changed once the resource exists. Revert the edit, or create another BlockStorage
-                with a new name
+              message: 'image cannot be changed once the resource exists. Revert the edit. For another image, add a BlockStorage
+                with a new name and that image, and set it in the CloudServer''s bootVolumeReference, together with rebuildPolicy:
+                Replace'
               reason: FieldValueForbidden
               fieldPath: .spec.image
             - rule: |-
@@ -469,8 +470,9 @@ spec:
                 || (has(self.spec) && has(self.spec.snapshotReference)) == (has(oldSelf.spec) && has(oldSelf.spec.snapshotReference))
                 || !has(self.spec.snapshotReference)
                 || (has(oldSelf.status.differingFields) && 'snapshotReference' in oldSelf.status.differingFields)
-              message: snapshotReference cannot be added once the resource exists. Revert the edit, or create another BlockStorage
-                with a new name
+              message: snapshotReference cannot be added once the resource exists. Revert the edit. To return to a copy,
+                add a BlockStorage with a new name and this field, and refer to it in the CloudServer. For a boot volume,
+                also set the server's rebuildPolicy to Replace
               reason: FieldValueForbidden
               fieldPath: .spec.snapshotReference
             - rule: |-
@@ -478,7 +480,8 @@ spec:
                 || (has(self.spec) && has(self.spec.backupReference)) == (has(oldSelf.spec) && has(oldSelf.spec.backupReference))
                 || !has(self.spec.backupReference)
                 || (has(oldSelf.status.differingFields) && 'backupReference' in oldSelf.status.differingFields)
-              message: backupReference cannot be added once the resource exists. Revert the edit, or create another BlockStorage
-                with a new name
+              message: backupReference cannot be added once the resource exists. Revert the edit. To return to a copy, add
+                a BlockStorage with a new name and this field, and refer to it in the CloudServer. For a boot volume, also
+                set the server's rebuildPolicy to Replace
               reason: FieldValueForbidden
               fieldPath: .spec.backupReference

@@ -293,6 +293,12 @@ spec:
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
+                unmanagedRules:
+                  description: Rules in the cloud that have no SecurityRule object, at most 50. The operator does not delete
+                    them.
+                  type: array
+                  items:
+                    type: string
                 projectReference:
                   description: The reference derived from spec.vpcReference, if the spec omits projectReference.
                   type: object

@@ -16,6 +16,7 @@ from hooks.aruba.engine.observe.name_checks import check_name_free
 from hooks.aruba.engine.observe.owned_items import added_items_annotation
 from hooks.aruba.engine.observe.ownership import check_no_rival, confirms_create
 from hooks.aruba.engine.observe.preflight import check_exclusive_use, check_prerequisites
+from hooks.aruba.engine.observe.rebuild import format_values, spec_values
 from hooks.aruba.engine.observe.replacement import create_only_digest
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.other_object import OtherObject
@@ -94,7 +95,9 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     values = await confidential.read_values(assessment, ports.kube, deadline)
     if isinstance(values, Failure):
         return values
-    call = requests.create_request(kind, meta, assessment.references, path, values.by_path)
+    resize = assessment.previous.resize
+    inherited_tags = resize.tags if resize and resize.tags else []
+    call = requests.create_request(kind, meta, assessment.references, path, values.by_path, inherited_tags)
     failure = await _check_before_request(assessment, path, ports, deadline) or await ports.cloud.reserve(
         tenant, deadline
     )
@@ -132,6 +135,8 @@ def _describe_request(assessment: Assessment) -> dict[str, str | None]:
     annotations = mark_attachments(meta, _initial_attachments(assessment)) | added_items_annotation(assessment, None)
     if (name := assessment.references.resource_name(kind)) or kind.replace.fields:
         annotations[REQUESTED] = f"{name or create_only_digest(assessment)} {meta.uid}"
+    elif kind.rebuild_fields:
+        annotations[REQUESTED] = f"{';'.join(format_values(spec_values(assessment)))} {meta.uid}"
     return annotations
 
 

@@ -110,9 +110,13 @@ class RefusedReplacement:
         return any(word in members for field in self._refusal.fields for word in re.findall("[a-z]+", field.lower()))
 
     async def _read_own(self) -> list[Live] | None:
-        """Returns the replaced resources that exist, and notes those that do not. None if a read fails."""
+        """Returns the replaced resources that exist, and notes those that do not. None if a read fails.
+
+        A resource inside a former owner is left out: it is not in the way, and the spec has not returned to it.
+        """
         assessment, now, found = self._assessment, self._ports.clock.now(), []
-        for old in assessment.pending_replaced:
+        path = assessment.kind.collection.at(assessment.references.parent_ids(assessment.kind) or {})
+        for old in (old for old in assessment.pending_replaced if old.collection.lower() == path.lower()):
             reading = await self._ports.cloud.get_resource(
                 assessment.tenant, old.collection, old.id, now, self._deadline, proof=True
             )

@@ -9,6 +9,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.attachments import collection_of
 from hooks.aruba.engine.observe.diff import PendingChange
 from hooks.aruba.engine.observe.owned_items import owned_keys
+from hooks.aruba.engine.observe.shared_tags import other_tags
 from hooks.aruba.engine.observe.values import as_set, desired_values
 from hooks.aruba.engine.read.references import ResolvedRefs, reference_uri
 from hooks.aruba.engine.read.status import Origin
@@ -34,18 +35,26 @@ class PutSubject(NamedTuple):
     """The keys of the items that the operator may remove, by field. The PUT omits those that the spec has dropped."""
     postponed: Collection[str] = ()
     """The names of the dropped items that this PUT must still contain."""
+    other_tags: Collection[str] = ()
+    """Tags that the resource keeps besides those of the spec."""
 
 
 def create_request(
-    kind: Kind, meta: ObjectMeta, references: ResolvedRefs, path: str, confidential: Mapping[str, bytes] | None = None
+    kind: Kind,
+    meta: ObjectMeta,
+    references: ResolvedRefs,
+    path: str,
+    confidential: Mapping[str, bytes] | None = None,
+    inherited_tags: Collection[str] = (),
 ) -> Call:
-    """Returns the POST that creates the resource, with the owner tag."""
+    """Returns the POST that creates the resource, with the owner tag and the tags of the resource that it replaces."""
     spec = references.spec
     assert spec is not None, "an invalid spec creates nothing"
     if kind.invocation:
         [copy] = references.for_field(kind.invocation.reference)
         return Call("POST", f"{reference_uri(copy)}/{kind.invocation.name}")
-    metadata: Raw = {"name": resource_name(meta), "tags": _unique(*(value_at(spec, "tags") or ()), tag_of(meta))}
+    tags = [*(value_at(spec, "tags") or ()), *(tag for tag in inherited_tags if not is_owner_tag(tag))]
+    metadata: Raw = {"name": resource_name(meta), "tags": _unique(*tags, tag_of(meta))}
     region = value_at(spec, "region")
     if kind.located and region:
         metadata["location"] = {"value": region}
@@ -84,10 +93,11 @@ def change_request(assessment: Assessment, pending: PendingChange, live: Live) -
     owned = {field.name: owned_keys(assessment, field, live) for field in assessment.kind.keyed}
     # An adoption may follow a failed create.
     created = assessment.attempt.at is not None and assessment.origin is not Origin.ADOPTED
+    kept_tags = other_tags(assessment, live) if put.keeps_other_tags else []
     subject = PutSubject(
-        assessment.kind, assessment.parent.metadata, assessment.references, created, owned, pending.postponed
+        assessment.kind, assessment.parent.metadata, assessment.references, created, owned, pending.postponed, kept_tags
     )
-    return Call("PUT", assessment.resource_path, put_body(subject, put, pending.fields, live))
+    return Call(put.method, assessment.resource_path, put_body(subject, put, pending.fields, live))
 
 
 def secret_request(assessment: Assessment, pending: PendingChange, live: Live, values: Mapping[str, bytes]) -> Call:
@@ -200,7 +210,7 @@ def _put_metadata(subject: PutSubject, put: Put, live: Live) -> Raw:
         owner_tags = [tag for tag in live.tags if is_owner_tag(tag)] or [tag_of(meta)] * subject.created_by_us
         spec_tags = value_at(spec, "tags") if spec is not None else None
         wanted = live.tags if spec_tags is None else spec_tags
-        metadata["tags"] = _unique(*wanted, *owner_tags)
+        metadata["tags"] = _unique(*wanted, *subject.other_tags, *owner_tags)
     region = live.meta("location.value") or (value_at(spec, "region") if spec is not None else None)
     if "location" in put.metadata and region:
         metadata["location"] = {"value": region}

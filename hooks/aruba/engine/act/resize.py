@@ -1,4 +1,4 @@
-"""Deletes a resource for a resize, once the cloud shows nothing that would stop the new one (protocol §16.1).
+"""Deletes a resource for a resize or a rebuild, once nothing would stop the new one (protocol §16.1).
 
 One pass checks the cloud, and its reply puts the record into `status.resize`. The next pass checks again. A fenced
 PATCH copies the record to the annotation `resizing`, and the DELETE follows at once. For 60 seconds, the server counts
@@ -15,6 +15,8 @@ from hooks.aruba.engine.decide.resize import describe_unnamed
 from hooks.aruba.engine.observe.attachments import collection_of, ids_linked_to
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, ownership_of
+from hooks.aruba.engine.observe.rebuild import built_values
+from hooks.aruba.engine.observe.shared_tags import other_tags
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.resize import OpenResize, read_resize
@@ -28,6 +30,7 @@ from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.text import one_line
 
 RESIZE_BLOCKED = "ResizeBlocked"
 
@@ -43,7 +46,7 @@ async def resize(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
     if conflict := await check_no_rival(assessment, live, ports.kube, deadline):
         return conflict
     record, meta = _build_record(assessment, live), assessment.parent.metadata
-    if assessment.previous.raw.get("resize") != record.to_status():
+    if not record.is_stored_in(assessment.previous.raw):
         return Done(resize=record)
     send_by = ports.clock.monotonic() + assessment.settings.act_within.total_seconds()
     fence = await patch_self(assessment, ports, deadline, record.to_annotation(meta, ports.clock.now()))
@@ -80,10 +83,17 @@ def _build_record(assessment: Assessment, live: Live) -> OpenResize:
     assert request is not None, "decide resizes only on request"
     switch, stopped = declared.stopped
     power = assessment.kind.by_name[switch].read(live)
+    losses = list(declared.losses(assessment.references.spec, live))
+    if live.name and live.name != assessment.name:
+        losses.append(f"its name in the cloud changes from {one_line(live.name, 64)} to {assessment.name}")
+    rebuilt = {*request.rebuilt, *(earlier.rebuiltFields or ())} if earlier else request.rebuilt
     return OpenResize(
         resourceID=live.id.lower(),
         previous=earlier.previous if earlier else request.current,
         stopped=earlier.stopped if earlier and power is None else power == stopped,
+        rebuiltFields=sorted(rebuilt) or None,
+        tags=other_tags(assessment, live) or None,
+        losses=losses,
     )
 
 
@@ -142,6 +152,8 @@ async def _check_name(assessment: Assessment, live: Live, ports: Ports, deadline
 async def _check_attachments(assessment: Assessment, live: Live, ports: Ports, deadline: Deadline) -> Failure | None:
     """Checks that the spec names all that is attached. The link may show only on the attached resource."""
     named = {reference.id.lower() for reference in assessment.references.objects}
+    named |= {value.id for value in built_values(assessment).values()}  # the old boot volume
+    named |= {str(field.read(live)) for field in assessment.kind.rebuild_fields if field.exclusive}
     for field in assessment.kind.attachments:
         listing = await _list(assessment, collection_of(assessment, field), ports, deadline)
         if isinstance(listing, Failure):

@@ -1,14 +1,15 @@
-"""Decides whether an edit resizes the resource now, and what prevents that (protocol §16.1).
+"""Decides whether an edit resizes or rebuilds the resource now, and what prevents that (protocol §16.1).
 
 The resource remains the object's own until the cloud has deleted it. The create protocol then makes the new one.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.step import ReferenceState, Situation, Step
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.rebuild import edited_fields, has_consent
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
@@ -22,12 +23,27 @@ from hooks.common.advice import Message
 
 
 class ResizeRequest(NamedTuple):
-    """An edit that asks for a resize."""
+    """An edit that asks for a resize, a rebuild, or both."""
 
     current: str
     wanted: str
+    """The same as `current` if the edit asks only for a rebuild."""
     obstacles: tuple[Message, ...]
     """Why the resource is not deleted, one clause each, with the next step."""
+    rebuilt: tuple[str, ...] = ()
+    """The edited fields, if it is a rebuild."""
+
+    @property
+    def purpose(self) -> str:
+        """Completes a sentence such as "The operator replaces the server"."""
+        if not self.rebuilt:
+            return f"to resize it from {self.current} to {self.wanted}"
+        flavor = f" and the flavor {self.wanted}" if self.wanted != self.current else ""
+        return f"to rebuild it with the new {describe_fields(self.rebuilt)}{flavor}"
+
+
+def describe_fields(names: Iterable[str]) -> str:
+    return " and ".join(f"spec.{name}" for name in names)
 
 
 def agreed_value(ctx: Context, resize: Resize, live: Live) -> str:
@@ -40,7 +56,7 @@ def agreed_value(ctx: Context, resize: Resize, live: Live) -> str:
 def find_request(ctx: Context, observation: Observation, diff: Diff) -> ResizeRequest | None:
     """Returns the request if the policy allows it, and an edit has left the value on which spec and cloud agreed.
 
-    A resource that has failed is replaced only during a resize, so that the previous value can be restored.
+    A resource that has failed is replaced only during a resize, so that the previous values can be restored.
     """
     resize, live, record = ctx.kind.resize, observation.live, ctx.previous.resize
     if resize is None or live is None or ctx.goal is not Goal.KEEP or ctx.references.spec is None:
@@ -49,18 +65,23 @@ def find_request(ctx: Context, observation: Observation, diff: Diff) -> ResizeRe
         return None
     current, wanted = agreed_value(ctx, resize, live), str(ctx.parent.spec.get(resize.field))
     is_allowed = ctx.parent.spec.get(resize.policy) == "Replace" or _goes_back(ctx, resize)
-    if not (current and is_allowed) or current.casefold() == wanted.strip().casefold():
+    resizes = bool(current and is_allowed) and current.casefold() != wanted.strip().casefold()
+    has_failed = observation.state is ResourceState.FAILED
+    rebuilt = edited_fields(ctx, live) if has_consent(ctx) or has_failed else ()
+    if not (resizes or rebuilt):
         return None
+    applied = {*rebuilt, resize.field} if resizes else set(rebuilt)
     obstacles = (
-        *_check_value_and_policies(ctx, resize, live),
-        *_check_differences(resize, diff),
+        *_check_value_and_policies(ctx, resize, live, resizes),
+        *_check_differences(resize, diff, applied),
+        *_check_omitted_references(ctx, live, rebuilt),
         *(Message(item.problem, objects=(item.object_name,)) for item in ctx.references.objects if item.problem),
         *(
             Message(violation.text, violation.advice)
             for violation in check_create(ctx.kind, ctx.parent, ctx.references)
         ),
     )
-    return ResizeRequest(current, wanted, tuple(dict.fromkeys(obstacles)))
+    return ResizeRequest(current if resizes else wanted, wanted, tuple(dict.fromkeys(obstacles)), rebuilt)
 
 
 def decide_resize(step: Step, ctx: Context, state: Situation, diff: Diff, request: ResizeRequest | None) -> Step:
@@ -80,13 +101,14 @@ def _goes_back(ctx: Context, resize: Resize) -> bool:
     return record is not None and record.previous == ctx.parent.spec.get(resize.field)
 
 
-def _check_value_and_policies(ctx: Context, resize: Resize, live: Live) -> Iterator[Message]:
+def _check_value_and_policies(ctx: Context, resize: Resize, live: Live, resizes: bool) -> Iterator[Message]:
     """Asks for a confirmation or another policy only if the resize is possible at all."""
     referenced = {reference.field: reference.spec for reference in ctx.references.objects}
     if problem := resize.check(ctx.references.spec, referenced):
         yield Message(problem)
         return
-    yield from _check_value(ctx, resize)
+    if resizes:
+        yield from _check_value(ctx, resize)
     yield from _check_policies(ctx, live)
 
 
@@ -111,12 +133,25 @@ def _check_value(ctx: Context, resize: Resize) -> Iterator[Message]:
         yield Message(text, (remedies.advise_step("Check the value"), confirm))
 
 
-def _check_differences(resize: Resize, diff: Diff) -> Iterator[Message]:
+def _check_differences(resize: Resize, diff: Diff, applied: set[str]) -> Iterator[Message]:
     """Finds what the new resource would not get, because it is created from the spec alone."""
-    for name in (name for name in diff.unresolved_fields if name != resize.field):
-        yield Message(f"spec.{name} differs from the cloud: set it to the cloud's value")
+    for name in (name for name in diff.unresolved_fields if name not in applied):
+        if resize.rebuild and name in diff.rebuilt:
+            yield Message(f"the edit of spec.{name} needs spec.{resize.rebuild.policy}: Replace")
+        else:
+            yield Message(f"spec.{name} differs from the cloud: set it to the cloud's value")
     yield from diff.protected
     yield from (Message(describe_unnamed(link.field, link.ids)) for link in diff.unmanaged)
+
+
+def _check_omitted_references(ctx: Context, live: Live, rebuilt: tuple[str, ...]) -> Iterator[Message]:
+    """Finds a key pair that the spec has never named. With a new boot volume, nobody might be able to log in."""
+    if not any(ctx.kind.by_name[name].exclusive for name in rebuilt):
+        return
+    for field in ctx.kind.rebuild_fields:
+        is_omitted = field.to is not None and field.name not in rebuilt and not ctx.references.for_field(field.name)
+        if is_omitted and (shown := field.read(live)):
+            yield Message(f"the new server would not get {shown}: name this or another one in spec.{field.name}")
 
 
 def describe_unnamed(field: str, ids: frozenset[str]) -> str:

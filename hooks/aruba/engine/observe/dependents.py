@@ -163,9 +163,14 @@ async def list_dependents(ctx: Context, kube: KubePort, deadline: Deadline) -> D
 
 
 def _sort_dependents(ctx: Context, children: Iterable[OtherObject], users: Iterable[OtherObject]) -> Dependents:
+    """Counts a child that moves to another owner as an outside user, unless both are deleted with their own owner."""
+    inside = sorted(children, key=str)
+    is_deleted_with_owner = any(owner.verified and owner.object.deleting for owner in ctx.ancestors)
+    leaving = [] if is_deleted_with_owner else list(filter(ctx.relatives.is_leaving, inside))
     using = sorted(users, key=str)
-    outside = tuple(user for user in using if user.kind in ctx.catalog.outside_users(ctx.kind))
-    return Dependents(tuple(sorted(children, key=str)), tuple(using), outside)
+    outside = [user for user in using if user.kind in ctx.catalog.outside_users(ctx.kind)]
+    staying = (child for child in inside if child not in leaving)
+    return Dependents(tuple(staying), (*using, *leaving), (*outside, *leaving))
 
 
 async def list_descendants(

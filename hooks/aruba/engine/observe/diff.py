@@ -12,6 +12,8 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.engine.observe.hidden_fields import find_hidden_fields
 from hooks.aruba.engine.observe.owned_items import owned_keys
+from hooks.aruba.engine.observe.rebuild import built_values, edited_fields, undecided_fields
+from hooks.aruba.engine.observe.shared_tags import managed_tags
 from hooks.aruba.engine.observe.values import (
     Values,
     actual_values,
@@ -106,6 +108,8 @@ class Diff(NamedTuple):
     """Why the resource is not replaced, although its kind supports replacement."""
     hidden: tuple[str, ...] = ()
     """The fields that the cloud has accepted but does not show."""
+    rebuilt: tuple[str, ...] = ()
+    """The fields in `immutable` whose edit a rebuild can apply."""
 
     @property
     def unresolved_fields(self) -> list[str]:
@@ -128,7 +132,30 @@ def compute_diff(ctx: Context, live: Live | None) -> Diff:
     hidden = find_hidden_fields(ctx, live, desired, actual)
     unknown = dict.fromkeys(name for name in hidden if desired[name] is not None)
     diff = _compare_values(ctx, live, desired, {**actual, **unknown})
-    return _refuse_redirected(ctx, diff._replace(hidden=hidden), live)
+    diff = _refuse_redirected(ctx, diff._replace(hidden=hidden), live)
+    return _with_rebuild(ctx, diff, live) if ctx.kind.rebuild_fields else diff
+
+
+def _with_rebuild(ctx: Context, diff: Diff, live: Live) -> Diff:
+    """Adds the edits that only a rebuild can apply, whether or not the cloud shows their fields."""
+    waits = [other.problem for name in undecided_fields(ctx) for other in ctx.references.for_field(name)]
+    edited = edited_fields(ctx, live)
+    if not (edited or waits):
+        return diff
+    reported = {item.field for item in diff.immutable}
+    immutable = [ImmutableField(name, None, None) for name in edited if name not in reported]
+    # The old boot volume may become a data volume, which only the new server can attach.
+    in_use = {value.id for value in built_values(ctx).values()}
+    changes = tuple(filter(None, (_without_additions(change, in_use) for change in diff.changes)))
+    return diff._replace(
+        changes=changes, immutable=(*diff.immutable, *immutable), waits=(*diff.waits, *waits), rebuilt=edited
+    )
+
+
+def _without_additions(change: PendingChange, ids: set[str]) -> PendingChange | None:
+    if change.add.isdisjoint(ids):
+        return change
+    return change._replace(add=change.add - ids) if change.add - ids or change.remove else None
 
 
 def _refuse_redirected(ctx: Context, diff: Diff, live: Live) -> Diff:
@@ -187,12 +214,14 @@ def _find_differing(ctx: Context, desired: Values, actual: Values, desired_diges
 
 
 def compared_values(ctx: Context, live: Live) -> tuple[Values, Values]:
-    """Returns the desired and the actual values. The actual values omit list items that somebody else created."""
+    """Returns the desired and the actual values. The actual values omit what somebody else has added."""
     desired, actual = desired_values(ctx.kind, ctx.references), dict(actual_values(ctx.kind, live))
     for field in ctx.kind.keyed:
         if (items := actual[field.name]) is not None:
             managed = {*desired[field.name], *owned_keys(ctx, field, live)}
             actual[field.name] = {key: item for key, item in items.items() if key in managed}
+    if ctx.kind.keeps_other_tags:
+        actual["tags"] &= managed_tags(ctx, live)
     return desired, actual
 
 

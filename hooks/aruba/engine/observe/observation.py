@@ -78,6 +78,8 @@ class Observation(NamedTuple):
     """Resources with the same name that other objects created; None if the lookup did not show them."""
     account: str = ""
     """The account that showed the resource."""
+    contents: tuple[str, ...] | None = None
+    """The reported contents that have no object; None if this pass has not listed them."""
 
     @property
     def ready(self) -> Live | None:

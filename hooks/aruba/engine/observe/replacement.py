@@ -8,6 +8,7 @@ return to the sent value replaces the resource too.
 from hooks.aruba.engine.observe.diff import Diff, compute_diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.values import actual_values, desired_values, differs, digest
+from hooks.aruba.engine.read.bindings import redirected_references
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin
@@ -53,8 +54,9 @@ def _with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
     fields = ctx.kind.replace.fields
     if not fields or live is None or ctx.references.spec is None:
         return diff
-    unfixable = tuple(item for item in diff.immutable if item.field not in fields)
-    references, edited = ctx.references, _edited_fields(ctx, diff, live)
+    moved = _edited_owner(ctx)
+    unfixable = tuple(item for item in diff.immutable if item.field not in (*fields, *moved))
+    references, edited = ctx.references, (*_edited_fields(ctx, diff, live), *moved)
     if references.update_waits or (edited and references.waits):
         return diff._replace(immutable=unfixable, waits=(*diff.waits, *references.waits))
     if not edited or unfixable:
@@ -67,6 +69,14 @@ def _with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
         advice = (undo, remedies.ALLOW_REPLACEMENT.advise(ctx.subject))
         return diff._replace(irreplaceable=Message("The operator may not delete it", advice))
     return diff._replace(immutable=(), replaced=edited)
+
+
+def _edited_owner(ctx: Context) -> tuple[str, ...]:
+    """Returns the reference to the owner, if it was edited to lead to another resource and the kind follows it."""
+    if not ctx.kind.replace.follows_owner:
+        return ()
+    redirected = redirected_references(ctx.kind, ctx.references, ctx.previous)
+    return tuple(other.field for other in redirected if ctx.kind.by_name[other.field] is ctx.kind.owner)
 
 
 def _edited_fields(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:

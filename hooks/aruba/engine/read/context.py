@@ -33,7 +33,7 @@ from hooks.aruba.engine.read.status import (
     read_status,
 )
 from hooks.aruba.engine.read.tenancy import namespace_subject
-from hooks.aruba.engine.read.users import affected_users, cached_users
+from hooks.aruba.engine.read.users import affected_users, cached_contents, cached_users
 from hooks.aruba.engine.read.validation import MUST_MATCH_FIELDS, Violation, check_create, check_expiry, validate
 from hooks.aruba.model.annotations import (
     INSTALLATION,
@@ -127,6 +127,8 @@ class Context:
     """The owners of an object that is being deleted, the outermost one first."""
     conflicting_users: tuple[OtherObject, ...] = ()
     """The users that conflict with the spec, such as the jobs of a server with a powerState."""
+    contents: tuple[OtherObject, ...] = ()
+    """The children in the webhook call, if the kind reports the contents that have no object."""
     shows_last_reply: bool = False
     """Whether the status is known to be the current one, without a live read."""
     is_flapping: bool = False
@@ -383,6 +385,7 @@ def build_context(
         reconcile_requested=forced,
         secret=live.secret,
         conflicting_users=affected_users(relatives, catalog, parent.spec, call.related),
+        contents=cached_contents(relatives, catalog, call.related),
         move=live.move,
         ancestors=live.owners,
         timeout=policies.timeout or settings.phase_timeout,

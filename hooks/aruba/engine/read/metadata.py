@@ -85,10 +85,8 @@ def ownership_patch(
     used_by = list_first([str(user) for user in users if not user.deleting])
     if parent.metadata.annotations.get(USED_BY, "") != used_by:
         annotations[USED_BY] = used_by or None
-    labels = _user_labels(kind, parent, references, previous) | _move_label(parent)
-    owner = next(iter(references.for_field(kind.owner.name)), None) if kind.owner is not None else None
-    if owner in redirected_references(kind, references, previous):  # it must not delete another owner's resource
-        owner = None
+    owner = _owner_to_claim(kind, references, previous)
+    labels = _user_labels(kind, parent, references, previous, owner) | _move_label(parent)
     may_have_resource = previous.resource_id or previous.intent_recorded
     # An owner in deletion gets no new children, but it must find those that have a resource.
     if owner is not None and owner.uid and (may_have_resource or not owner.deleting):
@@ -101,6 +99,16 @@ def ownership_patch(
     return MetadataPatch(annotations, labels)
 
 
+def _owner_to_claim(kind: Kind, references: ResolvedRefs, previous: PreviousStatus) -> OtherObject | None:
+    """Returns the owner in the spec, unless the object still has a resource inside another one, which must find it."""
+    owner = next(iter(references.for_field(kind.owner.name)), None) if kind.owner is not None else None
+    if owner is None or owner in redirected_references(kind, references, previous):
+        return None
+    collections = (old.collection.lower().split("/") for old in previous.replaced if old.collection)
+    is_moving = kind.replace.follows_owner and any(owner.id.lower() not in path for path in collections)
+    return None if is_moving else owner
+
+
 def _move_label(parent: Parent) -> dict[str, str | None]:
     if recorded_value(parent.metadata, HANDED_OVER) is not None:
         return {}  # see `OtherObject.returns_from`
@@ -109,13 +117,16 @@ def _move_label(parent: Parent) -> dict[str, str | None]:
     return {} if parent.metadata.labels.get(MOVE_LABEL) == digest else {MOVE_LABEL: digest}
 
 
-def _user_labels(kind: Kind, parent: Parent, refs: ResolvedRefs, previous: PreviousStatus) -> dict[str, str | None]:
+def _user_labels(
+    kind: Kind, parent: Parent, refs: ResolvedRefs, previous: PreviousStatus, claimed_owner: OtherObject | None
+) -> dict[str, str | None]:
     """Returns the labels to add for objects in use, and to remove for others.
 
     None is removed while a reference is not resolved, or while a resource is attached that the spec no longer names:
-    that resource's own DELETE waits until it is detached.
+    that resource's own DELETE waits until it is detached. An object that is moving into another owner uses that owner.
     """
-    owner = kind.owner.name if kind.owner is not None else ""
+    is_moving = kind.replace.follows_owner and claimed_owner is None
+    owner = kind.owner.name if kind.owner is not None and not is_moving else ""
     wanted = {user_label(r.uid) for r in refs.objects if r.field != owner and r.uid}
     present = {key for key, value in parent.metadata.labels.items() if key.startswith(USER_LABEL) and value == USED}
     changes: dict[str, str | None] = dict.fromkeys(sorted(wanted - present), USED)

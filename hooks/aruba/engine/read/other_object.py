@@ -255,6 +255,11 @@ class OtherObject:
         """Whether it is being deleted, although the Component that pruned it has its manifest again."""
         return self.deleting and self.annotation(BACK_IN_SOURCE) == "true"
 
+    @property
+    def replaced_paths(self) -> list[str]:
+        """The cloud paths of the resources that an edit has replaced, and that must still be deleted."""
+        return [str(path).lower() for path in self.status.get("replaces") or ()]
+
     def refers_to(self, field: str, namespace: str | None, name: str | None) -> bool:
         """Whether this field of its spec refers to the object of that name."""
         value = raw_at(self.spec, field)

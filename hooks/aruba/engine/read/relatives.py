@@ -41,7 +41,18 @@ class RelativeFilter(NamedTuple):
     def is_child(self, other: OtherObject) -> bool:
         """Whether the target's deletion must still delete this object, or wait for it."""
         owner = other.kind.owner
-        return owner is not None and self._refers_to(other, owner) and (self.may_block(other) or not other.deleting)
+        if owner is None:
+            return False
+        has_replaced_inside = any(self.target.id.lower() in path.split("/") for path in other.replaced_paths)
+        is_inside = self._refers_to(other, owner) or (bool(self.target.id) and has_replaced_inside)
+        return is_inside and (self.may_block(other) or not other.deleting)
+
+    def is_leaving(self, child: OtherObject) -> bool:
+        """Whether the child's spec names another owner, into which its resource follows."""
+        if child.kind.owner is None or not child.kind.replace.follows_owner or child.deleting:
+            return False
+        names = filter(None, (self.target.key, self.target.moved_from))
+        return not any(child.refers_to(child.kind.owner.name, *name) for name in names)
 
     def may_block(self, child: OtherObject) -> bool:
         """Whether a child may block the deletion, with a policy or by not being deleted."""
@@ -58,7 +69,7 @@ class RelativeFilter(NamedTuple):
             return self._is_permitted(other)  # until the status records it, the object's label is the claim
         names = filter(None, (self.target.key, self.target.moved_from))
         by_name = any(other.refers_to(field.name, *name) for name in names)
-        if other.id and self.target.id.lower() in other.recorded_ids(field):
+        if (other.id or other.status.get("resize")) and self.target.id.lower() in other.recorded_ids(field):
             # The IDs of parents in a status follow the annotation resource-path, so they need a permission too.
             is_parent = field in map(other.kind.parent_field, other.kind.collection.placeholders)
             return by_name or not is_parent or self._is_permitted(other)

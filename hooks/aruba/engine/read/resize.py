@@ -20,6 +20,12 @@ class OpenResize(ResizeRecord):
     def to_status(self) -> Raw:
         return self.model_dump(exclude={"sent_at"}, exclude_none=True)
 
+    def is_stored_in(self, status: Raw) -> bool:
+        """Whether the status has the members that the protocol needs. An older CRD drops the others."""
+        stored, own = status.get("resize"), self.to_status()
+        members = ("resourceID", "previous", "stopped", "deleteAccepted")
+        return isinstance(stored, dict) and all(stored.get(name) == own.get(name) for name in members)
+
     def to_annotation(self, meta: ObjectMeta, sent_at: datetime | None) -> dict[str, str | None]:
         return {
             RESIZING: f"{self.model_copy(update={'sent_at': sent_at}).model_dump_json(exclude_none=True)} {meta.uid}"

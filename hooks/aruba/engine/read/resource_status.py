@@ -8,7 +8,7 @@ RESOURCE_FIELDS = frozenset(
     {
         *("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces"),
         *("seenSecret", "sentSecret", "secretDigest", "pendingSecret"),
-        *("volumeIDs", "flavorName", "resize"),
+        *("volumeIDs", "flavorName", "resize", "builtFrom", "managedTags"),
     }
 )
 """The records that follow the resource: of all kinds, of those with a password or key, and of a server.

@@ -51,6 +51,12 @@ def cached_users(relatives: RelativeFilter, catalog: Catalog, related: Related) 
     return tuple(sorted(filter(relatives.is_user, labelled), key=str))
 
 
+def cached_contents(relatives: RelativeFilter, catalog: Catalog, related: Related) -> tuple[OtherObject, ...]:
+    """Returns the objects in the webhook call that may manage something inside a resource that reports its contents."""
+    child = catalog.reported_child(relatives.target.kind)
+    return tuple(filter(relatives.may_block, objects_of(child, related))) if child else ()
+
+
 def objects_of(kind: Kind, related: Related) -> list[OtherObject]:
     """Returns the objects of a kind in the webhook call."""
     return [wrap_object(kind, raw) for raw in related.get(f"{kind.names.kind}.{GROUP}/{VERSION}", {}).values()]

@@ -5,11 +5,13 @@ from typing import Any
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
+from hooks.aruba.engine.decide.resize import describe_fields
 from hooks.aruba.engine.decide.step import MAX_CHANGE_BACKOFF, is_change_given_up
 from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
 from hooks.aruba.engine.observe.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.ownership import fits_attempt_time
+from hooks.aruba.engine.observe.rebuild import has_consent
 from hooks.aruba.engine.observe.rotation import secret_error
 from hooks.aruba.engine.observe.values import value_pairs
 from hooks.aruba.engine.read.bindings import lost_references
@@ -29,7 +31,7 @@ from hooks.aruba.model.sent import read_attachments
 from hooks.aruba.needs import missing_members
 from hooks.common.advice import Message
 from hooks.common.reconcile import requeue
-from hooks.common.text import capitalize, one_line
+from hooks.common.text import capitalize, list_first, one_line
 
 CHANGE_BACK = advise_step("To keep the value of the spec, change it back in the console if that is possible")
 
@@ -141,12 +143,28 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         *_rename_notes(assessment),
         *_name_conflict_notes(assessment),
     ]
-    message = Message.join((*map(Message, notes), *_annotation_notes(assessment)))
+    message = Message.join((*map(Message, notes), *_content_notes(assessment), *_annotation_notes(assessment)))
     return _active_report(assessment, message.with_cause(capitalize(message.cause)), "Available", "True")
 
 
+def _describe_rebuild(assessment: Assessment) -> Message:
+    """Describes edits that lack only the consent to a rebuild."""
+    resize = assessment.kind.resize
+    assert resize is not None
+    assert resize.rebuild is not None
+    cause = f"Only a new server can get the new {describe_fields(assessment.diff.rebuilt)}"
+    consent = (
+        f"To replace the server, set spec.{resize.rebuild.policy} to Replace. It is down meanwhile, and its volumes and"
+        " its public address are kept"
+    )
+    return Message(cause, (advise_step(consent), advise_step("To keep the server as it is, revert the edit")))
+
+
 def _describe_immutable(assessment: Assessment) -> Message:
-    differences = ((field.field, _label_wanted(assessment, field), field.actual) for field in assessment.diff.immutable)
+    if all(field.field in assessment.diff.rebuilt for field in assessment.diff.immutable):
+        return _describe_rebuild(assessment)
+    shown = (field for field in assessment.diff.immutable if field.field not in assessment.diff.rebuilt)
+    differences = ((field.field, _label_wanted(assessment, field), field.actual) for field in shown)
     way, resize = assessment.diff.irreplaceable or _immutable_advice(assessment), assessment.kind.resize
     message = Message.join((Message(f"The cloud cannot change this: {_format_differences(differences)}"), way), ". ")
     if resize is not None and resize.field in assessment.diff.unresolved_fields:
@@ -160,6 +178,7 @@ def _immutable_advice(assessment: Assessment) -> Message:
     fields = [assessment.kind.by_name[field.field] for field in assessment.diff.immutable]
     if all(field.to is not None for field in fields):
         removable = all(field.optional and not (field.inherited or field.supplies) for field in fields)
+        removable = removable and not has_consent(assessment)  # that would rebuild the server without it
         undo = f"Refer to the object that manages that resource{', or remove the reference' if removable else ''}"
         another = f"To use the other resource, create another {assessment.kind}"
         cause = f"This {assessment.kind} continues to use its current resource"
@@ -267,6 +286,17 @@ def _unmanaged_notes(assessment: Assessment) -> Iterator[str]:
         add_verb, remove_verb = ("create", "delete") if field.keyed else ("attach", "detach")
         advice = f"add it to the spec, or {remove_verb} it in the cloud"
         yield f"the cloud also has {ids} at spec.{link.field}, which the operator did not {add_verb}: {advice}"
+
+
+def _content_notes(assessment: Assessment) -> Iterator[Message]:
+    """Reports resources inside this one that have no object, as last listed."""
+    declared, entries = assessment.kind.reported_contents, assessment.observation.contents
+    if declared is None:
+        return
+    if entries is None:
+        entries = tuple(assessment.previous.raw.get(declared.field) or ())
+    if entries:
+        yield Message(f"{declared.text}: {list_first(entries)}", (advise_step(declared.advice),))
 
 
 def _assumption_notes(assessment: Assessment) -> Iterator[str]:

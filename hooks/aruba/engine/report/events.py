@@ -126,8 +126,9 @@ def _deletion_events(step: Step, assessment: Assessment, outcome: Done) -> Itera
     elif step is Step.DELETE_REPLACED and outcome.live is not None:
         yield PassEvent(False, "Replaced", f"Sent the request to delete the replaced resource {outcome.live.id}")
     elif step is Step.RESIZE and outcome.live is not None and (request := assessment.resize) is not None:
-        purpose = f"to resize it from {request.current} to {request.wanted}"
-        yield PassEvent(False, "Resizing", f"Sent the request to delete the server {outcome.live.id}, {purpose}")
+        text = f"Sent the request to delete the server {outcome.live.id}, {request.purpose}"
+        losses = outcome.resize.losses if outcome.resize and outcome.resize.losses else []
+        yield PassEvent(False, "Resizing", "; ".join((text, *losses)))
     elif step is Step.DELETE:
         yield PassEvent(False, "Deleting", f"Sent the request to delete {assessment.resource_path.rsplit('/', 1)[-1]}")
     elif step is Step.DELETE_CHILDREN and (children := assessment.dependents.deletable_children()):

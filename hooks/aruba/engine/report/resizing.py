@@ -1,12 +1,16 @@
-"""Reports on a resize: what blocks it, how far it is, and how to get the server back (protocol §16.1)."""
+"""Reports on a resize or a rebuild: what blocks it, how far it is, and how to get the server back (protocol §16.1).
+
+Both have the reasons `Resizing` and `ResizeBlocked`, so that alerts and scripts need to know only one replacement.
+"""
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.resize import ResizeRequest, agreed_value
+from hooks.aruba.engine.decide.resize import ResizeRequest, agreed_value, describe_fields
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
+from hooks.aruba.engine.observe.rebuild import format_values, next_built_values, spec_values
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
 from hooks.aruba.model.annotations import CreateMark
@@ -41,6 +45,10 @@ def report_resize(step: Step, assessment: Assessment, outcome: Outcome) -> PassR
 def _report_request(
     step: Step, assessment: Assessment, request: ResizeRequest, outcome: Outcome
 ) -> PassReport | RetryLater:
+    if request.obstacles and _awaits_only_progress(assessment, request):
+        message = assessment.references.describe_wait(tuple(obstacle.cause for obstacle in request.obstacles))
+        report = PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, "", "WaitingForReferences", "False")
+        return report._replace(requeue_after=requeue.MAX_WAIT).with_message(message)
     if request.obstacles:
         return _report_blocked(assessment, request, Message.join(request.obstacles))
     if isinstance(outcome, Failure):
@@ -48,8 +56,21 @@ def _report_request(
     if step is Step.WAIT:
         return report_unchanged(assessment)
     if isinstance(outcome, Done) and outcome.live is None:
-        return _progress(assessment, f"Starting the resize from {request.current} to {request.wanted}", 1.0)
+        losses = outcome.resize.losses if outcome.resize and outcome.resize.losses else []
+        return _progress(assessment, "; ".join((f"Replacing the server {request.purpose}", *losses)), 1.0)
     return _report_deleting(assessment)._replace(requeue_after=requeue.USUAL_FIRST_POLL)
+
+
+def _awaits_only_progress(assessment: Assessment, request: ResizeRequest) -> bool:
+    """Whether the only obstacles are objects that are being created, as a new boot volume is in the same commit."""
+    awaited = {other.problem for other in assessment.references.objects if other.progressing}
+    is_running = assessment.situation.resource is ResourceState.READY
+    return is_running and all(obstacle.cause in awaited for obstacle in request.obstacles)
+
+
+def _noun(assessment: Assessment) -> str:
+    request, record = assessment.resize, assessment.previous.resize
+    return "rebuild" if (request and request.rebuilt) or (record and record.rebuiltFields) else "resize"
 
 
 def _progress(assessment: Assessment, text: str, after: float) -> PassReport:
@@ -58,7 +79,8 @@ def _progress(assessment: Assessment, text: str, after: float) -> PassReport:
 
 
 def _report_deleting(assessment: Assessment) -> PassReport:
-    text = f"Waiting until the cloud has deleted the server {assessment.previous.resource_id} for the resize"
+    server = f"the server {assessment.previous.resource_id}"
+    text = f"Waiting until the cloud has deleted {server} for the {_noun(assessment)}"
     return _progress(assessment, text, next_poll(assessment))
 
 
@@ -67,14 +89,19 @@ def _report_delete_not_shown(assessment: Assessment) -> PassReport:
     record = assessment.previous.resize
     if assessment.previous.next_attempt is not None or (record is not None and record.deleteAccepted):
         return report_unchanged(assessment, min(next_poll(assessment), requeue.POLL_INTERVAL))
-    text = f"Waiting until the cloud shows whether the resize has deleted the server {assessment.previous.resource_id}"
+    server = f"the server {assessment.previous.resource_id}"
+    text = f"Waiting until the cloud shows whether the {_noun(assessment)} has deleted {server}"
     return _progress(assessment, text, next_poll(assessment))
 
 
 def _report_blocked(assessment: Assessment, request: ResizeRequest, cause: Message) -> PassReport:
     assert assessment.kind.resize is not None
-    undo = f"To cancel the resize, set spec.{assessment.kind.resize.field} to {request.current}"
-    text = f"The server is not resized to {request.wanted}: {cause.cause}"
+    if request.rebuilt:
+        undo = f"To cancel the rebuild, revert the edit of {describe_fields(request.rebuilt)}"
+        text = f"The server is not rebuilt: {cause.cause}"
+    else:
+        undo = f"To cancel the resize, set spec.{assessment.kind.resize.field} to {request.current}"
+        text = f"The server is not resized to {request.wanted}: {cause.cause}"
     phase = Phase.FAILED if assessment.situation.resource is ResourceState.FAILED else Phase.ACTIVE
     report = PassReport(phase, Reason.SYNCHRONIZED, "", RESIZE_BLOCKED, stalled=True, requeue_after=requeue.MAX_WAIT)
     return report.with_message(cause.with_cause(text).with_advice(advise_step(undo)))
@@ -86,7 +113,7 @@ def _report_failure(assessment: Assessment, request: ResizeRequest, failure: Fai
         return retry_cloud(failure, 1)
     wait = max(failures.MINUTE, failure.retry_after or 0.0)
     if failure.sent:
-        text = f"The resize continues when the result of a request is known: {failure.text}"
+        text = f"The {_noun(assessment)} continues when the result of a request is known: {failure.text}"
         return _progress(assessment, text, requeue.USUAL_FIRST_POLL)
     report = _report_blocked(assessment, request, Message(failure.text, failure.remedies))
     stalled = failure.reason == RESIZE_BLOCKED or failures.rule_for(failure, deleting=False).stalled
@@ -101,10 +128,13 @@ def with_resize_note(assessment: Assessment, report: PassReport) -> PassReport:
     old_exists = assessment.deletes_for_resize and report.phase is not Phase.CREATING
     if old_exists or assessment.observation.ready is not None or not report.message or assessment.move.handed_over:
         return report
-    note = f"The server is down for a resize from {record.previous}"
+    note = f"The server is down for a {'rebuild' if record.rebuiltFields else f'resize from {record.previous}'}"
+    steps = [f"revert the edit of {describe_fields(record.rebuiltFields)}"] if record.rebuiltFields else []
+    if assessment.parent.spec.get(declared.field) != record.previous:
+        steps.append(f"set spec.{declared.field} to {record.previous}")
     can_go_back = not assessment.previous.resource_id or assessment.situation.resource is ResourceState.FAILED
-    if report.stalled and can_go_back and assessment.parent.spec.get(declared.field) != record.previous:
-        note += f". To get it back as it was, set spec.{declared.field} to {record.previous}"
+    if report.stalled and can_go_back and steps:
+        note += f". To get it back as it was, {' and '.join(steps)}"
     return report._replace(message=f"{report.message}. {note}")
 
 
@@ -118,6 +148,7 @@ def resize_fields(step: Step, assessment: Assessment, outcome: Outcome) -> Raw:
     fields: Raw = {"resize": record.to_status() if record is not None else None}
     if step is Step.RECORD_INTENT:  # otherwise the new resource would be assumed to have them already
         fields |= {field.id_field: None for field in assessment.kind.attachments if field.attached_later}
+        fields |= {field.id_field: None for field in assessment.kind.rebuild_fields if field.to and field.optional}
     is_ours = assessment.situation.resource not in FOREIGN_STATES
     is_unsent = not assessment.previous.resource_id and assessment.create_mark is CreateMark.INTENT
     if step in (Step.RECORD_INTENT, Step.CREATE, Step.ADOPT) or is_unsent:
@@ -125,3 +156,17 @@ def resize_fields(step: Step, assessment: Assessment, outcome: Outcome) -> Raw:
     elif live is not None and is_ours and assessment.kind.by_name[declared.field].read(live) is not None:
         fields[declared.field] = agreed_value(assessment, declared, live)
     return fields
+
+
+def built_from_field(step: Step, assessment: Assessment) -> Raw:
+    """Returns the record from which an edit counts as a request for a rebuild. A rename then overrides it."""
+    if not assessment.kind.rebuild_fields or assessment.references.spec is None:
+        return {}
+    if step in (Step.RECORD_INTENT, Step.ADOPT):
+        return {"builtFrom": None}
+    if step is Step.CREATE:
+        return {"builtFrom": format_values(spec_values(assessment))}
+    live = assessment.observation.live
+    if live is None or assessment.situation.resource in FOREIGN_STATES or assessment.goal is not Goal.KEEP:
+        return {}
+    return {"builtFrom": format_values(next_built_values(assessment, live))}

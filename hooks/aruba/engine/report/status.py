@@ -17,8 +17,10 @@ from hooks.aruba.engine.decide.step import CLOUD_CHANGING_STEPS, PRESENT_STATES,
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
 from hooks.aruba.engine.observe.owned_items import item_records
 from hooks.aruba.engine.observe.ownership import conflict_record
+from hooks.aruba.engine.observe.rebuild import edited_fields
 from hooks.aruba.engine.observe.rotation import secret_status
 from hooks.aruba.engine.observe.seed_minimum import minimum_fields
+from hooks.aruba.engine.observe.shared_tags import managed_tags
 from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.bindings import next_bindings, redirected_references
 from hooks.aruba.engine.read.context import Goal
@@ -31,7 +33,7 @@ from hooks.aruba.engine.report.conditions import build_conditions
 from hooks.aruba.engine.report.hand_over import inherited_status
 from hooks.aruba.engine.report.messages import failure_digest
 from hooks.aruba.engine.report.progress import CHANGING_PHASES, PassReport, has_progressed, next_attempt, report_text
-from hooks.aruba.engine.report.resizing import resize_fields
+from hooks.aruba.engine.report.resizing import built_from_field, resize_fields
 from hooks.aruba.model.annotations import NOTHING_PENDING
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
@@ -75,6 +77,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status["lostResourceID"] = None if status.get("resourceID") else _lost_resource_id(assessment)
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
     status.update(_secret_fields(step, assessment, outcome))
+    status.update(built_from_field(step, assessment))
     if step is Step.ADOPT and isinstance(outcome, Done) and not outcome.rival:
         status.update(inherited_status(assessment))
     status.update(resize_fields(step, assessment, outcome))
@@ -196,6 +199,10 @@ def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
             **_reference_id_fields(assessment, live),
             **_owned_item_fields(assessment),
         }
+        if assessment.kind.reported_contents and assessment.observation.contents is not None:
+            fields[assessment.kind.reported_contents.field] = list(assessment.observation.contents)
+        if assessment.kind.keeps_other_tags:
+            fields["managedTags"] = sorted(managed_tags(assessment, live))
     new = outcome.live if isinstance(outcome, Done) and not outcome.rival else None
     if new is not None and new.id and step in (Step.CREATE, Step.ADOPT):
         fields["resourceID"] = new.id
@@ -325,7 +332,7 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
     live = assessment.kind.translated(live)
     in_path = {assessment.kind.parent_field(name).name for name in assessment.kind.collection.placeholders}
     redirects = redirected_references(assessment.kind, assessment.references, assessment.previous)
-    redirected = {ref.field for ref in redirects}
+    redirected = {*(ref.field for ref in redirects), *edited_fields(assessment, live)}
     for field in assessment.kind.references:
         if field.name in in_path or field.seed or (field.name in redirected and field.read(live) is None):
             continue

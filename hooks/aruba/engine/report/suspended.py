@@ -103,7 +103,7 @@ def _describe_replacement(assessment: Assessment) -> str:
     if assessment.decided_step is Step.DELETE_REPLACED:
         return f"Would delete the replaced resource {assessment.pending_replaced[0].id}"
     if (request := assessment.resize) is not None:
-        return f"Would replace the server to resize it from {request.current} to {request.wanted}"
+        return f"Would replace the server {request.purpose}"
     if assessment.deletes_for_resize:
         return "Would create the new server"
     if assessment.diff.replaced:

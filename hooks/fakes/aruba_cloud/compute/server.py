@@ -57,7 +57,8 @@ class CloudServerRules(KindRules):
         resource.hidden["interfaces"] = [{"subnet": subnet, "mac": None, "ip": None} for subnet in used.subnets]
         used.boot_volume.hidden["booted"] = True
         resource.hidden["early"] = world.quirks.early_active
-        resource.hidden["halts"] = _powers_off(world, request.properties.text("userData") or "")
+        resource.hidden["userData"] = request.properties.text("userData") or ""
+        resource.hidden["halts"] = _powers_off(world, resource.hidden["userData"])
         for other in used:
             bind_resource(resource, other, world.now())
 

@@ -30,7 +30,7 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     }
     rotated = set(kind.rotation.fields if kind.rotation else ())  # sent again when their Secret changes
     may_be_ignored |= {"connectionSecret.name"} if kind.output else set()  # the kind writes a connection Secret
-    may_be_ignored |= {kind.resize.policy} if kind.resize else set()  # the field that allows a resize
+    may_be_ignored |= {kind.resize.policy, kind.resize.rebuild.policy} if kind.resize else set()  # the consents
     may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path  # invocation: only a POST is sent
     # A `seed` names the source of the initial data, and an `on_delete` field is a parameter of the DELETE.
     assert set(ignored) == IGNORED | may_be_ignored | {f.name for f in kind.fields if f.seed or f.on_delete}
