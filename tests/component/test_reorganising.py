@@ -12,6 +12,7 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.runs import RunRecorder, hook_job
 from tests.support.component.upgrades import PVC, pod_mounting, workload
 from tests.support.component.user import config_map, secret
+from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_unavailable
 
 CONFIRM_DATA = "confirm-data"
 WEB, SETTINGS = workload("web"), config_map("settings")
@@ -77,6 +78,15 @@ async def test_a_split_and_its_revert_keep_every_object(tmp_path, where, spec):
         await team.commit(one_application(prune))
         assert await team.states() == dict.fromkeys(("root", "shop"), "Ready")
         assert await team.uids() == uids
+
+
+async def test_the_parent_prunes_a_child_soon_after_a_late_hand_over(tmp_path):
+    async with git_team(tmp_path, one_application(), prune=CONFIRM_DATA) as team:
+        await team.commit(split_application())
+        with inject(team.cluster.net, KUBE_FOR_HOOKS, respond_unavailable(), matching("GET", "components/shop$")):
+            await team.merge(one_application())
+            await team.user.until_state("Ready", "root", "need your confirmation")
+        await team.user.until_gone("Component", "db", within=60)
 
 
 async def test_a_kept_volume_passes_in_a_split_too(tmp_path):

@@ -6,7 +6,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.parents import must_wait_for_parent, parent_of
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.handover import is_dropped
+from hooks.component.engine.read.handover import has_handed_over_data, is_dropped
 from hooks.component.engine.report.outcome import RETRY_DELAY, Outcome, retrying
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason, State
@@ -35,6 +35,20 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
     cause = f"Waiting for Component {name}, which may change this Component with the same revision"
     delay = min(max(waited.total_seconds() / 2, MIN_POLL_DELAY), RETRY_DELAY)
     return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name.object_name,)), delay)
+
+
+async def wake_parent_after_handover(component: Component, ports: Ports, deadline: Deadline) -> None:
+    """Tells the parent that it can prune this Component, once the stored status shows that.
+
+    A parent that waits only for a confirmation is Ready, and would not look again for minutes. After a failure, the
+    next pass tries again.
+    """
+    name = parent_of(component.raw)
+    if name is None or not has_handed_over_data(component.raw):
+        return
+    parent = await ports.kube.get_shared(COMPONENT.plural, *name, deadline)
+    if parent is not None and not isinstance(parent, KubeFailure):
+        await ports.labels.wake([parent], (component.uid, Reason.HANDED_OVER), deadline)
 
 
 def explain_dropped(component: Component, outcome: Outcome) -> Outcome:

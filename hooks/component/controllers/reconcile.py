@@ -36,7 +36,7 @@ from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs, loa
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.handover import check_handed_over
-from hooks.component.controllers.parents import explain_dropped, wait_for_parent
+from hooks.component.controllers.parents import explain_dropped, wait_for_parent, wake_parent_after_handover
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.history import record_revision, trim_history
@@ -216,6 +216,7 @@ async def apply_component(
     if is_dropped(component.raw):
         check = partial(check_handed_over, component, target, ports, deadline)
         if handed_over := await _run_in_cluster(component, target, ports, check):
+            await wake_parent_after_handover(component, ports, deadline)
             return handed_over
     result = await _apply_source(component, dependencies, target, ports, deadline)
     return explain_dropped(component, result) if isinstance(result, Outcome) else result
