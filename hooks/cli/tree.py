@@ -1,14 +1,17 @@
-"""`tree`: prints objects with phase and reason, dependents below their owners."""
+"""`tree`: prints objects with their state and facts, dependents below their owners, and what is billable."""
 
 import json
 from argparse import Namespace
 from collections import Counter
 from collections.abc import Iterator
 
+from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import describe_scope, is_component_plugin, run_with_objects
+from hooks.cli.shared.billable import summarize_billable
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.facts import ObjectFacts, read_facts, with_last_backups
 from hooks.cli.shared.formatting import format_table, print_message, print_stderr
 from hooks.cli.shared.inventory import inventory_of
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
@@ -17,13 +20,14 @@ from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.object_tree import ObjectTree, TreeNode
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Phase
 
 MAX_HISTORIES = 20
 """With more Components, their histories are not read, because each needs a request."""
+GAP = 2
 
 
 def run(args: Namespace) -> int:
@@ -39,22 +43,27 @@ async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> 
             if failure := listing.failures.get(COMPONENT.kind):
                 raise CommandError(f"cannot list the kind {COMPONENT.kind}: {failure.text}")
             roots = [obj for obj in listing.by_key.values() if obj.key.is_component]
-        nodes = _build_nodes(await _add_inventory_objects(reader, listing.by_key, roots), roots)
+        views = await _add_inventory_objects(reader, listing.by_key, roots)
+        nodes = _build_nodes(views, roots)
+        views |= await _read_last_copies(reader, views)
         elsewhere = await _count_in_other_namespaces(objects, nodes, namespace)
         edits = await _find_live_edits(objects, nodes)
     # The inventory of a Component tells enough about the objects that cannot be read.
     problems = [] if roots is not None and all(obj.key.is_component for obj in roots) else listing.problems
+    facts = with_last_backups({key: read_facts(obj) for key, obj in views.items()})
     if args.output == "json":
         report = {
-            "objects": [_node_as_json(node, edits.get(node.item.key)) for node in nodes],
+            "objects": [_node_as_json(node, _facts_of(node, facts), edits.get(node.item.key)) for node in nodes],
             "elsewhere": elsewhere,
             "unread": problems,
         }
         print(json.dumps(report, indent=2))
     elif nodes:
-        print(*_format_rows(_mark_dropped(_mark_edited(nodes, edits)), namespace), "", sep="\n")
+        print(*_format_rows(_mark_dropped(_mark_edited(nodes, edits)), facts, namespace), "", sep="\n")
         for message in (*_summarize(nodes, elsewhere), *_describe_attempts(nodes), *_describe_edits(edits)):
             print_message(for_cluster(message, args))
+        for sentence in _summarize_billable(nodes, facts, has_failed_lists=bool(problems and listing.incomplete)):
+            print_message(sentence)
     elif not (problems and listing.incomplete):
         noun = "Components" if is_component_plugin(args) else "readable objects" if problems else "objects"
         print(f"No {noun} {describe_scope(namespace)}.")
@@ -78,6 +87,19 @@ async def _add_inventory_objects(
                 views[key] = found
                 todo += [found] * key.is_component
     return views
+
+
+async def _read_last_copies(reader: CachedReader, views: dict[ObjectKey, ObjectView]) -> dict[ObjectKey, ObjectView]:
+    """Reads the newest complete copy of each schedule. In another namespace, no list and no inventory has it."""
+    copies = {}
+    for schedule in (obj for obj in views.values() if obj.key.is_schedule):
+        kind = dig(schedule.raw, "spec", "template", "kind")
+        name = dig(schedule.raw, "status", "lastCompleteCopy")
+        key = schedule.key._replace(kind=kind, name=name)
+        is_missing = name and key not in views and reader.objects.supports(key)
+        if is_missing and isinstance(copy := await reader.get_view(key), ObjectView):
+            copies[key] = copy
+    return copies
 
 
 def _build_nodes(views: dict[ObjectKey, ObjectView], roots: list[ObjectView] | None) -> list[TreeNode]:
@@ -154,20 +176,49 @@ def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:
         yield Message(f"Live edits are unknown for objects of these Components: {list_first(unread)}.")
 
 
-def _node_as_json(node: TreeNode, edits: LiveEdits | None) -> Raw:
+def _facts_of(node: TreeNode, facts: dict[ObjectKey, ObjectFacts]) -> ObjectFacts:
+    return facts[node.item.key] if isinstance(node.item, ObjectView) else ObjectFacts()
+
+
+def _summarize_billable(
+    nodes: list[TreeNode], facts: dict[ObjectKey, ObjectFacts], *, has_failed_lists: bool
+) -> Iterator[str]:
+    keys = [node.item.key for node in nodes]
+    has_unread = any(key.group == GROUP and key not in facts for key in keys)
+    shown = {key: facts[key] for key in keys if key in facts}
+    return summarize_billable(shown, is_complete=not (has_unread or has_failed_lists))
+
+
+def _node_as_json(node: TreeNode, facts: ObjectFacts, edits: LiveEdits | None) -> Raw:
     obj = node.item
     state: Raw = {"phase": obj.phase, "ready": obj.ready, "reason": obj.reason, "message": str(obj.message)}
     if isinstance(obj, ObjectView) and obj.key.is_component:
         state["revisions"] = obj.revisions._asdict()
+    state["facts"] = facts.as_json()
     state |= {"liveEdits": edits.as_json()} if edits else {}
     return obj.key.as_json() | state | {"parent": node.parent and node.parent.as_json(), "depth": node.depth}
 
 
-def _format_rows(nodes: list[TreeNode], namespace: str) -> Iterator[str]:
-    rows = [("NAMESPACE", "NAME", "PHASE", "READY", "REASON", "MESSAGE"), *map(_format_row, nodes)]
+def _format_rows(nodes: list[TreeNode], facts: dict[ObjectKey, ObjectFacts], namespace: str) -> Iterator[str]:
+    lines = [_facts_of(node, facts).line for node in nodes]
+    rows = [("NAMESPACE", "NAME", "PHASE", "READY", "REASON", "MESSAGE"), *map(_format_row, nodes, lines)]
     in_one_namespace = namespace and all(node.item.key.namespace in ("", namespace) for node in nodes)
     ready = {index for index, node in enumerate(nodes, 1) if node.item.ready}
-    return format_table([row[1:] if in_one_namespace else row for row in rows], gap=2, movable=2, brief=ready, cut=True)
+    margin = "" if in_one_namespace else " " * (max(len(row[0]) for row in rows) + GAP)
+    parents = {node.parent for node in nodes}
+    indents = {
+        index: margin + _draw_lines_below(node, has_children=node.item.key in parents)
+        for index, node in enumerate(nodes, 1)
+        if node.item.ready and lines[index - 1]
+    }
+    shown = [row[1:] if in_one_namespace else row for row in rows]
+    return format_table(shown, gap=GAP, movable=2, brief=ready - indents.keys(), cut=True, uncut=indents)
+
+
+def _draw_lines_below(node: TreeNode, *, has_children: bool) -> str:
+    """Continues the lines of the tree in front of facts that do not fit into their row."""
+    trunks = "".join("   " if last else "│  " for last in node.is_last)
+    return trunks + ("│ " if has_children else "  ")
 
 
 def _summarize(nodes: list[TreeNode], elsewhere: dict[str, int] | None) -> Iterator[Message]:
@@ -181,12 +232,16 @@ def _summarize(nodes: list[TreeNode], elsewhere: dict[str, int] | None) -> Itera
         yield Message(f"Dependents in other Namespaces: {counts}. To see them, add -A.")
 
 
-def _format_row(node: TreeNode) -> tuple[str, ...]:
+def _format_row(node: TreeNode, facts: str) -> tuple[str, ...]:
     obj, key = node.item, node.item.key
     trunks = ["   " if last else "│  " for last in node.is_last[:-1]]
     lines = "".join([*trunks, *("└─ " if last else "├─ " for last in node.is_last[-1:])])
     message = obj.message.cause or (f"in the cluster {key.cluster}" if key.cluster else "")
     if isinstance(obj, ObjectView) and (applied := obj.revisions.shortened().applied):
         message = f"[{applied}] {message}"  # in the last column, so that the others keep their positions
+    if facts and obj.ready:
+        message = f"[{facts}] {message}" if message else facts
+    elif facts:  # the problem comes first, because the row may be cut
+        message = f"{message} [{facts}]"
     name = lines + one_line(f"{key.kind}/{key.name}")
     return one_line(key.namespace), name, one_line(obj.phase), str(obj.ready), one_line(obj.reason), message

@@ -176,7 +176,7 @@ async def test_cloud_objects_are_below_their_component_and_lead_to_the_cause() -
         assert tree["elsewhere"] == {"team": 1}  # the number of objects in other Namespaces
         async with run_in_background((board := Board(user.client, user.clock)).run()):  # the model of the live page
             await asyncio.sleep(1)
-            rows = [(row.depth, row.name) for row in board.rows()]
+            rows = [(row.depth, row.key.name) for row in board.rows()]
         assert rows == [(0, "prj-a"), (1, "prj-a"), (2, "net-a"), (2, "net-b")]
         assert "1 more in team" in await kubectl("aruba tree project/prj-a")
 

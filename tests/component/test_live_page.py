@@ -16,7 +16,7 @@ from hooks.fakes.kubernetes.kinds.readiness import FAILED
 from hooks.fakes.loopback import Loopback
 from tests.support.component.app import deployment
 from tests.support.component.rollbacks import deploy_versions
-from tests.support.component.running import running_user
+from tests.support.component.running import running_components, running_user
 from tests.support.component.user import User, blueprint, component, config_map, secret
 
 
@@ -26,9 +26,9 @@ async def live_page(user, namespace=""):
     board = Board(user.client, user.clock, namespace)  # watches the objects and Events that the page shows
     browser = AsyncClient(transport=Loopback({"localhost": create_app(board, calls=None)}), base_url="http://localhost")
 
-    async def read(path, name=""):
+    async def read(path, name="", **query):
         await asyncio.sleep(1)
-        return (await browser.get(path, params={"component": name})).raise_for_status().json()
+        return (await browser.get(path, params={"component": name, **query})).raise_for_status().json()
 
     async with run_in_background(board.run()):
         yield read
@@ -52,6 +52,7 @@ async def test_failures_come_first_and_a_component_has_only_its_own_objects_and_
         for name, count in (("web", 3), ("app", 2)):  # the Component and its objects
             state = await read("state", f"default/{name}")
             assert (state["found"], {event["name"] for event in state["events"]}) == (count, {name})
+        assert state["objects"][0]["revision"]
         assert "keeps no history" in (await read("details", "default/app"))["history"]["note"]
 
 
@@ -72,6 +73,10 @@ async def test_the_details_show_the_revisions_and_the_manual_edits_but_no_secret
         (edit,) = details["edits"]["items"]
         assert (edit["object"], edit["change"]) == ("Secret default/login", "kubectl-edit changed data.password")
         assert "will be reverted" in edit["fate"]  # what the operator will do about the edit
+        assert "No action is needed" not in str(details["why"])
+        details["secret"] = await read("details", object="Secret/default/login")
+        assert details["secret"]["title"] == "Secret default/login"
+        assert "data.password" in str(details["secret"]["why"])
         assert "example-" not in str(details)
         assert "ZXhhbXBsZS0" not in str(details)  # "example-" in base64
 
@@ -79,3 +84,27 @@ async def test_the_details_show_the_revisions_and_the_manual_edits_but_no_secret
         async with live_page(user, "other") as read_other:
             for name in ("default/app", "", "a/b/c", "../secrets"):
                 assert (await read_other("details", name))["edits"] == {"items": [], "note": NOT_FOUND_NOTE}
+            for name in ("Secret/default/login", "Component.core.cs.sap.com/default/app"):
+                assert (await read_other("details", object=name))["why"] == {"items": [], "note": NOT_FOUND_NOTE}
+
+
+async def test_a_workload_is_explained_through_its_component() -> None:
+    async with running_user() as user, live_page(user) as read:
+        await user.apply(blueprint("web", deployment("web", ready_after=FAILED)), component("web", timeout="10s"))
+        await asyncio.sleep(60)
+        _, row = (await read("state"))["objects"]
+        headline, *_ = (await read("details", object=row["id"]))["why"]["items"]
+        assert headline["text"].startswith("Deployment default/web is Failed")
+
+
+async def test_the_steps_of_a_rollout_are_routine_events_but_its_release_and_its_failure_are_not() -> None:
+    async with running_components(events="all") as cluster, live_page(user := cluster.user()) as read:
+        await user.apply(blueprint("app", config_map("a")), component("app"))
+        await user.apply(blueprint("web", deployment("web", ready_after=FAILED)), component("web", timeout="10s"))
+        await asyncio.sleep(60)
+        events = (await read("state"))["events"]
+        assert {event["type"] for event in events if event["routine"]} == {"Normal"}
+        assert "Processing" in {event["reason"] for event in events if event["routine"]}
+        others = {(event["name"], event["type"], event["message"][:8]) for event in events if not event["routine"]}
+        assert {other for other in others if other[1] == "Normal"} == {("app", "Normal", "Released")}
+        assert ("web", "Warning") in {other[:2] for other in others}

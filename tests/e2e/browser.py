@@ -58,6 +58,11 @@ class Browser:
     async def type(self, selector: str, text: str) -> None:
         await self.post(f"element/{await self._find(selector)}/value", text=text)
 
+    async def press(self, key: str) -> None:
+        """Presses a key in the element that has the focus."""
+        strokes = [{"type": "keyDown", "value": key}, {"type": "keyUp", "value": key}]
+        await self.post("actions", actions=[{"type": "key", "id": "keyboard", "actions": strokes}])
+
     async def click(self, selector: str) -> None:
         await self.post(f"element/{await self._find(selector)}/click")
 

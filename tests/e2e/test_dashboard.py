@@ -45,7 +45,15 @@ kubectl patch blueprint hello --type=merge -p "spec: {files: {secret.yaml: '$sec
 """
 EDIT_SECRET = """kubectl patch secret hello --field-manager='<img src=x onerror=alert(1)>' --type=merge \\
   -p '{"data": {"password": "ZXhhbXBsZS0y"}}'"""
-ENTER = "\ue007"  # WebDriver's code for the key
+STOP_SERVER_AND_ADD_SPARE_VOLUME = """kubectl apply -f - <<'YAML'
+apiVersion: arubacloud.com/v1alpha1
+kind: BlockStorage
+metadata: {name: spare}
+spec: {sizeGB: 100, projectReference: {name: shop-prod}}
+YAML
+kubectl patch cloudservers.arubacloud.com/shop-web --type=merge -p '{"spec": {"powerState": "Off"}}'"""
+TAB, ENTER, ESCAPE = "\ue004", "\ue007", "\ue00c"  # WebDriver's codes for the keys
+FOCUSED = "document.activeElement.id || document.activeElement.innerText"
 SCROLLS_SIDEWAYS = (
     "[...document.querySelectorAll('html, ul, section')].some((one) => one.scrollWidth > one.clientWidth)"
 )
@@ -75,21 +83,22 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
         await page.until_text("#note", "No objects yet")
         new_reader.run(f"{CREATE_SERVER}\n{CREATE_FAILING_SUBNET}")
         await page.until_text("#summary", "9 of 10 ready, 1 failed")  # the Subnet of CREATE_FAILING_SUBNET
-        await page.until_text("[aria-level='4']", "SecurityRule allow-https Active")
+        await page.until_text("[aria-level='4']", "SecurityRule allow-https Ingress TCP 443 from 0.0.0.0/0 Active")
         await page.until_text("#events", "shop-back.*CloudServer shop-web|CloudServer shop-web.*shop-back")
         assert "GET" not in await page.until_text("#calls", r"POST …/cloudServers 20\d")
         await page.type("#reads", " ")  # the space bar ticks the checkbox that also shows GET calls
         await page.until_text("#calls", "GET")
 
         await asyncio.to_thread(fail_in_the_cloud, new_reader, "cloudservers.arubacloud.com/shop-web", HTML_INJECTION)
-        for part in ("#objects", "#events"):
+        await page.visit(f"{page_url(new_reader)}/#object=CloudServer.arubacloud.com/default/shop-web")
+        for part in ("#objects", "#events", "#why"):
             await page.until_text(part, "<img src=x")
         assert await page.evaluate("document.querySelectorAll('main img, main script').length") == 0
         for name, width, height, scheme in (("phone", 390, 1400, "light"), ("projector", 1024, 768, "dark")):
             await page.screenshot(tmp_path / f"{name}.png", width, height, scheme)
             assert not await page.evaluate(SCROLLS_SIDEWAYS), name
         await page.type("#filter", "failed subnet")
-        await page.until_text("#objects", "^Subnet shop-back Failed")
+        await page.until_text("#objects", "^Subnet shop-back .*Failed")
         # A script error or a blocked request to another host would be in the browser's log, which `se/log` returns.
         assert await page.post("se/log", type="browser") == []
 
@@ -109,6 +118,46 @@ async def test_the_page_follows_a_stack_from_apply_to_deletion(new_reader, secon
     assert "Traceback" not in new_reader.output + second_reader.output
 
 
+async def test_the_page_is_an_inventory_whose_details_open_by_keyboard_and_by_mouse(checkout, tmp_path):
+    with closing(GuideReader(checkout, ARUBA_EVENTS="all")) as reader:
+        reader.start_local_mode()
+        reader.run(f"{CREATE_SERVER}\n{STOP_SERVER_AND_ADD_SPARE_VOLUME}\n{CREATE_FAILING_SUBNET}")
+        async with chromium(tmp_path) as page:
+            await page.screenshot(tmp_path / "empty.png", width=1366, height=768)
+            await page.visit(page_url(reader))
+            await page.until_text("#objects", r"shop-web STOPPED CSO1A2, 10\.20\.1\.\d+, public 203\.0\.113\.\d+")
+            await page.until_text("#objects", "shop-boot 20 GB, used by default/shop-web .* spare UNUSED 100 GB")
+            await page.until_text("#billable", r"1 server \(1 CSO1A2; 1 stopped\), 2 volumes \(120 GB\), 1 address")
+            await page.until_text("#billable", r"Unused \(1\): BlockStorage default/spare \(100 GB\)\.$")
+
+            await page.until_text("#routine-label", r"^include [1-9]\d* routine")
+            assert " is ready" not in await page.until_text("#events", "shop-back TenantMismatch")
+            await page.type("#routine", " ")
+            await page.until_text("#events", r"Active The resource \w+ is ready")
+
+            await page.type("#filter", "failed")
+            await page.until_text("#objects", "^Subnet shop-back")
+            for key in (TAB, TAB, ENTER):  # from the filter to the list, and to its first link
+                await page.press(key)
+            await page.until_text("#why", r"^Subnet default/shop-back is Failed \(TenantMismatch\) .*spec.tenant")
+            assert await page.evaluate(FOCUSED) == "details"
+            await page.press(ESCAPE)
+            await page.until_text("aside", "^Events")
+            assert await page.evaluate(f"[filter.value, {FOCUSED}]") == ["failed", "shop-back"]
+
+            await page.visit(f"{page_url(reader)}/#filter=stopped")
+            await page.until_text("#objects", "^CloudServer shop-web")
+            await page.click("#objects .facts span")
+            await page.until_text("#details", r"^CloudServer default/shop-web .*Flavor CSO1A2 .*Power Off")
+            await page.until_text("#why", "No action is needed")
+            reader.run("kubectl delete cloudservers.arubacloud.com/shop-web")
+            await page.until_text("#why-note", "not found")
+            await page.click("#close")
+            await page.until_text("aside", "^Events")
+            assert await page.post("se/log", type="browser") == []
+    assert "Traceback" not in reader.output
+
+
 async def test_a_component_has_its_own_view_with_its_own_url(new_reader, tmp_path):
     new_reader.start_local_mode()
     new_reader.run(CREATE_COMPONENTS)
@@ -116,7 +165,7 @@ async def test_a_component_has_its_own_view_with_its_own_url(new_reader, tmp_pat
         await page.visit(f"{page_url(new_reader)}/#component=default/nothing")
         await page.until_text("#note", "^There is no Component default/nothing")
         await page.click("#back")
-        await page.until_text("#objects", "^Component zebra Error .* Component hello Ready")
+        await page.until_text("#objects", "^Component zebra .*Error .* Component hello .*Ready")
         await page.screenshot(tmp_path / "all.png", width=1400, height=900)
         # Pixels: a Ready Component takes one line.
         assert await page.evaluate("document.querySelector('#objects .good').offsetHeight") < 30
@@ -132,6 +181,7 @@ async def test_a_component_has_its_own_view_with_its_own_url(new_reader, tmp_pat
         await page.until_text("#history", r"^Revision \d+ .* in use .*Revision 1 ")
         assert "zebra" not in await page.until_text("#events", "Component hello")
         await page.until_text("#edits-note", "^No edits were found")
+        await page.until_text("#why", "^Component default/hello is Ready .* No action is needed")
 
         new_reader.run(EDIT_SECRET)
         await page.until_text("#edits", "^Secret default/hello <img src=x .* changed data.password It will be reverted")

@@ -1,15 +1,17 @@
 """`dashboard`: serves a page on this machine that shows objects and Events as they change.
 
-Start with `board`, which holds the data; `details` reads more about one Component, and `server` serves both.
+Start with `board`, which holds the data; `details` reads more about one object, and `server` serves both.
 `local` also uses `terminal`.
 """
 
 import asyncio
 from argparse import Namespace
+from functools import partial
 
 from hooks.cli.dashboard.board import Board
 from hooks.cli.dashboard.server import serve_dashboard
 from hooks.cli.shared.cluster import open_client
+from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.formatting import report_failure
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
@@ -31,7 +33,7 @@ async def _serve_until_stopped(args: Namespace) -> None:
         raise ValueError(f"--port {args.port} is not between 0 and 65535")
     kube, _ = open_client(args)
     async with kube, stop_signal() as stop:
-        board = Board(kube, SystemClock(), args.namespace)
+        board = Board(kube, SystemClock(), args.namespace, partial(with_cluster_flags, args=args))
         async with serve_dashboard(board, args.simulator, args.port) as url:
             print(f"The live page for {board.source} is at {url}\nPress Ctrl-C to stop.", flush=True)
             await stop.wait()

@@ -2,53 +2,65 @@
 
 import asyncio
 import heapq
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable
 from functools import partial
 from operator import itemgetter
-from typing import Any
+from typing import Any, NamedTuple
 
+from hooks.aruba.engine.report.events import ROUTINE_REASONS
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, Informer
 from hooks.cli.dashboard.rows import BoardRow, build_rows, select_component
+from hooks.cli.shared.billable import summarize_billable
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, meta
+from hooks.cli.shared.facts import ObjectFacts, read_facts, with_last_backups
 from hooks.cli.shared.inventory import InventoryEntry, inventory_of
 from hooks.cli.shared.object_tree import ObjectTree
 from hooks.cli.shared.views import ObjectView, parse_cloud_object, parse_component, parse_schedule
-from hooks.common.advice import Message
+from hooks.cli.why.output import WithFlags
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.model.names import OWNER_ID
+from hooks.component.model.names import OWNER_ID, ROUTINE_EVENT
 from hooks.component.model.resources import COMPONENT
 from hooks.kube.transport import path_of
 
 MAX_EVENTS = 100
-"""Maximum number of Events, and of cloud calls, on the page."""
+"""Maximum number of Warnings, of routine Events, of other Events, and of cloud calls on the page."""
 MAX_ROWS = 500
 """Maximum number of objects on the page. Users find the others with the filter."""
 COMPONENT_API_VERSION = f"{COMPONENT.group}/{COMPONENT.version}"
 NO_CRDS_MESSAGE = "neither operator is installed in this cluster: check the context, or install an operator"
 
 
+class _CloudEntry(NamedTuple):
+    view: ObjectView
+    facts: ObjectFacts
+
+
 class Board:
     """Watches the objects and Events of one namespace, or of all. Raises ValueError for an invalid namespace."""
 
-    def __init__(self, kube: AsyncClient, clock: Clock, namespace: str = "") -> None:
+    def __init__(
+        self, kube: AsyncClient, clock: Clock, namespace: str = "", with_flags: WithFlags = lambda advice: advice
+    ) -> None:
         try:
             events = path_of("/api/v1", "events", namespace)
         except ValueError:
             raise ValueError(f"--namespace {namespace!r} is not a valid namespace name") from None
         self._clock = clock
         self._catalog = discover()
+        self.served_kinds = self._catalog
+        self.with_flags = with_flags
         self.cluster = ApiClient(kube, clock)
-        self._without_crd: list[Informer[ObjectView]] = []
+        self._without_crd: list[Informer[_CloudEntry]] = []
         self._rows: list[BoardRow] | None = None
-        self._cached_views: dict[str, tuple[tuple[str, str], Raw]] = {}
-        """The parts of the last state that are still valid, each with the filter and Component it was built for."""
+        self._cached_views: dict[str, tuple[tuple[str, str, bool], Raw]] = {}
+        """The parts of the last state that are still valid, each with the inputs that it was built from."""
         self._cloud_informers = [
             Informer(
                 kube,
@@ -87,9 +99,9 @@ class Board:
     async def _poll_missing_crds(self) -> None:
         """Tracks the kinds without a CRD. Listing them is forbidden for most users, which is no problem to report."""
         while True:
-            served = await self.cluster.served_kinds(self._catalog)
+            self.served_kinds = await self.cluster.served_kinds(self._catalog)
             kinds = zip(self._catalog, self._cloud_informers, strict=True)
-            self._without_crd = [informer for kind, informer in kinds if served.get(str(kind)) is None]
+            self._without_crd = [informer for kind, informer in kinds if self.served_kinds.get(str(kind)) is None]
             if not await self.cluster.serves_schedules():
                 self._without_crd.append(self._schedule_informer)
             await self._clock.sleep(REFUSED_RETRY_DELAY)
@@ -104,9 +116,11 @@ class Board:
             components = self._component_informer.items.values()
             inventories = {item.key: inventory for item, inventory in components}
             members = [item for item, _ in components]
-            for informer in (*self._cloud_informers, self._schedule_informer):
-                members += informer.items.values()
-            self._rows = build_rows(ObjectTree(members, lambda item: inventories[item.key]).walk())
+            informers = (*self._cloud_informers, self._schedule_informer)
+            cloud = [entry for informer in informers for entry in informer.items.values()]
+            members += (entry.view for entry in cloud)
+            facts = with_last_backups({entry.view.key: entry.facts for entry in cloud})
+            self._rows = build_rows(ObjectTree(members, lambda item: inventories[item.key]).walk(), facts)
         return self._rows
 
     def build_state(self, query: str = "", component: str = "") -> Raw:
@@ -116,33 +130,45 @@ class Board:
         """
         loading = any(informer.status is None for informer in self._informers)
         state = {"source": self.source, "loading": loading, "problems": self._list_problems()}
+        inputs = (query, component, self._has_unread_kinds())
         for part, view in (("objects", self._objects_view), ("events", self._events_view)):
-            if part not in self._cached_views or self._cached_views[part][0] != (query, component):
-                self._cached_views[part] = (query, component), view(query.lower().split(), component)
+            if part not in self._cached_views or self._cached_views[part][0] != inputs:
+                self._cached_views[part] = inputs, view(query.lower().split(), component)
             state |= self._cached_views[part][1]
         return state
 
     def _objects_view(self, terms: list[str], component: str) -> Raw:
         rows = select_component(self.rows(), component) if component else self.rows()
-        found = (
-            [row for row in rows if _matches(terms, (*row[1:6], row.text, row.component, row.readiness_note))]
-            if terms
-            else rows
-        )
+        found = [row for row in rows if _matches(terms, row.searchable)] if terms else rows
+        has_unread = any(row.listed_by and row.key.group == GROUP for row in found)
+        is_complete = not (has_unread or self._has_unread_kinds())
+        facts = {row.key: row.facts for row in found if not row.listed_by}
         return {
-            "objects": [row.as_json() for row in found[:MAX_ROWS]],
+            "objects": [row.as_json(self.with_flags) for row in found[:MAX_ROWS]],
+            "billable": list(summarize_billable(facts, is_complete=is_complete)),
             "found": len(found),
             "tones": Counter(row.style for row in rows),
-            "namespaces": len({row.namespace for row in rows} - {""}),
+            "namespaces": len({row.key.namespace for row in rows} - {""}),
         }
 
     def _events_view(self, terms: list[str], component: str) -> Raw:
         events = (entry for informer in self._event_informers for entry in informer.items.values())
         if component:
-            shown = {(row.kind, row.namespace, row.name) for row in select_component(self.rows(), component)}
+            shown = {row.key[:3] for row in select_component(self.rows(), component)}
             events = (entry for entry in events if itemgetter("kind", "namespace", "name")(entry[1]) in shown)
-        found = (entry for entry in events if not terms or _matches(terms, entry[1].values()))
-        return {"events": [event for _, event in heapq.nlargest(MAX_EVENTS, found, key=itemgetter(0))]}
+        # Each class has its own limit, so that frequent Events do not displace the Warnings.
+        by_class: dict[tuple[str, bool], list[tuple[str, Raw]]] = defaultdict(list)
+        for order, event in events:
+            if not terms or _matches(terms, (value for value in event.values() if isinstance(value, str))):
+                by_class[event["type"], event["routine"]].append((order, event))
+        newest = []
+        for entries in by_class.values():
+            newest += heapq.nlargest(MAX_EVENTS, entries, key=itemgetter(0))
+        return {"events": [event for _, event in sorted(newest, key=itemgetter(0), reverse=True)]}
+
+    def _has_unread_kinds(self) -> bool:
+        informers = (informer for informer in self._cloud_informers if informer not in self._without_crd)
+        return any(informer.status not in (200, 404) for informer in informers)
 
     def _list_problems(self) -> list[str]:
         """Describes the collections that cannot be read. Users of one operator need no permission for the other."""
@@ -159,14 +185,14 @@ def _matches(terms: list[str], values: Iterable[object]) -> bool:
     return all(term in text for term in terms)
 
 
-def _to_schedule_entry(raw: Raw) -> ObjectView:
-    obj, next_run = parse_schedule(raw), dig(raw, "status", "nextScheduleTime")
-    return _strip_object(obj._replace(message=obj.message or Message(f"Next run: {next_run}" if next_run else "")))
+def _to_schedule_entry(raw: Raw) -> _CloudEntry:
+    obj = parse_schedule(raw)
+    return _CloudEntry(_strip_object(obj), read_facts(obj))
 
 
-def _to_cloud_entry(kind: Kind, raw: Raw) -> ObjectView:
+def _to_cloud_entry(kind: Kind, raw: Raw) -> _CloudEntry:
     obj = parse_cloud_object(kind, raw)
-    return _strip_object(obj._replace(message=obj.message or Message(dig(raw, "status", "address") or "")))
+    return _CloudEntry(_strip_object(obj), read_facts(obj))
 
 
 def _to_component_entry(raw: Raw) -> tuple[ObjectView, list[InventoryEntry]]:
@@ -177,7 +203,13 @@ def _to_component_entry(raw: Raw) -> tuple[ObjectView, list[InventoryEntry]]:
 def _strip_object(obj: ObjectView) -> ObjectView:
     """Keeps only what an `ObjectTree` and `build_rows` read."""
     metadata = {"annotations": {OWNER_ID: obj.annotations.get(OWNER_ID, "")}, "deletionTimestamp": obj.deleting}
-    return obj._replace(references=(), raw={"metadata": metadata, "status": {"waits": dig(obj.raw, "status", "waits")}})
+    applied, attempted = obj.revisions
+    status = {
+        "waits": dig(obj.raw, "status", "waits"),
+        "lastAppliedRevision": applied,
+        "lastAttemptedRevision": attempted,
+    }
+    return obj._replace(references=(), raw={"metadata": metadata, "status": status})
 
 
 def _to_event_entry(event: Raw) -> tuple[str, Raw]:
@@ -185,4 +217,13 @@ def _to_event_entry(event: Raw) -> tuple[str, Raw]:
     time = str(event.get("lastTimestamp") or meta(event)["creationTimestamp"])
     involved = {part: dig(event, "involvedObject", part) or "" for part in ("kind", "namespace", "name")}
     fields = involved | {part: event.get(part, "") for part in ("type", "reason", "message")} | {"time": time}
-    return time + meta(event)["resourceVersion"].zfill(20), fields
+    return time + meta(event)["resourceVersion"].zfill(20), fields | {"routine": _is_routine(event)}
+
+
+def _is_routine(event: Raw) -> bool:
+    """Whether an Event only repeats the status. The operators record such Events with the setting `events: all`."""
+    if event.get("type") == "Warning":
+        return False
+    if dig(event, "involvedObject", "apiVersion") == API_VERSION:
+        return event.get("reason") in ROUTINE_REASONS
+    return bool(dig(event, "metadata", "labels", ROUTINE_EVENT))

@@ -1,20 +1,23 @@
 // Draws the state that the command serves. Others write its texts, so they enter the page only as textContent.
 const EVERY = 500;
-const DETAILS_EVERY = 5000; // The details of a Component cost requests to the cluster.
+const DETAILS_EVERY = 5000; // The details of an object cost requests to the cluster.
 const REST = 4; // After a slow answer, it waits this many times as long, so that the command does not need a whole core.
 const LOST = "The command that serves this page is not responding. Start it again, and open the address that it prints.";
 
 const byId = (id) => document.getElementById(id);
 const clock = (time) => new Date(time).toLocaleTimeString("en-GB");
 const TITLE = document.title;
-const EMPTY = { source: "", loading: true, problems: [], objects: [], found: 0, tones: {}, events: [], calls: null };
+const EMPTY = { source: "", loading: true, problems: [], objects: [], found: 0, tones: {}, billable: [], events: [], calls: null };
 const NO_DETAILS = {
+  title: "",
+  facts: [],
+  why: { items: [], note: "Looking for causes…" },
   edits: { items: [], note: "Comparing the objects with their manifests…" },
   history: { items: [], note: "Reading the history…" },
 };
 let [state, details] = [EMPTY, NO_DETAILS];
-let view = {}; // What the address asks for: a filter, and a Component as NAMESPACE/NAME.
-let linkToFocus = null; // The address of a link that gets the focus when it is drawn.
+let view = {}; // What the address asks for: a filter, a Component as NAMESPACE/NAME, and the ID of an open object.
+let linkToFocus = null; // The `subject` of a link that gets the focus when it is drawn.
 const wakers = new Set();
 
 function element(tag, className, textContent = "") {
@@ -49,21 +52,51 @@ function adviceElement(tag, advice) {
   return made;
 }
 
+function factElements({ marks = [], facts = [] }) {
+  const texts = facts.map((fact, index) => (index < facts.length - 1 ? `${fact},` : fact));
+  return [...marks.map((mark) => element("strong", "mark", mark)), ...texts.map((text) => element("span", "", text))];
+}
+
 function objectRow(object) {
   const made = row(
     object.tone,
     ["quiet", object.kind],
-    ["name", object.name],
-    ["quiet", [object.place, object.revision].filter(Boolean).join(", ")],
+    ["quiet place", [object.place, object.revision].filter(Boolean).join(", ")],
+    ["facts"],
     ["phase", [object.phase, object.words].filter(Boolean).join(", ")],
     ["message", object.message],
   );
   made.append(...object.advice.map((advice) => adviceElement("p", advice)));
-  if (object.link) {
-    made.children[1].replaceWith(Object.assign(element("a", "name", object.name), { href: object.link }));
-  }
+  made.querySelector(".facts").append(...factElements(object).flatMap((fact) => [fact, " "]));
+  made.classList.toggle("with-facts", Boolean(object.facts || object.marks));
+  const link = element("a", object.component ? "name component" : "name", object.name);
+  const opens = object.component ? { component: object.component } : { object: object.id };
+  made.firstChild.after(Object.assign(link, { opens, subject: object.component || object.id }));
   made.style.setProperty("--depth", object.depth);
   made.ariaLevel = object.depth + 1;
+  return made;
+}
+
+// The links follow the view without new rows, which would light up as changes.
+function updateLinks() {
+  for (const link of byId("objects").querySelectorAll("a")) {
+    const href = address(link.opens.object ? { ...view, ...link.opens } : link.opens);
+    if (link.getAttribute("href") !== href) link.href = href;
+    link.ariaCurrent = link.subject === view.object ? "true" : null;
+  }
+  byId("close").href = address({ ...view, object: "" });
+}
+
+function factRow(fact) {
+  const made = element("div", "");
+  made.append(element("dt", "quiet", fact.label), element("dd", "", fact.value));
+  return made;
+}
+
+function whyRow(paragraph) {
+  const made = element("li", paragraph.headline ? "name" : "", paragraph.text);
+  made.append(...paragraph.advice.map((advice) => adviceElement("p", advice)));
+  made.style.setProperty("--depth", paragraph.depth);
   return made;
 }
 
@@ -120,14 +153,15 @@ function note(total) {
   return view.component ? `There is no Component ${view.component}.` : "No objects yet. They appear when you apply them.";
 }
 
-function eventsNote() {
-  if (state.events.length || state.problems.length) return "";
+function eventsNote(shown) {
+  if (shown.length || state.problems.length) return "";
   if (state.loading) return "Reading the Events…";
+  if (state.events.length) return "There are only routine Events.";
   return view.filter ? "No Event matches the filter." : "No recent Events.";
 }
 
 function address(parts) {
-  return `#${new URLSearchParams(Object.entries(parts).filter(([, value]) => value))}`.replace("%2F", "/");
+  return `#${new URLSearchParams(Object.entries(parts).filter(([, value]) => value))}`.replaceAll("%2F", "/");
 }
 
 // Sets a text only if it differs, so that it stays selected and a screen reader does not repeat it.
@@ -135,35 +169,64 @@ function write(id, text) {
   if (byId(id).textContent !== text) byId(id).textContent = text;
 }
 
+// Returns what the details are about: the open object, or else the Component of the view.
+function subjectOf({ component, object }) {
+  return object || component;
+}
+
+function placed(item) {
+  return { ...item, place: state.namespaces > 1 && item.namespace ? `in ${item.namespace}` : "" };
+}
+
+// Names a namespace only if it is not that of the owner. With a filter, the owner may not be shown.
+function placedInTree(objects) {
+  const namespaceByDepth = [];
+  return objects.map((object) => {
+    namespaceByDepth[object.depth] = object.namespace;
+    const isImplied = !view.filter && namespaceByDepth[object.depth - 1] === object.namespace;
+    return isImplied ? object : placed(object);
+  });
+}
+
 function draw() {
-  const placed = (item) => ({ ...item, place: state.namespaces > 1 && item.namespace ? `in ${item.namespace}` : "" });
   const count = (name) => state.tones[name] ?? 0;
   const total = Object.values(state.tones).reduce((sum, some) => sum + some, 0);
   const counted = (name, words) => (count(name) ? `, ${count(name)} ${words}` : "");
   const remarks = counted("bad", "failed") + counted("warn", "failing") + (state.loading ? ", still loading" : "");
-  const linked = ({ component, ...object }) => ({ ...object, link: component && component !== view.component && address({ component }) });
-  const focused = linkToFocus ?? document.activeElement.closest("#objects a")?.href;
+  const focused = linkToFocus ?? document.activeElement.closest("#objects a")?.subject;
+  const routine = state.events.filter((event) => event.routine).length;
+  const events = state.events.filter((event) => byId("routine").checked || !event.routine);
   document.title = view.component ? `Component ${view.component}` : TITLE;
   write("title", document.title);
   write("source", state.source && `Cluster at ${state.source}`);
   write("summary", total ? `${count("good")} of ${total} ready${remarks}` : "");
   write("note", note(total));
-  write("events-note", eventsNote());
+  write("events-note", eventsNote(events));
+  write("routine-label", `include ${routine} routine`);
+  byId("routine").parentElement.hidden = !routine;
+  write("billable", state.billable.join("\n").replace(/(\b\d+) /g, "$1\u00a0")); // A number stays with its noun.
   document.body.classList.toggle("one-component", Boolean(view.component));
-  for (const part of document.querySelectorAll("#back, .detail")) part.hidden = !view.component;
-  byId("cloud").hidden = !state.calls || Boolean(view.component);
-  for (const [part, make] of [["edits", editRow], ["history", revisionRow]]) {
+  byId("back").hidden = !view.component;
+  for (const part of document.querySelectorAll(".detail")) part.hidden = !view.component || Boolean(view.object);
+  byId("details").hidden = !subjectOf(view);
+  byId("close").hidden = byId("why-title").hidden = !view.object;
+  byId("cloud").hidden = !state.calls || Boolean(subjectOf(view));
+  write("details-title", view.object ? details.title || view.object : "Why");
+  fill("facts", details.facts, factRow);
+  for (const [part, make] of [["why", whyRow], ["edits", editRow], ["history", revisionRow]]) {
     fill(part, details[part].items, make);
     write(`${part}-note`, details[part].note);
   }
   fill("edits-advice", details.edits.advice ?? [], (advice) => adviceElement("li", advice));
   fill("bar", ["good", "busy", "leaving", "warn", "bad", "idle"].map((name) => [name, count(name)]), share);
   fill("problems", state.problems, (text) => element("li", "", text));
-  fill("objects", state.objects.map(placed).map(linked), objectRow);
-  fill("events", state.events.map(placed), eventRow);
+  fill("objects", placedInTree(state.objects), objectRow);
+  updateLinks();
+  fill("events", events.map(placed), eventRow);
   fill("calls", (state.calls ?? []).filter((call) => byId("reads").checked || call.method !== "GET"), callRow);
   // A row that changes or moves loses the focus.
-  if (focused) [...byId("objects").querySelectorAll("a")].find((link) => link.href === focused)?.focus();
+  const link = [...byId("objects").querySelectorAll("a")].find(({ subject }) => subject === focused);
+  link?.focus({ preventScroll: !linkToFocus });
   if (!state.loading) linkToFocus = null;
 }
 
@@ -181,15 +244,16 @@ async function refreshState(asked) {
   if (JSON.stringify(next) !== JSON.stringify(state)) {
     state = next;
     draw();
+    for (const wake of wakers) wake(); // The details wait until the objects are loaded.
   }
 }
 
-async function refreshDetails({ component }) {
-  if (!component || document.hidden) return;
-  const fresh = await read("details", { component }, 120000);
-  if (component !== view.component) return;
+async function refreshDetails(asked) {
+  if (!subjectOf(asked) || state.loading || document.hidden) return;
+  const fresh = await read("details", { component: asked.component, object: asked.object }, 120000);
+  if (subjectOf(asked) !== subjectOf(view)) return;
   const unknown = { items: [], note: "Unknown, because the command did not respond." };
-  details = fresh ?? { edits: unknown, history: unknown };
+  details = fresh ?? { ...NO_DETAILS, why: unknown, edits: unknown, history: unknown };
   draw();
 }
 
@@ -210,18 +274,32 @@ async function poll(refresh, every, subject) {
 
 function followAddress() {
   const [before, query] = [view, new URLSearchParams(location.hash.slice(1))];
-  view = { component: query.get("component") ?? "", filter: query.get("filter") ?? "" };
+  view = Object.fromEntries(["component", "filter", "object"].map((name) => [name, query.get(name) ?? ""]));
   if (byId("filter").value !== view.filter) byId("filter").value = view.filter;
   if (view.component !== before.component) {
     [state, details] = [{ ...EMPTY, source: state.source }, NO_DETAILS];
-    linkToFocus = before.component ? new URL(address({ component: before.component }), location).href : null;
+    linkToFocus = before.component || null;
     if (before.component !== undefined) byId("title").focus();
     draw();
+  } else if (view.object !== before.object) {
+    details = NO_DETAILS;
+    linkToFocus = view.object ? null : before.object;
+    draw();
+    if (view.object) byId("details").focus();
   }
+  updateLinks();
   for (const wake of wakers) wake();
 }
 
 byId("reads").addEventListener("input", draw);
+byId("routine").addEventListener("input", draw);
+// Facts lie above the row's link, so that they can be selected. A plain click still follows the link.
+byId("objects").addEventListener("click", ({ target }) => {
+  if (target.closest(".facts") && getSelection().isCollapsed) target.closest("li").querySelector("a").click();
+});
+addEventListener("keydown", (event) => {
+  if (event.key === "Escape" && view.object && event.target !== byId("filter")) byId("close").click();
+});
 byId("filter").addEventListener("input", () => {
   history.replaceState(null, "", address({ ...view, filter: byId("filter").value }));
   followAddress();
@@ -229,4 +307,4 @@ byId("filter").addEventListener("input", () => {
 addEventListener("hashchange", followAddress);
 followAddress();
 poll(refreshState, EVERY, () => view);
-poll(refreshDetails, DETAILS_EVERY, () => view.component);
+poll(refreshDetails, DETAILS_EVERY, () => !state.loading && subjectOf(view));

@@ -1,14 +1,16 @@
 """The rows of the dashboard: a tree of objects as a flat list, in which each row follows its owner. No I/O."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import dropwhile, islice, takewhile
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.cli.shared.facts import ObjectFacts
 from hooks.cli.shared.formatting import introduce
 from hooks.cli.shared.inventory import InventoryEntry, summary_of
 from hooks.cli.shared.object_tree import TreeNode
-from hooks.cli.shared.views import ObjectView
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.cli.why.output import WithFlags
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
@@ -24,12 +26,10 @@ _RANK_BY_STYLE = MappingProxyType({"bad": 0, "warn": 1})
 
 
 class BoardRow(NamedTuple):
-    """An object in the tree. It has nothing of the spec, which can contain secrets."""
+    """An object in the tree. Of the spec, which can contain secrets, it has only what its facts show."""
 
     depth: int
-    kind: str
-    namespace: str
-    name: str
+    key: ObjectKey
     phase: str
     ready: bool
     message: str
@@ -40,6 +40,15 @@ class BoardRow(NamedTuple):
     """Whether the object has a problem of its own, by the rule of `why`. This is possible in any phase."""
     revision: str = ""
     """The applied revision of a Component's source, and the attempted one if it differs."""
+    facts: ObjectFacts = ObjectFacts()
+    listed_by: ObjectKey | None = None
+    """Set for an object that is only known from the inventory of this Component."""
+
+    @property
+    def id(self) -> str:
+        """Names the object in the page's address."""
+        kind, namespace, name, group, cluster = self.key
+        return "/".join(filter(None, (f"{kind}.{group}" if group else kind, namespace, name, cluster)))
 
     @property
     def style(self) -> str:
@@ -55,12 +64,32 @@ class BoardRow(NamedTuple):
     def text(self) -> str:
         return str(Message(self.message, self.advice))
 
-    def as_json(self) -> Raw:
-        return self._asdict() | {
-            "advice": advice_for_page(self.advice),
+    @property
+    def searchable(self) -> tuple[object, ...]:
+        """The values in which the filter looks for its words."""
+        state = (self.phase, self.ready, self.text, self.readiness_note)
+        return (*self.key[:3], *state, self.component, self.facts.line)
+
+    def as_json(self, with_flags: WithFlags) -> Raw:
+        """Omits empty facts and marks, because the page reads all rows twice a second."""
+        row: Raw = {
+            "id": self.id,
+            "depth": self.depth,
+            "kind": self.key.kind,
+            "namespace": self.key.namespace,
+            "name": self.key.name,
+            "phase": self.phase,
+            "ready": self.ready,
+            "message": self.message,
+            "component": self.component,
+            "advice": advice_for_page(map(with_flags, self.advice)),
+            "failing": self.failing,
+            "revision": self.revision,
             "tone": self.style,
             "words": self.readiness_note,
         }
+        optional = {"facts": self.facts.texts, "marks": self.facts.marks}
+        return row | {name: texts for name, texts in optional.items() if texts}
 
 
 def advice_for_page(advice: Iterable[Advice]) -> list[Raw]:
@@ -69,12 +98,12 @@ def advice_for_page(advice: Iterable[Advice]) -> list[Raw]:
     ]
 
 
-def build_rows(tree: Iterable[TreeNode]) -> list[BoardRow]:
+def build_rows(tree: Iterable[TreeNode], facts: Mapping[ObjectKey, ObjectFacts]) -> list[BoardRow]:
     """Returns the rows of a tree. Among siblings, those that have failed or contain a failure come first."""
     nodes = list(tree)
     deleting = {node.item.key[:4] for node in nodes if isinstance(node.item, ObjectView) and node.item.deleting}
     nodes = [_without_expected_wait(node, deleting) for node in nodes]
-    rows = [_to_row(nodes, index) for index in range(len(nodes))]
+    rows = [_to_row(nodes, index, facts) for index in range(len(nodes))]
     paths: list[tuple[int, ...]] = []  # for each row, the indexes of its owners and its own index
     ranks = [len(_RANK_BY_STYLE)] * len(rows)
     for index, row in enumerate(rows):
@@ -103,12 +132,12 @@ def _without_expected_wait(node: TreeNode, deleting: set[tuple[str, str, str, st
     return node._replace(item=obj._replace(failing=False)) if users and users <= deleting else node
 
 
-def _to_row(nodes: Sequence[TreeNode], index: int) -> BoardRow:
+def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[ObjectKey, ObjectFacts]) -> BoardRow:
     obj, depth = nodes[index].item, nodes[index].depth
-    row = BoardRow(depth, *obj.key[:3], obj.phase, obj.ready, obj.message.cause, advice=obj.message.advice)
+    row = BoardRow(depth, obj.key, obj.phase, obj.ready, obj.message.cause, advice=obj.message.advice)
     if not isinstance(obj, ObjectView):
-        return row
-    row = row._replace(failing=obj.failing)
+        return row._replace(listed_by=nodes[index].parent)
+    row = row._replace(failing=obj.failing, facts=facts.get(obj.key, ObjectFacts()))
     if not obj.key.is_component:
         return row
     if obj.deleting and dig(obj.raw, "status", "waits"):

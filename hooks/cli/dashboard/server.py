@@ -54,7 +54,8 @@ def create_app(board: Board, calls: CallLogReader | None) -> Starlette:
                 state["problems"].append("the simulated cloud does not respond: check --simulator or SIMULATOR_ADMIN")
             return Response(json.dumps(state), 200, HEADERS, "application/json")
         if path == "details":
-            return Response(json.dumps(await read_details(board, component)), 200, HEADERS, "application/json")
+            details = await read_details(board, component, request.query_params.get("object", ""))
+            return Response(json.dumps(details), 200, HEADERS, "application/json")
         if path not in files:
             return PlainTextResponse("Not found. The page is at /.", 404, HEADERS)
         content, media = files[path]

@@ -22,25 +22,26 @@ async def show_phases(rows: Callable[[], list[BoardRow]], clock: Clock, console:
                 live.update(_format_tree(current[: console.height + 1]), refresh=True)
             elif current != previous:
                 for row in _changed_rows(previous, current):
-                    console.print(_format_line(f"{row.kind} {row.namespace}/{row.name}", row), soft_wrap=True)
+                    console.print(
+                        _format_line(f"{row.key.kind} {row.key.namespace}/{row.key.name}", row), soft_wrap=True
+                    )
             previous = current
             await clock.sleep(REFRESH_INTERVAL)
 
 
 def _changed_rows(before: list[BoardRow], after: list[BoardRow]) -> list[BoardRow]:
-    old, new = (
-        {(row.kind, row.namespace, row.name): row._replace(depth=0) for row in rows} for rows in (before, after)
-    )
-    deleted = [row._replace(phase=GONE, message="", advice=()) for key, row in old.items() if key not in new]
-    return deleted + [row for key, row in new.items() if row != old.get(key)]
+    old = {row.key: _format_line("", row) for row in before}
+    new = {row.key: row for row in after}
+    deleted = [BoardRow(0, key, GONE, ready=False, message="") for key in old if key not in new]
+    return deleted + [row for key, row in new.items() if _format_line("", row) != old.get(key)]
 
 
 def _format_tree(rows: list[BoardRow]) -> Text:
-    lines = [_format_line(f"{'  ' * row.depth}{row.kind} {row.name}", row) for row in rows]
+    lines = [_format_line(f"{'  ' * row.depth}{row.key.kind} {row.key.name}", row) for row in rows]
     return Text("\n", no_wrap=True, overflow="ellipsis").join(lines)
 
 
 def _format_line(name: str, row: BoardRow) -> Text:
-    message = "".join(letter if letter.isprintable() else " " for letter in row.text)
+    message = "".join(letter if letter.isprintable() else " " for letter in row.text or row.facts.line)
     phase = (f"{row.phase:<17}", "red" if row.failing else COLOURS.get(row.phase, "cyan"))
     return Text.assemble(f"  {name:<{NAME_WIDTH}} ", phase, (message, "dim"))

@@ -5,8 +5,9 @@ import re
 import shutil
 import sys
 import textwrap
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import suppress
+from types import MappingProxyType
 from typing import TextIO
 
 from hooks.common.advice import Advice, Message
@@ -114,19 +115,27 @@ def _output_width() -> int:
 
 
 def format_table(
-    rows: Sequence[Sequence[str]], *, gap: int = 3, movable: int = 1, brief: Container[int] = (), cut: bool = False
+    rows: Sequence[Sequence[str]],
+    *,
+    gap: int = 3,
+    movable: int = 1,
+    brief: Container[int] = (),
+    cut: bool = False,
+    uncut: Mapping[int, str] = MappingProxyType({}),
 ) -> Iterator[str]:
     """Aligns a header and its rows. The last column is a message, and the other cells must be printable.
 
     On a terminal, what does not fit of the last `movable` columns is shown below its row, except for the rows whose
     index is in `brief`. A pipe gets one line for each row, with a message that `cut` limits to the usual width.
+    `uncut` has the indexes of the rows to which that limit does not apply, each with its indentation below the row.
     """
     widths = [max(map(len, column)) + gap for column in zip(*rows, strict=True)][:-1]
     width = terminal_width()
     if width is None:
         room = _output_width() - sum(widths) if cut else MAX_CELL_LENGTH
-        for *cells, message in rows:
-            yield _align([*cells, one_line(message, room) if room >= MIN_CELL_WIDTH else ""], widths)
+        for index, (*cells, message) in enumerate(rows):
+            limit = MAX_CELL_LENGTH if index in uncut else room
+            yield _align([*cells, one_line(message, limit) if limit >= MIN_CELL_WIDTH else ""], widths)
         return
     while len(widths) > len(rows[0]) - movable and sum(widths) - gap > width:
         widths.pop()
@@ -139,7 +148,8 @@ def format_table(
         last = one_line(row[-1], room) if stays and room >= MIN_CELL_WIDTH else ""
         yield from _align_with_long_cells([*head, last], widths, gap)
         if not stays:
-            yield from _wrap("    " + ": ".join(filter(None, moved)), width, "    ")
+            indent = uncut[index] if index in uncut and len(uncut[index]) <= width // 2 else "    "
+            yield from _wrap(indent + ": ".join(filter(None, moved)), width, indent)
 
 
 def _align(cells: Sequence[str], widths: Sequence[int]) -> str:

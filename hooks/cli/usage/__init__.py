@@ -18,7 +18,7 @@ COMMAND_GROUPS = MappingProxyType(
         "daily use": {
             "deploy": "deploy a chart, a kustomization or manifests as a Component, and wait until it is Ready",
             "remove": "delete a deployed Component, with its objects and the source that `deploy` has created",
-            "tree": "print objects with their phase and reason, as a tree of owners and dependents",
+            "tree": "print objects with their state, sizes and addresses as a tree, and what is billable",
             "why": "explain why an object is not Ready, and what to do about it",
             "reconcile": "ask the operator to reconcile objects now, and to retry what failed",
             "suspend": "pause the reconciliation of objects",

@@ -13,7 +13,7 @@ from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.live_edits import LiveEditFinder
 from hooks.cli.shared.lookup import find_named_objects
 from hooks.cli.shared.object_client import ObjectClient
-from hooks.cli.shared.views import ObjectKey, parse_object
+from hooks.cli.shared.views import ObjectKey, ObjectView, parse_object
 from hooks.cli.why import cloud, component, output, workload
 from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.why.sync_errors import with_sync_error
@@ -28,12 +28,7 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
     with objects.cluster.progress.display():
         selected = await find_named_objects(reader, namespace, args)
         selected = [obj for obj in selected if not obj.is_healthy] or selected
-        context = SearchContext(reader)
-        diagnoses = await find_root_causes(context, [Candidate(obj.key, obj.raw) for obj in selected])
-        finder = LiveEditFinder(objects.cluster)
-        for obj in (obj for obj in selected if obj.key.is_component):
-            diagnosis = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
-            diagnoses[obj.key] = await component.with_edited_children(context, obj, diagnosis)
+        diagnoses = await diagnose_objects(reader, selected)
     requested = [obj.key for obj in selected]
     with_flags = partial(with_cluster_flags, args=args)
     if args.output == "json":
@@ -41,6 +36,17 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
     else:
         print(*output.as_text(requested, diagnoses, with_flags), sep="\n")
     return 0
+
+
+async def diagnose_objects(reader: CachedReader, selected: list[ObjectView]) -> dict[ObjectKey, Diagnosis]:
+    """Returns the diagnoses of the objects that a user has asked about, with their live edits and their causes."""
+    context = SearchContext(reader)
+    diagnoses = await find_root_causes(context, [Candidate(obj.key, obj.raw) for obj in selected])
+    finder = LiveEditFinder(reader.objects.cluster)
+    for obj in (obj for obj in selected if obj.key.is_component):
+        diagnosis = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
+        diagnoses[obj.key] = await component.with_edited_children(context, obj, diagnosis)
+    return diagnoses
 
 
 async def describe_causes(objects: ObjectClient, key: ObjectKey, args: Namespace) -> list[str]:

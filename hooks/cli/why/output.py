@@ -1,6 +1,7 @@
 """Writes the diagnoses of `why` for people and for programs."""
 
 from collections.abc import Callable, Iterator
+from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared.formatting import wrap_message
@@ -16,6 +17,14 @@ MAX_INDENT = 12
 """Levels of indentation. A long chain of dependencies continues at the last level."""
 WithFlags = Callable[[Advice], Advice]
 """Makes a command act on the cluster that the user has selected."""
+
+
+class Paragraph(NamedTuple):
+    """A part of the output, before it is wrapped. Its message may be empty."""
+
+    message: Message
+    depth: int
+    is_headline: bool = False
 
 
 def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags) -> Raw:
@@ -41,44 +50,56 @@ def as_json(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], w
 
 
 def as_text(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags) -> Iterator[str]:
+    for paragraph in as_paragraphs(requested, diagnoses, with_flags):
+        indent = "  " * paragraph.depth
+        if paragraph.is_headline:
+            yield indent + paragraph.message.cause
+        else:
+            yield from wrap_message(paragraph.message, indent)
+
+
+def as_paragraphs(
+    requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis], with_flags: WithFlags
+) -> Iterator[Paragraph]:
     """Yields each object once, with its causes below it, and then what to do. Advice that destroys data ends it."""
     advised: dict[Advice, None] = {}
     for part in _walk(requested, diagnoses):
-        if isinstance(part, str):
+        if isinstance(part, Paragraph):
             yield part
             continue
-        item, indent = part
+        item, depth = part
         new = [advice for advice in _all_advice(item) if advice not in advised]
         advised |= dict.fromkeys(new)
         edits = item.live_edits or LiveEdits()
         # Below a failure, what could not be checked would only distract from the cause.
-        paragraphs = (item.remark, *edits.describe(), *(edits.doubts if item.ready or edits.edits else ()))
-        yield from (line for paragraph in paragraphs for line in wrap_message(paragraph, indent))
+        texts = (item.remark, *edits.describe(), *(edits.doubts if item.ready or edits.edits else ()))
+        yield from (Paragraph(Message(text), depth) for text in texts)
         for advice in (advice for advice in new if not advice.destroys_data):
-            yield from wrap_message(Message("", (with_flags(advice),)), indent)
+            yield Paragraph(Message("", (with_flags(advice),)), depth)
     for advice in (advice for advice in advised if advice.destroys_data):
-        yield from wrap_message(Message("", (with_flags(advice),)), "")
+        yield Paragraph(Message("", (with_flags(advice),)), 0)
 
 
 def _all_advice(item: Diagnosis) -> tuple[Advice, ...]:
     return Message("", (*item.advice, *(item.live_edits.advice if item.live_edits else ()))).advice
 
 
-def _walk(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> Iterator[str | tuple[Diagnosis, str]]:
-    """Yields the lines about each object. After those of its causes, it yields the diagnosis with its indentation."""
+def _walk(
+    requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]
+) -> Iterator[Paragraph | tuple[Diagnosis, int]]:
+    """Yields the paragraphs about each object. After those of its causes, it yields the diagnosis with its depth."""
     printed: set[ObjectKey] = set()
     stack: list[tuple[ObjectKey | Diagnosis | list[str], int, list[str] | None, str]]
     stack = [(key, 0, None, "") for key in reversed(requested)]
     while stack:
         key, depth, same_causes, conjunction = stack.pop()
-        indent = "  " * min(depth, MAX_INDENT)
+        level = min(depth, MAX_INDENT)
         if isinstance(key, list):
-            yield from (
-                wrap_message(f"{len(key)} more blocked by the same causes: {list_first(key)}", indent) if key else ()
-            )
+            if key:
+                yield Paragraph(Message(f"{len(key)} more blocked by the same causes: {list_first(key)}"), level)
             continue
         if isinstance(key, Diagnosis):
-            yield key, indent
+            yield key, level
             continue
         if key in printed:
             continue
@@ -88,11 +109,12 @@ def _walk(requested: list[ObjectKey], diagnoses: dict[ObjectKey, Diagnosis]) -> 
         if nothing_new and same_causes is not None:
             same_causes.append(str(key))
             continue
-        yield f"{indent}{conjunction}{_format_headline(item)}"
-        yield from wrap_message(format_revisions(item.revisions) if item.revisions else "", f"{indent}  ")
-        yield from wrap_message(item.summary if causes else item.message.cause, f"{indent}  ")
+        yield Paragraph(Message(conjunction + _format_headline(item)), level, is_headline=True)
+        yield Paragraph(Message(format_revisions(item.revisions) if item.revisions else ""), level + 1)
+        yield Paragraph(Message(item.summary if causes else item.message.cause), level + 1)
         if nothing_new:
-            yield f"{indent}  {'but' if item.despite_causes else 'because of'} {one_line(str(causes[0]))}: see above"
+            text = f"{'but' if item.despite_causes else 'because of'} {one_line(str(causes[0]))}: see above"
+            yield Paragraph(Message(text), level + 1, is_headline=True)
         # A Component can have thousands of objects that wait for the same thing. One line sums them up.
         siblings: list[str] = []
         stack += ((item, depth + 1, None, ""), (siblings, depth + 1, None, ""))

@@ -12,7 +12,7 @@ from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
 from hooks.component.engine.report.announcements import Announcement, find_announcement
-from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
+from hooks.component.model.names import GROUP, ROUTINE_EVENT, SAP_OPERATOR_NAME
 from hooks.component.model.status import State
 from hooks.component.monitoring.counters import Counters
 from hooks.component.monitoring.notifications import QUEUE_LENGTH, FluxNotifier
@@ -49,7 +49,8 @@ class ComponentEventRecorder:
         is_new = (content, annotations) != _event_content(uid, stored)
         is_due = is_new or bool(content.warning and repeats and uid not in self._last_event)
         announcement = find_announcement(stored, status)
-        if is_due and self._all_events() and (announcement is None or announcement.only_for_commit):
+        is_routine = announcement is None or announcement.only_for_commit
+        if is_due and self._all_events() and is_routine:
             announcement = Announcement(is_failure=content.warning)
         wants_event = (is_due and content.warning) or (announcement is not None and not announcement.only_for_commit)
         if not wants_event and announcement is None:
@@ -63,6 +64,8 @@ class ComponentEventRecorder:
             return
         self._last_event[uid] = event["metadata"]["name"]
         event["metadata"]["annotations"] = annotations
+        if is_routine and not content.warning:
+            event["metadata"]["labels"] = {ROUTINE_EVENT: "true"}
         if wants_event and not self.outbox.put(event, uid):
             self._counters.count_event("component", "dropped")
         if announcement is not None:

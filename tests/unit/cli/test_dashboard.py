@@ -21,7 +21,7 @@ from hooks.cli.dashboard.server import create_app, run_in_background
 from hooks.cli.dashboard.terminal import show_phases
 from hooks.cli.shared.cluster import ARUBA_API
 from hooks.cli.shared.object_tree import ObjectTree
-from hooks.cli.shared.views import parse_cloud_object, parse_component
+from hooks.cli.shared.views import ObjectKey, parse_cloud_object, parse_component
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
@@ -65,7 +65,8 @@ async def test_the_board_shows_new_crds_and_objects_and_recovers_from_an_outage_
         await install_project_crd(user)
         await user.post(PROJECTS, json=project("shop") | {"spec": {"tenant": "t-100", "description": "private\u0085"}})
         await asyncio.sleep(0.1)
-        assert board.rows() == [BoardRow(0, "Project", "default", "shop", "Pending", ready=False, message="")]
+        (row,) = board.rows()
+        assert (str(row.key), row.phase, row.facts.line) == ("Project default/shop", "Pending", "tenant t-100")
         assert "private" not in str(board.build_state())
 
         server = net.hosts.pop("k8s")
@@ -107,6 +108,24 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
         assert (watches.count(False), watches.count(True) > 1) == (3, True)
 
 
+async def test_frequent_events_do_not_displace_a_warning_and_only_normal_ones_are_routine(monkeypatch):
+    monkeypatch.setattr("hooks.cli.dashboard.board.MAX_EVENTS", 2)
+    involved = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "VPC", "namespace": "default", "name": "main"}
+    recorded = [("Warning", "InUse"), *[("Normal", "Created")] * 3, *[("Normal", "InUse")] * 3]
+    async with running_board() as (board, _, user):
+        for number, (severity, reason) in enumerate(recorded):
+            event = {"apiVersion": "v1", "kind": "Event", "metadata": {"name": f"e{number}"}}
+            event |= {"involvedObject": involved, "type": severity, "reason": reason}
+            (await user.post("/api/v1/namespaces/default/events", json=event)).raise_for_status()
+        await asyncio.sleep(1)
+        shown = [(event["type"], event["reason"], event["routine"]) for event in board.build_state()["events"]]
+        assert shown == [
+            *[("Normal", "InUse", True)] * 2,
+            *[("Normal", "Created", False)] * 2,
+            ("Warning", "InUse", False),
+        ]
+
+
 def deleting(kind: str, reason: str, message: str, **status) -> dict:
     """Returns an object that is being deleted, with this reason and message in its condition Ready."""
     metadata = {"name": "shop", "namespace": "default", "deletionTimestamp": "2026-01-01T00:00:00Z"}
@@ -129,7 +148,7 @@ def test_a_refused_deletion_is_shown_before_the_objects_that_wait_for_it():
     def rows(*cloud, reason="DeletionProcessing"):
         component = parse_component(deleting("Component", reason, "Waiting for finalizers", **status))
         objects = [component, *(parse_cloud_object(discover()[raw["kind"]], raw) for raw in cloud)]
-        return [(row.kind, row.style, row.message) for row in build_rows(ObjectTree(objects).walk())]
+        return [(row.key.kind, row.style, row.message) for row in build_rows(ObjectTree(objects).walk(), {})]
 
     assert rows(used, refused) == [  # "leaving" is the style of an object that is being deleted
         ("Component", "leaving", "The deletion waits for CloudServer default/shop: Locked"),
@@ -206,7 +225,8 @@ async def test_the_call_log_gets_late_responses_keeps_writes_and_is_emptied_by_a
 
 @pytest.mark.parametrize("terminal", [True, False])
 async def test_the_terminal_shows_a_phase_once_and_no_control_characters(terminal):
-    row = BoardRow(1, "VPC", "default", "main", "Failed", ready=False, message="[red]\x1b]0;title")  # 1 is the depth
+    key = ObjectKey("VPC", "default", "main")
+    row = BoardRow(1, key, "Failed", ready=False, message="[red]\x1b]0;title")  # 1 is the depth
     rows, out = [row], io.StringIO()
     console = Console(file=out, force_terminal=terminal, width=120, _environ={})
     async with run_in_background(show_phases(lambda: list(rows), LoopClock(), console)):

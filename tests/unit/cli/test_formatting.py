@@ -88,3 +88,14 @@ def test_a_plan_fits_the_terminal():
     with redirect_stdout(Terminal()):
         lines = as_text(PlanReport([f"- {CAUSE}"], "1 to delete", {}, has_changes=True, succeeds=True)).splitlines()
     assert lines[1:] == ["    available, and the rollout is stuck", "1 to delete"]
+
+
+def test_an_uncut_row_is_whole_in_a_pipe_and_has_its_own_indentation_on_a_terminal(monkeypatch):
+    monkeypatch.setenv("COLUMNS", "80")
+    rows = [("NAME", "MESSAGE"), ("web", CAUSE), ("db", CAUSE)]
+    with redirect_stdout(io.StringIO()):
+        _, whole, cut = format_table(rows, cut=True, uncut={1: "│ "})
+    assert (whole.endswith(CAUSE), cut.endswith("…")) == (True, True)
+    with redirect_stdout(Terminal()):
+        lines = list(format_table(rows, cut=True, uncut={1: "│ "}))
+    assert [line[:3] for line in lines[1:]] == ["web", "│ D", "│ a", "db", "   ", "   "]

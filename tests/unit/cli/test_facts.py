@@ -1,0 +1,132 @@
+"""The facts that `tree` and the live page show about an object, and their summary."""
+
+from __future__ import annotations
+
+import pytest
+
+from hooks.aruba.kinds import discover
+from hooks.cli.shared.billable import summarize_billable
+from hooks.cli.shared.facts import read_facts, with_last_backups
+from hooks.cli.shared.views import ObjectKey, ObjectView, parse_object
+
+READY = {"type": "Ready", "status": "True", "reason": "Available"}
+NOT_READY = {"type": "Ready", "status": "False", "reason": "Creating"}
+MISSING = {"type": "Ready", "status": "False", "reason": "ResourceMissing"}
+SUSPENDED = {"type": "Suspended", "status": "True"}
+RULE = {"direction": "Ingress", "protocol": "TCP", "port": 22, "target": {"value": "0.0.0.0/0"}}
+POOLS = [
+    {"name": "main", "flavorName": "K2A4", "nodes": 2},
+    {"name": "batch", "flavorName": "K4A8", "autoscaling": {"min": 0, "max": 5}},
+]
+
+
+def view(kind: str, spec: dict | None = None, name: str = "shop", **status) -> ObjectView:
+    """Returns a ready object whose resource has the name as its ID."""
+    status = {"phase": "Active", "conditions": [READY], "resourceID": name} | status
+    raw = {"metadata": {"name": name, "namespace": "default"}, "spec": spec or {}, "status": status}
+    return parse_object(discover(), ObjectKey(kind, "default", name), raw)
+
+
+def facts_of(*objects: ObjectView) -> dict:
+    return with_last_backups({obj.key: read_facts(obj) for obj in objects})
+
+
+@pytest.mark.parametrize(
+    ("obj", "line"),
+    [
+        (view("CloudServer", {"flavorName": "A", "powerState": "On"}, cloudState="PoweredOff"), "STOPPED, A"),
+        (view("CloudServer", {"flavorName": "A", "powerState": "Off"}, cloudState="Running"), "A, running"),
+        (view("CloudServer", {"flavorName": "B"}, flavorName="A", differingFields=["flavorName"]), "A"),
+        (
+            view("DBaaS", {"flavorName": "B"}, differingFields=["flavorName", "tags"]),
+            "B, flavorName may differ in the cloud",
+        ),
+        (view("SecurityRule", RULE), "Ingress TCP 22 from 0.0.0.0/0"),
+        (
+            view("SecurityRule", RULE | {"direction": "Egress", "protocol": "ICMP", "port": "ALL"}),
+            "Egress ICMP to 0.0.0.0/0",
+        ),
+        (
+            view("SecurityRule", RULE | {"target": {"securityGroupReference": {"name": "web"}}}),
+            "Ingress TCP 22 from SecurityGroup web",
+        ),
+        (
+            view("SecurityRule", RULE, differingFields=["port"]),
+            "Ingress TCP 22 from 0.0.0.0/0, port may differ in the cloud",
+        ),
+        (
+            view("KaaS", {"nodePools": POOLS}, kubernetesVersion="1.33.2", nodes=3),
+            "version 1.33.2, nodes 3, pools main (2 K2A4), batch (0-5 K4A8)",
+        ),
+        (view("Subnet", cidr="10.0.0.0/24", gateway="10.0.0.1"), "10.0.0.0/24"),
+        (view("Project", {"tenant": "{0}\x1b[31m\nx"}), "tenant {0} x"),
+        (view("BackupSchedule", copies=0), "no complete copy"),
+        (view("BackupSchedule", copies=2, lastSuccessTime="2026-07-01T02:30:00Z"), "last success 2026-07-01 02:30 UTC"),
+    ],
+)
+def test_a_row_shows_what_the_cloud_has(obj, line):
+    assert read_facts(obj).line == line
+
+
+@pytest.mark.parametrize("kind", [*map(str, discover()), "BackupSchedule"])
+def test_an_object_without_spec_and_status_has_no_facts(kind):
+    obj = parse_object(discover(), ObjectKey(kind, "default", "shop"), {"metadata": {"name": "shop"}})
+    assert read_facts(obj) == ((), "", None)
+
+
+@pytest.mark.parametrize(
+    ("status", "is_unused"),
+    [
+        ({"cloudState": "NotUsed"}, True),
+        ({}, False),
+        ({"cloudState": "Reserved"}, False),
+        ({"cloudState": "NotUsed", "usedBy": "default/web"}, False),
+        ({"cloudState": "NotUsed", "readFailure": "2026-07-01T08:00:00Z abc"}, False),
+        ({"cloudState": "NotUsed", "conditions": [NOT_READY]}, False),
+        ({"cloudState": "NotUsed", "conditions": [READY, SUSPENDED]}, False),
+    ],
+)
+def test_an_address_is_unused_only_if_a_current_status_says_so(status, is_unused):
+    assert read_facts(view("ElasticIP", **status)).marks == ["unused"] * is_unused
+
+
+def test_the_last_good_backup_is_the_newest_complete_one_of_the_present_resource():
+    def backup(day: int, kind: str = "Backup", **status) -> ObjectView:
+        return view(kind, name=f"day-{day}", creationTime=f"2026-07-0{day}T02:30:00Z", **status)
+
+    sources = (
+        view("BlockStorage"),
+        view("DBaaSDatabase", dbaasID="prod"),
+        view("DBaaSDatabase", name="copy", resourceID="shop", dbaasID="dev"),
+    )
+    facts = facts_of(
+        *sources,
+        backup(2, volumeID="shop"),
+        backup(1, volumeID="shop"),
+        backup(3, volumeID="shop", conditions=[NOT_READY]),
+        backup(4, volumeID="an-earlier-volume"),
+        backup(5, "Snapshot", volumeID="shop"),
+        backup(6, "DBaaSBackup", dbaasID="prod", databaseID="shop"),
+    )
+    times = [facts[obj.key].get("lastBackupTime") for obj in sources]
+    assert times == ["2026-07-02T02:30:00Z", "2026-07-06T02:30:00Z", None]
+
+
+def test_the_summary_counts_each_existing_resource_once_and_says_what_is_unknown():
+    facts = facts_of(
+        view("CloudServer", {"flavorName": "CSO2A4"}, "a", cloudState="Stopped"),
+        view("CloudServer", {"flavorName": "cso2a4"}, "b"),
+        view("CloudServer", {"flavorName": "CSO2A4"}, "observes-b", resourceID="b"),
+        view("CloudServer", {"flavorName": "CSO4A8"}, "refused", differingFields=["flavorName"]),
+        view("CloudServer", {"flavorName": "CSO4A8"}, "not-created", resourceID=""),
+        view("CloudServer", {"flavorName": "CSO4A8"}, "lost", conditions=[MISSING]),
+        view("BlockStorage", name="spare", sizeGB=100, cloudState="NotUsed"),
+        view("BlockStorage", {"sizeGB": 50}, "new"),
+        view("VPC"),
+    )
+    assert list(summarize_billable(facts)) == [
+        "Billable: 3 servers (2 CSO2A4, 1 of unknown flavor; 1 stopped), 2 volumes (at least 100 GB).",
+        "Unused (1): BlockStorage default/spare (100 GB).",
+    ]
+    assert next(summarize_billable(facts, is_complete=False)).startswith("Billable, without the objects that")
+    assert not list(summarize_billable(facts_of(view("VPC"))))
