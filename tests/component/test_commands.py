@@ -18,17 +18,19 @@ from hooks.cli.release import metadata as release
 from hooks.cli.shared import object_client
 from hooks.cli.shared.object_client import CommandError
 from tests.component.test_incidents import add_pod
+from tests.support import kinds, schedules
 from tests.support.component import pod_states
 from tests.support.component.app import deployment
 from tests.support.component.cloud_objects import both_operators
 from tests.support.component.commands import Commands  # its `root_causes` returns those of `why -o json`, by Kind/name
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.rollbacks import config_map_text, deploy_versions, until_rolled_back, version_manifests
-from tests.support.component.running import HOOKS
+from tests.support.component.running import HOOKS, running_components
 from tests.support.component.runs import hook_job
 from tests.support.component.user import blueprint, component, config_map, secret
 from tests.support.manifests import cloud_object, project, vpc
 from tests.support.rendering import chart
+from tests.support.system import running_system
 
 CLOUD_MANIFESTS = [yaml.safe_dump(project()), yaml.safe_dump(vpc(tenant="ARU-000009"))]  # not the Project's tenant
 
@@ -305,3 +307,18 @@ async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_pat
     grants = [Grant("shop", "arubacloud.com/grant", "a")]  # a Namespace, its annotation, and an entry to add there
     lines = format_commands(SimpleNamespace(imported=()), "shop", grants, namespaces, "shop.yaml")
     assert next(lines).endswith(" --field-manager=flux-client-side-apply")
+
+
+async def test_tree_finds_the_last_backup_of_a_volume_that_a_component_has_in_another_namespace() -> None:
+    async with running_components() as cluster, running_system(kubernetes=cluster.api, kinds=schedules.KINDS) as system:
+        user = cluster.user()
+        objects = (*kinds.prerequisites("Backup"), schedules.schedule())
+        in_team = {"metadata": {"name": "app", "namespace": "team"}}
+        await user.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team"}})
+        await user.apply(blueprint("app", *map(yaml.safe_dump, objects)) | in_team, component("app") | in_team)
+        await asyncio.sleep(60)
+        await system.annotate(schedules.SCHEDULE, "nightly", run_at="1")  # makes a backup now
+        await asyncio.sleep(60)
+        tree = json.loads(await Commands(user)("component tree -n team -o json"))
+        (volume,) = (obj for obj in tree["objects"] if obj["kind"] == "BlockStorage")
+        assert (volume["namespace"], "lastBackupTime" in volume["facts"]) == ("default", True)
