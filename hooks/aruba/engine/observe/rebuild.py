@@ -39,7 +39,7 @@ def _spec_value(ctx: Context, field: FieldSpec) -> BuildValue:
         for other in ctx.references.for_field(field.name):
             return BuildValue(f"{other.namespace}/{other.name}", other.id.lower())
         return OMITTED
-    value = value_at(ctx.references.spec, field.name)
+    value = value_at(ctx.references.spec, field.name) if ctx.references.spec is not None else None
     return BuildValue(digest(plain(value))) if value else OMITTED
 
 

@@ -58,7 +58,8 @@ async def _list_unmanaged(
 
 def _claims_of(children: Iterable[OtherObject]) -> tuple[set[str], set[str]]:
     """Returns the IDs of the children's resources, and the names of those that are being created or adopted."""
-    ids, names = set(), set()
+    ids: set[str] = set()
+    names: set[str] = set()
     for child in children:
         ids.update(map(last_segment, child.replaced_paths))
         ids.add((child.id or named_resource_id(child.meta)).lower())
