@@ -10,11 +10,13 @@ from typing import Any
 
 from tests.bench.figures import Figure
 from tests.support.manifests import cloud_object, project, ref
+from tests.support.stacks import stack_of
 from tests.support.system import HOOKS, System, running_system
 
 Message = MutableMapping[str, Any]
 App = Callable[..., Awaitable[None]]
 OBJECTS = 200
+FIREWALLS = 10  # projects with a VPC, a subnet, a group and two rules
 PERIOD = 300.0  # seconds between two resyncs
 PERIODS = 3
 ROUNDS = 300  # calls over which the CPU time is averaged
@@ -31,12 +33,26 @@ async def at_rest() -> list[Figure]:
         await asyncio.sleep(PERIOD * PERIODS)
         calls = len(await system.admin("GET", "calls")) - before
         hooks = system.metacontroller.calls.total() - hooks
-        return [
+        figures = [
             Figure("objects_at_rest", OBJECTS, "objects"),
             Figure("cloud_calls_at_rest", calls / PERIODS, "calls-per-300s"),
             Figure("hook_calls_at_rest", hooks / PERIODS, "calls-per-300s"),
             *await _idle_pass(system),
         ]
+    return [*figures, await _firewalls_at_rest()]
+
+
+async def _firewalls_at_rest() -> Figure:
+    """Each group lists its rules. It should share that listing with the passes of the rules."""
+    async with running_system() as system:
+        for number in range(FIREWALLS):
+            await system.apply(*stack_of("network", f"site{number}"))
+        await system.until(system.all_active, within=600, every=1.0)
+        await asyncio.sleep(PERIOD)
+        before = len(await system.admin("GET", "calls"))
+        await asyncio.sleep(PERIOD * PERIODS)
+        calls = len(await system.admin("GET", "calls")) - before
+    return Figure("firewall_calls_at_rest", calls / PERIODS / FIREWALLS, "calls-per-network-and-300s")
 
 
 def _address_or_key_pair(number: int) -> dict[str, Any]:

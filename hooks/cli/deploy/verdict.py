@@ -59,7 +59,7 @@ def _was_rejected(component: Component) -> bool:
 
 
 def _has_failed_job(component: Component) -> bool:
-    """Whether a Job or a Helm hook has failed in this attempt. Such a failure does not end by itself."""
+    """Whether a Job or a Helm hook has failed in this attempt. Waiting cannot resolve such a failure."""
     attempt = component.status.operation.version if component.status.operation else ""
     jobs = (item for item in component.status.inventory if item.key[:2] == JOB and item.is_needed)
     written = (item for item in jobs if item.phase is not Phase.SCHEDULED_FOR_APPLICATION)

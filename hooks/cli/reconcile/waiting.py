@@ -1,6 +1,6 @@
 """Waits until a Component and all Components below it are Ready with the current revision of their sources.
 
-The state Ready of a parent does not prove that: a commit reaches each child by itself, and perhaps later.
+The state Ready of a parent does not prove that: each child fetches a commit separately, and perhaps later.
 """
 
 from datetime import timedelta

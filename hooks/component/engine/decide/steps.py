@@ -151,7 +151,7 @@ class Plan(NamedTuple):
     prunes: bool = False
     """The pruning has begun, or is over."""
     has_failed_job: bool = False
-    """One of the waits is for a Job that has failed, and so does not end by itself."""
+    """One of the waits is for a Job that has failed, so waiting longer cannot end it."""
     held_back: Message = Message()
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()
