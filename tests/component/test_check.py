@@ -166,6 +166,17 @@ def test_a_manifest_is_no_duplicate_of_itself_when_a_kustomization_or_a_componen
     assert "it is also defined by copy.yaml" in error
 
 
+def test_an_imported_volume_in_a_project_that_the_files_create_is_no_error(run_check):
+    volume = """apiVersion: arubacloud.com/v1alpha1
+kind: BlockStorage
+metadata: {name: by-hand, annotations: {arubacloud.com/resource-id: 66a10244f62b99c686572a9f}}
+spec: {projectReference: {name: shop}}
+"""
+    errors, not_checked = run_check({"project.yaml": PROJECT, "volume.yaml": volume})
+    assert errors == []
+    assert "need what exists already" in str(not_checked)
+
+
 def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run_check):
     lookup = '{{ (mustLookup "v1" "Secret" "default" "a").data }}'
     adopted = PROJECT.replace(

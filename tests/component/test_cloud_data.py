@@ -703,3 +703,17 @@ async def test_a_deleted_volume_that_waits_for_its_user_warns_that_its_manifest_
         message = (await platform.system.status("BlockStorage", "data"))["message"]
         assert "deleted with its data" in message
         assert "kubectl aruba undelete" in message
+
+
+async def test_one_commit_rebuilds_a_server_and_the_old_boot_volume_waits_without_advice_for_a_rename() -> None:
+    async with running_both_operators() as platform:
+        await platform.deploy(*NETWORK, BOOT_DISK, server())
+        await platform.annotate("Component", "app", {PRUNE: "confirm-data"})
+        old_id = (await platform.user.live("CloudServer", "shop"))["status"]["resourceID"]
+        debian = disk("debian", bootable=True, image="DE12-001")
+        await platform.deploy(*NETWORK, debian, server(bootVolumeReference="debian", rebuildPolicy="Replace"))
+        message = await platform.user.until_state("Ready", "app", "need your confirmation", within=600)
+        assert (await platform.user.live("CloudServer", "shop"))["status"]["resourceID"] != old_id
+        assert "BlockStorage default/boot" in message
+        assert "does not have the data" not in message
+        assert await platform.user.events(event_type="Warning") == []

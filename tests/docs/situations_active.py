@@ -22,6 +22,7 @@ from tests.support.console import change_attachments, set_in_cloud
 from tests.support.edits import objects_for_edits
 from tests.support.empty_tenant import EMPTY_TENANT_FAULTS, create_in_nonempty_project
 from tests.support.manifests import ref
+from tests.support.resizing import copy_of_part
 from tests.support.system import CLOUD, System
 from tests.support.types import Object
 
@@ -88,6 +89,14 @@ def resized(flavor: str, **quirks: object) -> Setup:
         return "CloudServer"
 
     return setup
+
+
+async def key_pair_edited(system: System) -> str:
+    await kinds.create_subject(system, "CloudServer")
+    await system.apply(copy_of_part("KeyPair", "shop-next"))
+    await system.until_reason("KeyPair", "shop-next", "Available")
+    await system.patch("CloudServer", "shop", {"spec": {"keyPairReference": {"name": "shop-next"}}})
+    return "CloudServer"
 
 
 def drifted(policy: str) -> Setup:
@@ -240,6 +249,7 @@ CHANGES = [  # title, reason of Ready, setup, what the message must name, and a 
         "spec.flavorName",
         options=FAST_POLLING,
     ),
+    Situation("An edit needs a rebuild", "ChangeRefused", key_pair_edited, must_name="spec.rebuildPolicy"),
     Situation("A check prevents a resize", "ResizeBlocked", resized("CSO4A9"), must_name="spec.flavorName"),
     Situation(
         "A resize deletes the server", "Resizing", resized("CSO2A4", neverSettle="CloudServer"), must_contain="deleted"

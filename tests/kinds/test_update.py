@@ -171,7 +171,7 @@ async def _is_stalled(system: System) -> bool:
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kind_data(kind).put is None])
 async def test_kinds_without_put_never_send_one(kind: str) -> None:
-    fields = sorted(kinds.KINDS[kind].mutable)
+    fields = sorted(field for field in kinds.KINDS[kind].mutable if edit_values(kind, field))
     async with running_system(environ=FAST_POLLING) as system:
         resource_id = await create_for_edits(system, kind, *fields)
         for field in fields:

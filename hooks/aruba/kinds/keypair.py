@@ -34,7 +34,8 @@ KEY_PAIR = Kind(
             "Revert the edit. For another key, add a KeyPair with a new name, and set it in the CloudServer's"
             " keyPairReference, together with rebuildPolicy: Replace. The old key stays on the boot volume until you"
             " remove it from authorized_keys, or give the server a new boot volume too"
-        )
+        ),
+        "tags": "Revert the edit, because the cloud cannot change the tags of a key pair",
     },
     impossible=(
         Impossible(

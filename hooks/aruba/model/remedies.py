@@ -226,7 +226,7 @@ UNPROTECT = Remedy(
 ALLOW_FLAVOR = Remedy(
     "allow-flavor",
     "A resize asks for an unknown flavor",
-    "If you are sure that the cloud offers that value, because the server is deleted first",
+    "The server is deleted first. If you are sure that the cloud offers that value",
     annotations={keys.ALLOW_FLAVOR: "{value}"},
     once=True,
 )

@@ -237,10 +237,8 @@ class PlanSimulation:
                 remark = f"{call.path.rpartition('/')[2]}, replaced by a new one"
                 self.planned.append(action(call, PlanVerb.DESTROY, remark=remark, warnings=REPLACEMENT_WARNINGS))
             elif call.method == "DELETE":
-                # The cloud deletes only an empty project, and only the record of a restore.
-                loses_data = not (kind.recreate or kind.inventory or kind.overwrites)
                 resource_id = call.path.rpartition("/")[2]
-                self.planned.append(action(call, PlanVerb.DESTROY, remark=resource_id, irreversible=loses_data))
+                self.planned.append(action(call, PlanVerb.DESTROY, remark=resource_id, irreversible=kind.holds_data))
             elif self._resources.last_change is not None:
                 self._record_change(key, call, self._resources.last_change, events)
             else:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Self
 
+from hooks.aruba.engine.observe.adoption import RESOURCE_MUST_EXIST
 from hooks.aruba.engine.read.policies import find_invalid_values
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID, SUSPEND
@@ -183,7 +184,8 @@ def _report(outcome: FinalStatus, obj: CheckedObject, blocked: Collection[tuple[
     missing = [other.name for name, other in named.items() if name not in blocked]
     if named and not missing and not outcome.is_invalid:
         return
-    if not outcome.is_invalid and not named and annotations_of(obj.raw).keys() & set(_NEEDS_EXISTING):
+    lacks_resource = not outcome.is_invalid or f"[{RESOURCE_MUST_EXIST}]" in outcome.message.cause
+    if lacks_resource and not named and annotations_of(obj.raw).keys() & set(_NEEDS_EXISTING):
         yield unchecked("it and the objects that refer to it need what exists already: run plan", obj)
         return
     cause = _RETRY.sub("", outcome.message.cause) or f"it would stay {outcome.phase or 'Pending'}"

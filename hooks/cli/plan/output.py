@@ -59,7 +59,7 @@ def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "te
         return as_json(reports)
     highlights = _group_highlights(reports) if any(report.is_long for report in reports.values()) else {}
     if len(reports) > 1:
-        reports = {name: _with_scope(report) for name, report in reports.items()}
+        reports = _with_common_verdict({name: _with_scope(report) for name, report in reports.items()})
     if output == "markdown":
         parts = [_highlights_as_markdown(highlights), *map(as_markdown, reports.values())]
     else:
@@ -72,6 +72,15 @@ def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "te
 def _with_scope(report: PlanReport) -> PlanReport:
     is_ambiguous = report.scope and not report.has_changes
     return report._replace(summary=f"{report.scope}: {report.summary}") if is_ambiguous else report
+
+
+def _with_common_verdict(reports: Mapping[str, PlanReport]) -> Mapping[str, PlanReport]:
+    """Keeps the last line from reading as a success if an earlier report has a problem."""
+    *earlier, (name, last) = reports.items()
+    if all(report.succeeds for _, report in earlier) or not last.succeeds:
+        return reports
+    summary = f"{last.summary}, but only after you correct the cloud objects that are marked with ! above"
+    return {**reports, name: last._replace(summary=summary)}
 
 
 def _group_highlights(reports: Mapping[str, PlanReport]) -> dict[Risk, list[str]]:

@@ -218,8 +218,7 @@ def _schedule_facts(obj: ObjectView) -> Iterator[Fact]:
 def _uncertain_fields(obj: ObjectView) -> list[str]:
     """Returns the fields that only the spec has, and for which the cloud may have another value."""
     status = dict_at(obj.raw, "status")
-    paths = (*(status.get("differingFields") or ()), *(status.get("defaultedFields") or ()))
-    fields = {str(path).partition(".")[0] for path in paths}
+    fields = {str(path).partition(".")[0] for path in status.get("differingFields") or ()}
     return sorted(fields - status.keys())
 
 

@@ -189,6 +189,7 @@ async def test_a_schedule_follows_its_renamed_volume():
         await run_on_july_days(system, 3)
         assert await cloud_names(system) == copy_names_of_days(3)
         assert await reason_and_message(system) == ("Available", "")
+        assert not [text for text in await system.event_messages(event_type="Warning") if "old name" in text]
 
 
 async def test_a_schedule_neither_makes_nor_deletes_copies_while_its_volume_is_being_deleted():

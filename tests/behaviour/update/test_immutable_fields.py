@@ -205,7 +205,7 @@ async def test_a_server_changes_only_through_actions() -> None:
         for call, field in zip(calls, ACTION_BY_REFERENCE_FIELD, strict=True):
             await check_request(system, kind, field, initial_value(kind, field), call)
             assert cloud_value(system, kind, resource_id, field) == await as_cloud_value(system, field, wanted[field])
-        for field in ("tags", "flavorName"):
+        for field in ("zone", "flavorName"):
             response = await try_patch(system, kind, {field: other_value(kind, field)})
             assert response.status_code == 422
             assert f"{field} cannot be changed once the resource exists" in response.json()["message"]

@@ -21,6 +21,7 @@ from tests.support.edits import (
 )
 from tests.support.kinds import delete_subject, live_subject, subject_message, until_message
 from tests.support.manifests import ref
+from tests.support.resizing import running_server
 from tests.support.system import System, running_system
 from tests.support.tenants import until_subject_has_reason
 from tests.support.types import Object
@@ -198,3 +199,11 @@ async def test_an_additional_volume_survives_the_deletion_of_the_server() -> Non
         await delete_subject(system, SERVER, within=60)
         volume = (await system.status("BlockStorage", "next"))["resourceID"]
         assert [row["state"] for row in await system.resources("BlockStorage") if row["id"] == volume] == ["NotUsed"]
+
+
+async def test_an_edit_is_not_called_drift_while_a_new_volume_has_no_id_yet() -> None:
+    async with running_server() as (system, _):
+        await system.patch(SERVER, "shop", {"spec": {"powerState": "Off", "dataVolumeReferences": [ref("shop-next")]}})
+        await system.until(lambda: system.calls(path="poweroff"))
+        await asyncio.sleep(10)
+        assert await system.event_messages(event_type="Warning") == []

@@ -42,6 +42,7 @@ def facts_of(*objects: ObjectView) -> dict:
             "B, flavorName may differ in the cloud",
         ),
         (view("SecurityRule", RULE), "Ingress TCP 22 from 0.0.0.0/0"),
+        (view("DBaaS", {"flavorName": "B", "zone": "ITBG-1"}, defaultedFields=["zone"]), "B"),
         (
             view("SecurityRule", RULE | {"direction": "Egress", "protocol": "ICMP", "port": "ALL"}),
             "Egress ICMP to 0.0.0.0/0",

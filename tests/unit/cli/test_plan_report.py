@@ -183,3 +183,11 @@ async def test_a_plan_reads_no_user_data_and_does_not_take_it_for_empty():
         server = next(item for item in items if item["kind"] == "CloudServer")
         server["spec"]["userDataFrom"] = {"secretKeyRef": {"name": "init", "key": "text"}}
         assert exit_codes(await plan_report(system, *items)) == (0, 2)
+
+
+def test_the_last_line_does_not_hide_a_problem_of_the_cloud_objects() -> None:
+    cloud = PlanReport(["! CloudServer default/web"], "Plan", data={}, has_changes=True, succeeds=False)
+    components = PlanReport([], "1 of 1 Components would be Ready", data={}, has_changes=True, succeeds=True)
+    args = Namespace(local=False, kubeconfig=None, context=None)
+    assert "but only after you correct" in render({"aruba": cloud, "component": components}, args)
+    assert render({"aruba": cloud._replace(succeeds=True), "component": components}, args).endswith("would be Ready")

@@ -340,8 +340,8 @@ spec:
                 || (has(self.spec) && has(self.spec.tags) && has(oldSelf.spec) && has(oldSelf.spec.tags) && self.spec.tags == oldSelf.spec.tags)
                 || (!(has(self.spec) && has(self.spec.tags)) && !(has(oldSelf.spec) && has(oldSelf.spec.tags)))
                 || (has(oldSelf.status.differingFields) && 'tags' in oldSelf.status.differingFields)
-              message: tags cannot be changed once the resource exists. Revert the edit, or create another KeyPair with
-                a new name
+              message: tags cannot be changed once the resource exists. Revert the edit, because the cloud cannot change
+                the tags of a key pair
               reason: FieldValueForbidden
               fieldPath: .spec.tags
             - rule: |-

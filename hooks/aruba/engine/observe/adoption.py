@@ -26,6 +26,8 @@ from hooks.aruba.model.states import StateClass
 from hooks.aruba.model.wire import Listing
 from hooks.common.deadline import Deadline
 
+RESOURCE_MUST_EXIST = "ResourceMustExist"
+
 NOT_RESTORED = "NotRestored"
 
 
@@ -53,7 +55,7 @@ async def find_annotated_id(
         return refuse_adoption(ctx) if is_hidden else Observation(ResourceState.UNREACHABLE, failure=reading)
     if reading.live is not None and reading.live.is_mirror:
         text = f"the annotation {RESOURCE_ID} names the mirror of a {ctx.kind}: adopt the original, in the other VPC"
-        refused = Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text))
+        refused = Observation(ResourceState.NOT_OURS, violation=Violation(RESOURCE_MUST_EXIST, text))
         return refused if may_adopt(ctx, resource_id) else refuse_adoption(ctx)
     if reading.live is None or state_of(ctx, reading.live) is StateClass.GONE:
         failure = await confirm_not_found(ctx, cloud, resource_id, reading.started, deadline)
@@ -122,7 +124,7 @@ def _no_such_resource(ctx: Context, resource_id: str, path: str) -> Observation:
     text = f"no {ctx.kind} with ID {resource_id[:64]!r} exists at {path}"
     check = remedies.advise_step(f"Check the annotation {RESOURCE_ID}")
     advice = (check, advise_new_resource(ctx, name_is_taken=False))
-    return Observation(ResourceState.NOT_OURS, violation=Violation("ResourceMustExist", text, advice=advice))
+    return Observation(ResourceState.NOT_OURS, violation=Violation(RESOURCE_MUST_EXIST, text, advice=advice))
 
 
 def resolve_name_conflicts(ctx: Context, rows: list[Live], by_go_operator: bool = False) -> Observation:

@@ -190,12 +190,12 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
     changes = tuple(
         item for change in kind.changes for item in _plan_change(ctx, change, differing, (desired, actual), live)
     )
-    drifted = _has_drifted(ctx, changes, desired_digest)
-    report_only = drifted and not ctx.corrects_drift
+    may_be_drift = _may_be_drift(ctx, changes, desired_digest)
+    report_only = may_be_drift and not ctx.corrects_drift
     return Diff(
         changes=() if report_only else changes,
         drift=changes if report_only else (),
-        drifted=drifted,
+        drifted=may_be_drift and bool(desired_digest or report_only),
         immutable=(*moved, *_find_immutable(kind, differing, desired, actual)),
         defaulted=defaulted,
         unmanaged=(*_find_unmanaged(ctx, differing, desired, actual), *foreign),
@@ -252,11 +252,11 @@ def _digest_of(change: Change, desired: Values) -> str:
     return digest({name: desired[name] for name in change.fields})
 
 
-def _has_drifted(ctx: Context, changes: tuple[PendingChange, ...], desired_digest: str) -> bool:
-    """Whether the changes are due to drift, not to an edit: the spec is still the last applied spec.
+def _may_be_drift(ctx: Context, changes: tuple[PendingChange, ...], desired_digest: str) -> bool:
+    """Whether the changes may be due to drift, not to an edit, because the spec is still the last applied spec.
 
-    While the ID of a reference is unknown, a difference counts as drift. So do the differences that are found in
-    a takeover from the Go operator or in a restore, until the spec is edited.
+    While the ID of a reference is unknown, nothing shows an edit. After a takeover from the Go operator or a restore,
+    all differences count as drift until the spec is edited.
     """
     applied = ctx.previous.applied_spec
     if not changes:

@@ -324,6 +324,8 @@ def _annotation_notes(assessment: Assessment) -> Iterator[Message]:
 
 def _rename_notes(assessment: Assessment) -> Iterator[str]:
     """Reports references that follow a rename only as long as the new object has the annotation moved-from."""
+    if assessment.as_object.schedule:  # no manifest has this copy, and the ID of its source is recorded
+        return
     references = named_references(assessment.kind, assessment.parent.spec, assessment.parent.metadata.namespace)
     in_spec = {(field.name, ref) for field, ref in references}
     for other in assessment.references.objects:

@@ -70,6 +70,8 @@ def _describe_missed_rename(old: Key, new: Key, snapshot: Snapshot) -> Message |
     annotation = f"{rename.source}={name}"
     annotate = advisor.for_component(remedies.NAME_PREDECESSOR, new=new, old=old, annotation=annotation)
     is_annotated, lacks_data = _predecessor(new, snapshot) is not None, f"{new} does not have the data of {old}"
+    if not is_annotated and _is_other_resource(old, new, snapshot):
+        return None
     if not resource_id(new, snapshot.live[new], kinds):
         return None if is_annotated else about(old, lacks_data, annotate)
     relations = Relations(snapshot.live, snapshot.dependents, kinds)
@@ -81,6 +83,13 @@ def _describe_missed_rename(old: Key, new: Key, snapshot: Snapshot) -> Message |
         steps = "To take it over, it needs an annotation, and then its own new resource must be deleted"
         return about(old, f"{lacks_data}. {steps}", annotate)
     return about(old, f"{lacks_data}, and cannot take it over, because it has a resource of its own already", advice)
+
+
+def _is_other_resource(old: Key, new: Key, snapshot: Snapshot) -> bool:
+    """Says whether the new object sets a value that the old resource can never get, such as another image."""
+    fixed = (field for field in snapshot.policies.kinds[old[:2]].irreversible if not (field.grows or field.ifFailed))
+    paths = (field.field.split(".") for field in fixed)
+    return any(dig(snapshot.live[new], *path) not in (None, dig(snapshot.live[old], *path)) for path in paths)
 
 
 def _describe_component(old: Key, new: Key, snapshot: Snapshot) -> Message | None:
