@@ -101,7 +101,7 @@ spec:
                   maxLength: 1000
               x-kubernetes-validations:
                 - rule: '!has(oldSelf.tenant) || (has(self.tenant) && self.tenant == oldSelf.tenant)'
-                  message: tenant is immutable
+                  message: tenant is immutable. Revert the edit. For another tenant, create another Project with a new name
                   reason: FieldValueForbidden
                   fieldPath: .tenant
             status:

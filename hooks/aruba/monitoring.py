@@ -76,11 +76,12 @@ class PeerMonitor:
         """Records one call to the cloud or to its token endpoint; status 0 means that there was no response."""
         self._metrics.record_request(method, collection, status, seconds)
         if collection == "token":
-            if 400 <= status < 500:
+            mode = "vault" if self._settings().vault_enabled else "single"
+            is_one_tenants_key = mode == "vault" and status in (400, 401)
+            if 400 <= status < 500 and not is_one_tenants_key:
                 self.peers[TOKENS].record_failure(f"refused the credentials ({status})")
             else:
                 self.peers[TOKENS].record_response(status)
-            mode = "vault" if self._settings().vault_enabled else "single"
             self._metrics.count_credential(mode, "ok" if status == OK else "refused" if status else "unreachable")
             return
         self.peers[CLOUD].record_response(status)

@@ -20,6 +20,7 @@ from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.object_tree import ObjectTree, TreeNode
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Message
+from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
@@ -244,4 +245,6 @@ def _format_row(node: TreeNode, facts: str) -> tuple[str, ...]:
     elif facts:  # the problem comes first, because the row may be cut
         message = f"{message} [{facts}]"
     name = lines + one_line(f"{key.kind}/{key.name}")
-    return one_line(key.namespace), name, one_line(obj.phase), str(obj.ready), one_line(obj.reason), message
+    is_unknown = isinstance(obj, ObjectView) and condition_of(obj.raw.get("status"), "Ready").get("status") == "Unknown"
+    ready = "Unknown" if is_unknown and not obj.key.is_component else str(obj.ready)
+    return one_line(key.namespace), name, one_line(obj.phase), ready, one_line(obj.reason), message

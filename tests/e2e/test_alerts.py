@@ -48,6 +48,7 @@ HEALTHY = {
         (dict.fromkeys(HEALTHY, ABSENT), None),
         ({'aruba_credentials_total{outcome="refused"}': RISING}, "ArubaCredentialsFailing"),
         ({'aruba_credentials_total{outcome="refused"}': RECENTLY}, None),
+        ({'aruba_credentials_total{outcome="refused"}': "0x53 1+1x6 7x9"}, None),  # seven minutes, which are over
         ({REFUSED_KEY: RISING, 'aruba_credentials_total{outcome="refused"}': RISING}, "ArubaCredentialsFailing"),
         ({'aruba_cloud_requests_total{status="503"}': RISING}, "ArubaCloudFailing"),
         ({'aruba_cloud_requests_total{status="0"}': RISING}, "ArubaCloudFailing"),  # status 0: no response

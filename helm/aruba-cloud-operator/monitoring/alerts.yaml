@@ -57,20 +57,23 @@ groups:
           runbook_url: docs/troubleshooting.md#a-backup-is-overdue
       - alert: ArubaCredentialsFailing
         # There is one alert for each tenant whose own key fails. Other failures concern all tenants, and name none.
+        # An idle object tries again every five minutes. A longer window would page for a short fault that is over.
         expr: >-
-          sum by (tenant, outcome) (rate(aruba_tenant_key_failures_total[10m])) > 0
-          or on (outcome) sum by (outcome) (rate(aruba_credentials_total{outcome!~"ok|found"}[10m])) > 0
+          sum by (tenant, outcome) (rate(aruba_tenant_key_failures_total[6m])) > 0
+          or on (outcome) sum by (outcome) (rate(aruba_credentials_total{outcome!~"ok|found"}[6m])) > 0
         for: 15m
         labels:
           severity: critical
         annotations:
           summary: >-
-            The Aruba operator cannot log in with
-            {{ if $labels.tenant }}the API key of tenant {{ $labels.tenant }}{{ else }}at least one API key{{ end }}
+            {{ if eq $labels.outcome "login-refused" }}Vault refuses the login of the Aruba operator
+            {{- else if eq $labels.outcome "unreachable" }}The Aruba operator cannot reach Vault or Aruba's login service
+            {{- else if $labels.tenant }}The Aruba operator cannot log in with the API key of tenant {{ $labels.tenant }}
+            {{- else }}The Aruba operator cannot log in with at least one API key{{ end }}
             ({{ $labels.outcome }}).
           description: >-
-            The key may have expired, or the operator cannot read it from Vault.
-            To see the affected objects, run: kubectl get aruba --all-namespaces -o wide
+            The messages of the affected objects have the cause.
+            To see them, run: kubectl get aruba --all-namespaces -o wide
           runbook_url: docs/troubleshooting.md#credentials-are-refused
       - alert: ArubaCloudFailing
         # The status 0 means that there was no response.

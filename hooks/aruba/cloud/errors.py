@@ -63,15 +63,15 @@ def classify_response(status: int, headers: Mapping[str, str], body: bytes, now:
         sent=sent,
         unexplained=not (sent or any(error.field for error in problem.errors) or status == 429),
         fields=tuple(error.field for error in problem.errors if error.field),
-        advice=_advise_on_forbidden(text, is_page) if status == 403 else "",
+        advice=_advise_on_refusal(status, text, is_page),
     )
 
 
-def _advise_on_forbidden(text: str, is_page: bool) -> str:
-    """Returns the advice for a 403 that no permission would resolve; empty for any other."""
-    if is_page:
+def _advise_on_refusal(status: int, text: str, is_page: bool) -> str:
+    """Returns the advice for a refusal that neither a permission nor another spec would resolve; else empty."""
+    if is_page and status == 403:
         return GATEWAY_ADVICE
-    return QUOTA_ADVICE if "quota" in text.lower() else ""
+    return QUOTA_ADVICE if status in (400, 403) and "quota" in text.lower() else ""
 
 
 def connection_failure(error: Exception, host: str) -> Failure:

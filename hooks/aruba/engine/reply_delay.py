@@ -97,12 +97,16 @@ def _delay_for_related(call: SyncCall, reply: Reply, busy: bool) -> float:
 
 
 def _awaited_objects(call: SyncCall, status: Raw) -> list[Raw]:
-    """Returns the related objects without the Namespaces. An object that is not Active does not wait for its users."""
+    """Returns the related objects without the Namespaces. Until it is Active, its users and children wait for it."""
     related = [item for name, group in call.related.items() if name != "Namespace.v1" for item in group.values()]
     if call.finalizing or status.get("phase") == Phase.ACTIVE:
         return related
-    label = user_label(call.parent.metadata.uid)
-    return [item for item in related if label not in (item["metadata"].get("labels") or {})]
+    return [item for item in related if not _depends_on(item, call.parent.metadata.uid)]
+
+
+def _depends_on(item: Raw, uid: str) -> bool:
+    labels = item["metadata"].get("labels") or {}
+    return user_label(uid) in labels or uid in labels.values()
 
 
 def _is_changing(item: Raw, finalizing: bool) -> bool:

@@ -49,7 +49,7 @@ PROJECT = Kind(
     cel=(
         (
             "!has(oldSelf.tenant) || (has(self.tenant) && self.tenant == oldSelf.tenant)",
-            "tenant is immutable",
+            "tenant is immutable. Revert the edit. For another tenant, create another Project with a new name",
             ".tenant",
         ),
     ),

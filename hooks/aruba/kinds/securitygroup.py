@@ -36,7 +36,7 @@ SECURITY_GROUP = Kind(
         "unmanagedRules",
         describe_rule,
         "the cloud also has rules that no SecurityRule manages",
-        "Delete them in the cloud, or write manifests for them with kubectl aruba import",
+        "Delete them in the cloud, or import them as SecurityRule objects",
     ),
     sample={**VPC_FIELD, **PROJECT_FIELD},
     full_sample={**REGIONAL_FIELDS, **VPC_FIELD, **PROJECT_FIELD},

@@ -31,8 +31,9 @@ class ObjectReport(NamedTuple):
 async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
     """Lists all objects and reports those that need attention."""
     unread: dict[str, Finding] = {}
-    with_go_finalizer, no_login, counts = [], [], {}
+    with_go_finalizer, counts = [], {}
     stalled: dict[str, Subject] = {}
+    no_login: dict[str, Subject] = {}
     by_name: dict[str, Raw] = {}
     with cluster.progress.display():
         listed = await cluster.list_kinds(catalog, slim=True)
@@ -47,21 +48,21 @@ async def check_objects(cluster: ApiClient, catalog: Catalog) -> ObjectReport:
             by_name[name] = item
             conditions = conditions_by_type(dig(item, "status", "conditions"))
             with_go_finalizer += [name] if finalizer in (meta(item).get("finalizers") or ()) else []
-            stalled |= (
-                {name: Subject.of("", kind, meta(item))} if dig(conditions, "Stalled", "status") == "True" else {}
-            )
-            no_login += [name] if dig(conditions, "Ready", "reason") == "CredentialsUnavailable" else []
+            if dig(conditions, "Stalled", "status") == "True":
+                stalled[name] = Subject.of("", kind, meta(item))
+            if dig(conditions, "Ready", "reason") == "CredentialsUnavailable":
+                no_login[name] = Subject.of("", kind, meta(item))
     problems = [*check_progress(by_name, cluster.now()), *_summarize(stalled, no_login)]
     healthy = [ok(f"objects: {len(by_name)}, none stalled")] if counts else []
     findings = [*merge_by_fix(unread), *(problems or healthy)]
     return ObjectReport(findings, with_go_finalizer, counts)
 
 
-def _summarize(stalled: Mapping[str, Subject], no_login: list[str]) -> list[Finding]:
+def _summarize(stalled: Mapping[str, Subject], no_login: Mapping[str, Subject]) -> list[Finding]:
     findings = []
     if no_login:
-        fix = "check client-id, client-secret and realm-api; the objects' status.message quotes the response"
-        findings.append(fail(f"credentials are refused or missing for {_format_names(no_login)}", fix))
+        explain = EXPLAIN.advise(next(iter(no_login.values())), plugin="aruba")  # it names the tenant and its secret
+        findings.append(fail(f"credentials are refused or missing for {_format_names(list(no_login))}", explain))
     if stalled:
         steps = (EXPLAIN.advise(subject, plugin="aruba") for subject in list(stalled.values())[:MAX_NAMED])
         findings.append(warn(f"stalled: {_format_names(list(stalled))}", *steps))

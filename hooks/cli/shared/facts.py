@@ -234,7 +234,7 @@ def _is_unused(obj: ObjectView) -> bool:
 
 
 def _resource_id(obj: ObjectView) -> str:
-    if not obj.resource_id or obj.phase == Phase.DELETED or obj.reason == "ResourceMissing":
+    if not obj.resource_id or obj.phase == Phase.DELETED or obj.reason in ("ResourceMissing", "ExternallyDeleted"):
         return ""
     server_id = dig(obj.raw, "status", "dbaasID") if obj.key.kind == "DBaaSDatabase" else None
     return _join_ids(obj.key.kind, server_id, obj.resource_id)

@@ -79,3 +79,11 @@ async def test_the_source_of_a_schedule_has_its_last_good_backup(tree, kind, sou
         text = await tree(system)
         assert re.search(rf"{source}/shop .* last backup 2026-07-02 02:3\d UTC\n", text)
         assert f"of {source} shop, last success 2026-07-02 02:30 UTC, next run 2026-07-03 02:30 UTC\n" in text
+
+
+async def test_tree_shows_an_unknown_readiness_as_kubectl_does(tree):
+    async with running_system() as system:
+        await kinds.create_subject(system, "VPC")
+        await system.inject_faults({"match": {"method": "GET"}, "then": {"status": 503}})
+        await system.until_reason("VPC", "shop", "ApiUnreachable", within=900)
+        assert re.search(r"VPC/shop +Active +Unknown", await tree(system))

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 
+from hooks.common.http import AsyncClient
 from tests.support.checks import whole_message
 from tests.support.manifests import cloud_object, ref
 from tests.support.reports import parse_log
-from tests.support.system import System
+from tests.support.system import HOOKS, System
 from tests.support.tenants import OTHER_TENANT, OWN_TENANT, two_tenants
 
 pytestmark = [pytest.mark.kinds("VPC"), pytest.mark.quick]
@@ -51,6 +54,11 @@ async def test_the_metrics_and_the_warnings_name_only_the_tenant_whose_key_fails
         warnings = [line for line in parse_log(system.log) if line["level"] == "WARN"]
         assert {line["tenant"] for line in warnings} == {OWN_TENANT}
         assert all(f"kv/{OWN_TENANT}" in line["error"] for line in warnings)
+        await asyncio.sleep(30)  # the next request for a token is the last one, and is refused
+        await system.apply(cloud_object("Project", "again", {"tenant": OWN_TENANT}))
+        await system.until_reason("Project", "again", "CredentialsUnavailable")
+        readiness = await AsyncClient(transport=system.net).get(f"http://{HOOKS}/readyz")
+        assert readiness.json()["peers"]["token endpoint"]["state"] == "ok", "the installation has no fault"
 
 
 @pytest.mark.parametrize(
@@ -70,3 +78,15 @@ async def test_a_403_names_the_key_and_a_permission_only_if_nothing_else_explain
         message = whole_message((await system.until_reason("VPC", "shop", "Forbidden"))["status"])
         assert advice in message
         assert (KEY_LOCATION in message, "permission" in message) == (concerns_key, concerns_key)
+
+
+async def test_a_quota_in_a_400_is_not_called_a_mistake_in_the_spec():
+    async with two_tenants() as system:
+        await system.apply_until_active(PROJECT)
+        body = {"title": "Invalid", "status": 400, "errors": [{"field": "Quota", "message": "Maximum reached"}]}
+        await system.inject_faults(
+            {"match": {"method": "POST", "path": "/vpcs$"}, "then": {"status": 400, "body": body}}
+        )
+        await system.apply(VPC)
+        message = whole_message((await system.until_reason("VPC", "shop", "ValidationFailed"))["status"])
+        assert ("raise the quota" in message, "Correct the spec" in message) == (True, False)

@@ -121,6 +121,7 @@ def test_the_summary_counts_each_existing_resource_once_and_says_what_is_unknown
         view("CloudServer", {"flavorName": "CSO4A8"}, "refused", differingFields=["flavorName"]),
         view("CloudServer", {"flavorName": "CSO4A8"}, "not-created", resourceID=""),
         view("CloudServer", {"flavorName": "CSO4A8"}, "lost", conditions=[MISSING]),
+        view("BlockStorage", name="deleted", sizeGB=20, conditions=[MISSING | {"reason": "ExternallyDeleted"}]),
         view("BlockStorage", name="spare", sizeGB=100, cloudState="NotUsed"),
         view("BlockStorage", {"sizeGB": 50}, "new"),
         view("VPC"),
