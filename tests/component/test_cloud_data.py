@@ -717,3 +717,22 @@ async def test_one_commit_rebuilds_a_server_and_the_old_boot_volume_waits_withou
         assert "BlockStorage default/boot" in message
         assert "does not have the data" not in message
         assert await platform.user.events(event_type="Warning") == []
+
+
+async def test_a_boot_volume_that_is_renamed_without_moved_from_survives_and_a_revert_returns_to_it() -> None:
+    def version(name: str) -> tuple[str, ...]:
+        volume = disk(name, bootable=True, image="LU22-001")
+        return *NETWORK, volume, server(bootVolumeReference=name, rebuildPolicy="Replace")
+
+    async def boot_volume_id() -> str:
+        return (await platform.user.live("CloudServer", "shop"))["status"]["bootVolumeID"]
+
+    async with running_both_operators() as platform:
+        await platform.deploy(*version("boot"))
+        original = await boot_volume_id()
+        await platform.user.deploy(*version("system"))
+        await platform.user.until_state("Error", "app", "BlockStorage default/boot is protected", within=300)
+        assert await boot_volume_id() != original
+        await platform.deploy(*version("boot"))
+        await platform.user.until_gone("BlockStorage", "system", within=300)
+        assert await boot_volume_id() == original

@@ -11,7 +11,7 @@ from hooks.common.text import one_line
 
 MAX_MESSAGE_LENGTH = 4096
 MIN_CAUSE_LENGTH = 1024
-"""The part of a message that advice cannot take."""
+"""The part of a message that advice cannot take. With a low limit, that is half of the message."""
 SHELL_OPERATORS = ("|", "&&")
 
 
@@ -97,10 +97,11 @@ class Message:
         It shortens the cause, and then omits whole advice from the end, because a shortened command is another command.
         """
         room, kept = limit, []
+        reserved = min(len(self.cause), MIN_CAUSE_LENGTH, limit // 2)
         for advice in self.advice:
             printable = advice._replace(action=one_line(advice.action, limit))
             needed = len(str(printable)) + len(". ")
-            if needed > room - min(len(self.cause), MIN_CAUSE_LENGTH) or not printable.command_line.isprintable():
+            if needed > room - reserved or not printable.command_line.isprintable():
                 break
             kept.append(printable)
             room -= needed

@@ -98,7 +98,9 @@ def _event_content(uid: str, status: Raw) -> tuple[EventContent, dict[str, str]]
 
 def _event_text(lead: str, text: str, status: Raw) -> str:
     """Returns a text that fits into an Event. Its cause is shortened, because a shortened command is another one."""
-    if len(lead + text) <= MAX_EVENT_BYTES:
+    if len((lead + text).encode()) <= MAX_EVENT_BYTES:
         return lead + text
     message = read_message(status, text).brief
-    return str(message.with_cause(lead + message.cause).fitted(MAX_EVENT_BYTES))
+    shortened = f"{lead}{text}…"
+    extra_bytes = len(shortened.encode()) - len(shortened)  # `fitted` counts characters
+    return str(message.with_cause(lead + message.cause).fitted(MAX_EVENT_BYTES - extra_bytes))

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.model.annotations import REQUESTED
+from hooks.aruba.model.annotations import PROTECTION, REQUESTED
 from tests.support import console
 from tests.support.checks import owner_tags, whole_message
 from tests.support.cloud_plans import plan_report
@@ -66,7 +66,7 @@ async def test_one_commit_gives_the_server_a_new_image_and_keeps_its_name_addres
     async with running_server(SHORT_LISTING_AGE) as (system, old_id):
         before = await system.status(*SERVER)
         await console.set_in_cloud(system, "CloudServer", "tags", [*stack()[-1]["spec"]["tags"], "from-console"])
-        await system.apply(boot_volume("shop-next", image="LU24-001"))
+        await system.apply(boot_volume("shop-next", image="DE12-001"))
         await rebuild(system, **NEW_BOOT)
         server = await until_rebuilt(system, old_id)
         assert (server.name, built_from(server)[0]) == ("shop", "shop-next")
@@ -80,6 +80,19 @@ async def test_one_commit_gives_the_server_a_new_image_and_keeps_its_name_addres
         announced = f"the new spec.bootVolumeReference; its private address may change from {before['addresses']}"
         assert any(announced in message for message in await system.event_messages())
         await assert_stays(system, server.id)
+        assert PROTECTION not in (await system.get("BlockStorage", "shop"))["metadata"]["annotations"]
+
+
+@pytest.mark.core
+async def test_a_boot_volume_that_is_renamed_without_moved_from_and_pruned_is_not_deleted() -> None:
+    async with running_server() as (system, old_id):
+        await system.apply(boot_volume("shop-next"))
+        await rebuild(system, **NEW_BOOT)
+        await system.delete("BlockStorage", "shop")
+        await until_replaced(system, old_id)
+        await system.until_reason("BlockStorage", "shop", "DeletionBlocked", within=600)
+        await asyncio.sleep(120)
+        assert any("default/shop is protected from deletion" in text for text in await system.event_messages())
 
 
 async def test_a_revert_returns_to_the_old_boot_volume() -> None:
@@ -135,7 +148,9 @@ async def test_without_the_policy_the_first_refusal_gives_the_whole_procedure() 
         await system.apply(boot_volume("shop-next"))
         await system.patch(*SERVER, {"spec": {**NEW_BOOT, "resizePolicy": "Replace"}})
         await assert_stays(system, old_id, "ChangeRefused")
-        assert "set spec.rebuildPolicy to Replace" in (await system.status(*SERVER))["message"]
+        message = (await system.status(*SERVER))["message"]
+        assert "set spec.rebuildPolicy to Replace" in message
+        assert "would start without the files on default/shop" in message
         await rebuild(system)
         assert built_from(await until_rebuilt(system, old_id))[0] == "shop-next"
 
@@ -201,7 +216,7 @@ async def test_a_key_pair_that_the_spec_does_not_name_blocks_a_new_boot_volume()
 
 async def test_while_the_cloud_refuses_the_new_server_the_old_boot_volume_is_kept_for_a_revert() -> None:
     async with running_server() as (system, _):
-        await system.apply(boot_volume("shop-next"))
+        await system.apply(boot_volume("shop-next", image="DE12-001"))
         body = {"title": "Refused", "status": 400, "errors": [{"field": "bootVolume", "message": "no"}]}
         await system.inject_faults({"match": SERVER_CREATES, "then": {"status": 400, "body": body}})
         await rebuild(system, **NEW_BOOT)
@@ -262,7 +277,7 @@ async def test_plan_shows_the_rebuild_and_what_the_new_server_does_not_get() -> 
     async with running_server() as (system, old_id):
         await system.admin("POST", f"resources/{old_id}", {"metadata": {"name": "old-name"}})
         items = stack(rebuildPolicy="Replace", userData=NEW_DATA, keyPairReference=None, **NEW_BOOT)
-        result = await plan_report(system, boot_volume("shop-next"), *items)
+        result = await plan_report(system, boot_volume("shop-next", image="DE12-001"), *items)
         start = result.lines.index(f"- CloudServer default/shop  ({old_id}, replaced for a rebuild)")
         status = await system.status(*SERVER)
         assert result.lines[start + 3 : start + 11] == [

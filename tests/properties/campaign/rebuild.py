@@ -33,7 +33,7 @@ class RebuildingUser(ReplacingUser):
 
     @staticmethod
     def further_objects() -> list[Object]:
-        return [boot_volume("shop-next"), copy_of_part("KeyPair", "shop-next")]
+        return [boot_volume("shop-next", image="DE12-001"), copy_of_part("KeyPair", "shop-next")]
 
     async def edit(self) -> None:
         if self.edits == 0 and (refusals := self._rng.choice((0, 0, 1, 2))):

@@ -150,10 +150,11 @@ class FakeCloud(Port, CloudWithoutLimits):
 
     def _update(self, call: Call, result: str) -> Object | None:
         path, _, last = call.path.rpartition("/")
-        row = self._find(last if call.method == "PUT" else last_segment(path))
+        is_action = call.method == "POST"
+        row = self._find(last_segment(path) if is_action else last)
         if row is None or call.body is None:
             return row
-        if call.method == "PUT":
+        if not is_action:
             row["tags"] = call.body["metadata"].get("tags", row["tags"])
             row["properties"] |= call.body.get("properties", {})
         else:

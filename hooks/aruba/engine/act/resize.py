@@ -8,7 +8,7 @@ Once the server is proven gone, the intent of the create moves its ID to `replac
 the record is removed.
 """
 
-from hooks.aruba.engine.act import confidential, requests
+from hooks.aruba.engine.act import confidential, rename_guard, requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import describe_unnamed
@@ -18,6 +18,7 @@ from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, owne
 from hooks.aruba.engine.observe.rebuild import built_values
 from hooks.aruba.engine.observe.shared_tags import other_tags
 from hooks.aruba.engine.observe.values import as_set
+from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.resize import OpenResize, read_resize
 from hooks.aruba.model import remedies
@@ -29,7 +30,7 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import Patched, Stale
+from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.common.text import one_line
 
 RESIZE_BLOCKED = "ResizeBlocked"
@@ -45,9 +46,14 @@ async def resize(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return live._replace(sent=False) if isinstance(live, Failure) else live
     if conflict := await check_no_rival(assessment, live, ports.kube, deadline):
         return conflict
-    record, meta = _build_record(assessment, live), assessment.parent.metadata
+    endangered = await rename_guard.find_possibly_renamed(assessment, ports.kube, deadline)
+    if isinstance(endangered, KubeFailure):
+        return endangered
+    record, meta = _build_record(assessment, live, endangered), assessment.parent.metadata
     if not record.is_stored_in(assessment.previous.raw):
         return Done(resize=record)
+    if failure := await rename_guard.protect(endangered, ports.kube, deadline):
+        return failure
     send_by = ports.clock.monotonic() + assessment.settings.act_within.total_seconds()
     fence = await patch_self(assessment, ports, deadline, record.to_annotation(meta, ports.clock.now()))
     if not isinstance(fence, Patched):
@@ -76,7 +82,7 @@ async def end_resize(assessment: Assessment, ports: Ports, deadline: Deadline) -
     return Done() if isinstance(patched, Patched) else patched
 
 
-def _build_record(assessment: Assessment, live: Live) -> OpenResize:
+def _build_record(assessment: Assessment, live: Live, endangered: list[OtherObject]) -> OpenResize:
     """Returns the record. If the result of an open resize is replaced too, the value from before that one is kept."""
     declared, request, earlier = assessment.kind.resize, assessment.resize, assessment.previous.resize
     assert declared is not None
@@ -86,6 +92,7 @@ def _build_record(assessment: Assessment, live: Live) -> OpenResize:
     losses = list(declared.losses(assessment.references.spec, live))
     if live.name and live.name != assessment.name:
         losses.append(f"its name in the cloud changes from {one_line(live.name, 64)} to {assessment.name}")
+    losses += map(rename_guard.describe_protection, endangered)
     rebuilt = {*request.rebuilt, *(earlier.rebuiltFields or ())} if earlier else request.rebuilt
     return OpenResize(
         resourceID=live.id.lower(),

@@ -11,7 +11,7 @@ from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
 from hooks.aruba.engine.observe.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.ownership import fits_attempt_time
-from hooks.aruba.engine.observe.rebuild import has_consent
+from hooks.aruba.engine.observe.rebuild import built_values, has_consent
 from hooks.aruba.engine.observe.rotation import secret_error
 from hooks.aruba.engine.observe.values import value_pairs
 from hooks.aruba.engine.read.bindings import lost_references
@@ -22,7 +22,7 @@ from hooks.aruba.engine.read.users import user_conflicts
 from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import DRIFT_POLICY, RESOURCE_ID, RESOURCE_NAME, CreateMark
+from hooks.aruba.model.annotations import DRIFT_POLICY, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME, CreateMark
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
@@ -153,11 +153,15 @@ def _describe_rebuild(assessment: Assessment) -> Message:
     assert resize is not None
     assert resize.rebuild is not None
     cause = f"Only a new server can get the new {describe_fields(assessment.diff.rebuilt)}"
+    undo = "To keep the server as it is, revert the edit"
+    for name in (name for name in assessment.diff.rebuilt if assessment.kind.by_name[name].exclusive):
+        cause += f", and it would start without the files on {built_values(assessment)[name].name}"
+        undo += f". A volume that is only renamed needs {MOVED_FROM} in the same commit"
     consent = (
-        f"To replace the server, set spec.{resize.rebuild.policy} to Replace. It is down meanwhile, and its volumes and"
-        " its public address are kept"
+        f"To replace the server, set spec.{resize.rebuild.policy} to Replace. It is down meanwhile, and keeps its data"
+        " volumes and its public address"
     )
-    return Message(cause, (advise_step(consent), advise_step("To keep the server as it is, revert the edit")))
+    return Message(cause, (advise_step(consent), advise_step(undo)))
 
 
 def _describe_immutable(assessment: Assessment) -> Message:
