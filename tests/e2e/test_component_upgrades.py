@@ -276,7 +276,9 @@ async def advised_replacement_with_pods(release: Release) -> None:
     before, old = await _bind_claims(release, count=2), await release.get("StatefulSet", "db")
     message = await release.deploy(changed_database(large, {"tier": "data"}))  # adds this label to the selector
     assert "changed: spec.selector, the size of data in spec.volumeClaimTemplates;" in message
-    await release.shell().sh(message.split("`")[-2])  # the last command of the message
+    command = message.split("`")[1]  # the first command of the message
+    assert command.startswith("kubectl patch pvc"), message
+    await release.shell().sh(command)
     assert await _claims_after_replacement(release, old["metadata"]["uid"]) == before
     assert size_of(await release.get(PVC, "data-db-1")) == "2Gi"
 

@@ -23,6 +23,8 @@ MODULES_BY_PAGE = {
     "docs/cloud/from-go-operator.md": ("test_migrate",),
 }
 """For each page, the modules of tests/e2e that run its commands."""
+NOT_RUN = {"1. Build the images"}
+"""This section pushes to the reader's registry. test_release builds and pushes the same images with `make release`."""
 
 
 @pytest.mark.parametrize("page", MODULES_BY_PAGE)
@@ -31,4 +33,4 @@ def test_every_section_with_a_command_is_run_by_a_test(page: str) -> None:
     string_literals = set(re.findall(r'"([^"\n]+)"', code))
     sections_with_commands = {step.section for step in steps(page) if not step.file}
     assert sections_with_commands
-    assert sections_with_commands <= string_literals
+    assert sections_with_commands - NOT_RUN <= string_literals
