@@ -336,15 +336,6 @@ spec:
           x-kubernetes-validations:
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.tags) && has(oldSelf.spec) && has(oldSelf.spec.tags) && self.spec.tags == oldSelf.spec.tags)
-                || (!(has(self.spec) && has(self.spec.tags)) && !(has(oldSelf.spec) && has(oldSelf.spec.tags)))
-                || (has(oldSelf.status.differingFields) && 'tags' in oldSelf.status.differingFields)
-              message: tags cannot be changed once the resource exists. Revert the edit, because the cloud cannot change
-                the tags of a key pair
-              reason: FieldValueForbidden
-              fieldPath: .spec.tags
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.region) && has(oldSelf.spec) && has(oldSelf.spec.region) && self.spec.region == oldSelf.spec.region)
                 || (!(has(self.spec) && has(self.spec.region)) && !(has(oldSelf.spec) && has(oldSelf.spec.region)))
                 || (has(oldSelf.status.differingFields) && 'region' in oldSelf.status.differingFields)

@@ -3,7 +3,9 @@ kind: Component
 metadata:
   name: shop
   namespace: shop-dev
-  annotations: {component-operator.cs.sap.com/restart-policy: on-config-change}  # for a new password
+  annotations:
+    component-operator.cs.sap.com/prune: confirm-data  # asks before it deletes data that the chart no longer has
+    component-operator.cs.sap.com/restart-policy: on-config-change  # for a new password
 spec:
   sourceRef: {fluxGitRepository: {name: shop, namespace: default}}
   path: chart

@@ -35,7 +35,6 @@ KEY_PAIR = Kind(
             " keyPairReference, together with rebuildPolicy: Replace. The old key stays on the boot volume until you"
             " remove it from authorized_keys, or give the server a new boot volume too"
         ),
-        "tags": "Revert the edit, because the cloud cannot change the tags of a key pair",
     },
     impossible=(
         Impossible(

@@ -49,7 +49,7 @@ def mutability_of(kind: Kind, field: FieldSpec) -> Mutability:
         return Mutability.REPLACES
     if kind.resize is not None and (field.name == kind.resize.field or field in kind.rebuild_fields):
         return Mutability.RESIZES if field.name == kind.resize.field else Mutability.REBUILDS
-    if field.seed:
+    if field.seed or (field.name == "tags" and kind.has_fixed_tags):
         return Mutability.SEEDS
     if kind.is_bound(field):
         return Mutability.RENAMES
@@ -84,7 +84,7 @@ def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule |
     if mutability is Mutability.BOUND:
         text = f"{name} cannot be changed once the resource exists. {advice}"
         return _build_rule(_cel_or(NOT_CREATED, *_cel_unchanged(name), *exemptions), text, f".spec.{name}")
-    if mutability in (Mutability.RENAMES, Mutability.SEEDS) and field.optional and field.inherited is None:
+    if mutability in (Mutability.RENAMES, Mutability.SEEDS) and field.to and field.optional and field.inherited is None:
         text = f"{name} cannot be added{'' if field.seed else ' or removed'} once the resource exists. {advice}"
         return _build_rule(_cel_or(NOT_CREATED, _cel_same_presence(name), *exemptions), text, f".spec.{name}")
     if mutability is Mutability.GROWS:

@@ -455,6 +455,11 @@ class Kind:
         return tuple(self.by_name[name] for name in rebuild.fields) if rebuild else ()
 
     @cached_property
+    def has_fixed_tags(self) -> bool:
+        """Whether only the create sets the tags. An edit is accepted, because teams retag all objects at once."""
+        return "tags" in self.by_name and "tags" not in self.mutable
+
+    @cached_property
     def keeps_other_tags(self) -> bool:
         return any(isinstance(change, Put) and change.keeps_other_tags for change in self.changes)
 

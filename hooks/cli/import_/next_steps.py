@@ -53,6 +53,7 @@ def format_commands(
         yield f"kubectl create namespace {namespace}"
     for grant in grants:
         yield from _annotate_commands(grant, namespaces)
+    yield "# If a Component or Flux delivers this Namespace, commit the file instead of applying it."
     yield f"kubectl apply -f {shlex.quote(path)}"
     yield f"kubectl wait --for=condition=Ready --timeout=5m -f {shlex.quote(path)}"
 

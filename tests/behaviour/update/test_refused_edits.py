@@ -94,3 +94,18 @@ async def test_a_volume_is_backed_up_although_the_cloud_ignores_its_growth() -> 
         await kinds.until_message(system, "BlockStorage", "took longer than", within=3600)
         await system.apply(backup)
         await system.until(lambda: is_up_to_date(system, "Backup"))
+
+
+@pytest.mark.sample(1)
+async def test_new_tags_of_a_key_pair_are_accepted_and_reported_as_missing() -> None:
+    async with running_system() as system:
+        await kinds.create_subject(system, "KeyPair")
+        before = await system.writes()
+        await system.patch("KeyPair", "shop", {"spec": {"tags": ["cost-centre-7"]}})
+
+        async def is_reported() -> bool:
+            return "lacks the tags cost-centre-7" in (await system.status("KeyPair", "shop")).get("message", "")
+
+        await system.until(is_reported)
+        assert all(map(is_active_and_ready, await system.objects()))
+        assert await system.writes() == before

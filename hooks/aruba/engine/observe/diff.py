@@ -208,6 +208,8 @@ def _compare_values(ctx: Context, live: Live, desired: Values, actual: Values) -
 def _find_differing(ctx: Context, desired: Values, actual: Values, desired_digest: str) -> list[FieldSpec]:
     """Ignores the source of a copy, because a copy is valid whatever resource its source has now."""
     compared = (f for f in ctx.kind.fields if f.compared and not f.source)
+    if ctx.kind.has_fixed_tags:
+        compared = (f for f in compared if f.name != "tags")  # the status names missing ones
     differing = [f for f in compared if differs(ctx.kind, f, desired[f.name], actual[f.name])]
     differing += _unconfirmed_fields(ctx, desired, actual, desired_digest)
     return [f for f in differing if f.name in ctx.kind.ends or not ctx.expiry_violations]

@@ -138,6 +138,7 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         *_recovery_notes(assessment),
         *_default_notes(assessment),
         *_hidden_notes(assessment),
+        *_fixed_tag_notes(assessment),
         *_unmanaged_notes(assessment),
         *_assumption_notes(assessment),
         *_rename_notes(assessment),
@@ -153,10 +154,10 @@ def _describe_rebuild(assessment: Assessment) -> Message:
     assert resize is not None
     assert resize.rebuild is not None
     cause = f"Only a new server can get the new {describe_fields(assessment.diff.rebuilt)}"
-    undo = "To keep the server as it is, revert the edit"
     for name in (name for name in assessment.diff.rebuilt if assessment.kind.by_name[name].exclusive):
         cause += f", and it would start without the files on {built_values(assessment)[name].name}"
-        undo += f". A volume that is only renamed needs {MOVED_FROM} in the same commit"
+        cause += f". A volume that is only renamed needs {MOVED_FROM} in the same commit, and no new server"
+    undo = "To keep the server as it is, revert the edit"
     consent = (
         f"To replace the server, set spec.{resize.rebuild.policy} to Replace. It is down meanwhile, and keeps its data"
         " volumes and its public address"
@@ -280,6 +281,15 @@ def _hidden_notes(assessment: Assessment) -> Iterator[str]:
     if live is not None and (names := [f"spec.{name}" for name in find_uneditable_fields(assessment, live)]):
         members = " and ".join(missing_members(assessment.kind, live)) or "the value"
         yield f"an edit of {' or '.join(names)} has no effect, because the cloud does not show {members}"
+
+
+def _fixed_tag_notes(assessment: Assessment) -> Iterator[str]:
+    """Reports tags that were added to the spec too late. A resource that shows no tags at all may hide them."""
+    live = assessment.observation.ready
+    if live is None or not (live.tags and assessment.kind.has_fixed_tags):
+        return
+    if missing := sorted(set(assessment.parent.spec.get("tags") or ()) - set(live.tags)):
+        yield f"the resource lacks the tags {list_first(missing)}, because the cloud sets tags only when it creates one"
 
 
 def _unmanaged_notes(assessment: Assessment) -> Iterator[str]:
