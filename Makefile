@@ -208,12 +208,12 @@ requirements: $(RUN) ## update the pins to the newest allowed versions; UPGRADE=
 wheel: $(VENV)/.test ## build dist/*.whl, without the network
 	$(RUN) -m hatchling build --target wheel
 
-image: | $(RUN) ## build the container image: make image IMAGE=registry.example/name:tag OPERATOR=component
-	@$(RUN) -m tools.release image --operator $(OPERATOR) $(IMAGE) $(if $(BASE),--base $(BASE))
+image: | $(RUN) ## build the container image: make image IMAGE=registry.example/name:tag OPERATOR=component PLATFORM=linux/amd64
+	@$(RUN) -m tools.release image --operator $(OPERATOR) $(IMAGE) $(if $(BASE),--base $(BASE)) $(if $(PLATFORM),--platform $(PLATFORM))
 
 .PHONY: images
-images: | $(RUN) ## build both images and push them for `install --registry`: make images REGISTRY=registry.example/team
-	@$(RUN) -m tools.release images "$(REGISTRY)" $(if $(BASE),--base $(BASE))
+images: | $(RUN) ## build both images and push them for `install --registry`: make images REGISTRY=registry.example/team PLATFORM=linux/amd64
+	@$(RUN) -m tools.release images "$(REGISTRY)" $(if $(BASE),--base $(BASE)) $(if $(PLATFORM),--platform $(PLATFORM))
 
 release: $(VENV)/.test ## build the wheel, charts, images, SBOMs, notes and checksums in dist/release-VERSION
 	@$(RUN) -m tools.release release $(if $(BASE),--base $(BASE)) $(if $(ENGINE),--engine $(ENGINE))

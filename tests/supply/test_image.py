@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+import subprocess
 import tomllib
 from pathlib import Path
 
@@ -85,6 +86,34 @@ def test_both_images_are_pushed_under_the_names_that_install_uses(capfd, fake_en
     assert push_images(ROOT, "shop.example/team/", find=find) == 0
     pushed = [line.split()[1] for line in capfd.readouterr().out.splitlines() if line.startswith("PUSHED")]
     assert pushed == [f"shop.example/team/{chart.name}:{__version__}" for chart in CHARTS.values()]
+
+
+@pytest.mark.parametrize("engine", ["docker", "podman", "buildah"])
+@pytest.mark.parametrize(("platform", "builds"), [("linux/amd64", 2), ("", 0)])
+def test_both_images_are_built_for_the_given_platform(capfd, fake_engine, find, engine, platform, builds):
+    fake_engine(engine, 'test "$1" != build || echo "BUILT $@"')
+    assert push_images(ROOT, "shop.example", find=find, platform=platform) == 0
+    commands = [line for line in capfd.readouterr().out.splitlines() if line.startswith("BUILT")]
+    assert sum(f" --platform {platform}" in command for command in commands) == builds
+
+
+@pytest.mark.parametrize("platform", ["amd64", "darwin/arm64", "linux/amd64,linux/arm64"])
+def test_anything_but_one_linux_platform_is_refused(capsys, find, platform):
+    assert build_image(ROOT, "x", find=find, platform=platform) == 2
+    assert "name one platform, such as linux/amd64" in capsys.readouterr().err
+
+
+def test_a_failed_build_for_a_platform_mentions_emulation(capfd, fake_engine, find):
+    fake_engine("buildah", 'test "$1" = info')
+    assert build_image(ROOT, "x", find=find, platform="linux/arm64") == 1
+    assert "install QEMU's user-mode emulation" in capfd.readouterr().err
+
+
+@pytest.mark.parametrize("target", ["image", "images"])
+def test_the_make_targets_pass_the_platform_on(target):
+    command = ["make", "--dry-run", "RUN=/bin/true", target, "PLATFORM=linux/arm64"]
+    printed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    assert "--platform linux/arm64" in printed
 
 
 def test_a_failed_push_is_reported(capfd, fake_engine, find):

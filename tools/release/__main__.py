@@ -27,13 +27,13 @@ def _audit(args: Namespace) -> int:
 def _image(args: Namespace) -> int:
     from tools.release.image import build_image
 
-    return build_image(ROOT, args.tag, args.base, operator=args.operator)
+    return build_image(ROOT, args.tag, args.base, operator=args.operator, platform=args.platform)
 
 
 def _images(args: Namespace) -> int:
     from tools.release.image import push_images
 
-    return push_images(ROOT, args.registry, args.base)
+    return push_images(ROOT, args.registry, args.base, platform=args.platform)
 
 
 def _release(args: Namespace) -> int:
@@ -80,10 +80,12 @@ def main() -> int:
     image.add_argument("tag", metavar="NAME[:TAG]")
     image.add_argument("--base", metavar="IMAGE", help="another base image, for example one pinned by digest")
     image.add_argument("--operator", choices=("aruba", "component"), default="aruba")
+    image.add_argument("--platform", default="", metavar="OS/ARCH", help="the nodes' platform, such as linux/amd64")
     image.set_defaults(run=_image)
     images = commands.add_parser("images", help="build both images and push them to your own registry")
     images.add_argument("registry", metavar="HOST/PATH")
     images.add_argument("--base", metavar="IMAGE", help="as for `image`")
+    images.add_argument("--platform", default="", metavar="OS/ARCH", help="as for `image`")
     images.set_defaults(run=_images)
     release = commands.add_parser("release", help="build everything that a maintainer publishes")
     release.add_argument("--output", type=Path, default=ROOT / "dist", metavar="FOLDER")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 import subprocess
 import sys
@@ -12,24 +13,41 @@ from types import MappingProxyType
 
 PROBES = MappingProxyType({"docker": ("version",), "podman": ("info",), "buildah": ("info",)})
 """Engines in the order of preference, each with a command that fails if it cannot build."""
+_PLATFORM = re.compile(r"linux/\w+(/\w+)?")
+"""One platform. With several, podman and buildah would give the tag to only one of the images."""
 
 FindProgram = Callable[[str], str | None]
 
 
 def build_image(
-    root: Path, tag: str, base: str | None = None, find: FindProgram = shutil.which, operator: str = "aruba"
+    root: Path,
+    tag: str,
+    base: str | None = None,
+    find: FindProgram = shutil.which,
+    *,
+    operator: str = "aruba",
+    platform: str = "",
 ) -> int:
-    """Builds the image. Returns 0, 1 if the build fails, or 2 with one line if there is no engine."""
+    """Builds the image. Returns 0, 1 if the build fails, or 2 with one line if it cannot start."""
+    if platform and not _PLATFORM.fullmatch(platform):
+        print(f"image: PLATFORM is {platform}: name one platform, such as linux/amd64 or linux/arm64", file=sys.stderr)
+        return 2
     engine, reason = find_engine(find)
     if engine is None:
         print(f"image: {reason}", file=sys.stderr)
         return 2
-    argv = build_command(engine, root, tag, base, operator)
+    argv = build_command(engine, root, tag, base, operator, platform=platform)
     print(f"image: {' '.join(argv)}", flush=True)
-    return int(subprocess.run(argv, check=False).returncode != 0)
+    has_failed = subprocess.run(argv, check=False).returncode != 0
+    if has_failed and platform:
+        advice = f"install QEMU's user-mode emulation, or build on a machine with {platform}"
+        print(f'image: the build failed. If the error above is "exec format error", {advice}', file=sys.stderr)
+    return int(has_failed)
 
 
-def push_images(root: Path, registry: str, base: str | None = None, find: FindProgram = shutil.which) -> int:
+def push_images(
+    root: Path, registry: str, base: str | None = None, find: FindProgram = shutil.which, platform: str = ""
+) -> int:
     """Builds both images and pushes them under the names that `install --registry` expects. Returns the exit code."""
     if not registry:
         print("images: name your registry, as in: make images REGISTRY=registry.example/team", file=sys.stderr)
@@ -37,7 +55,7 @@ def push_images(root: Path, registry: str, base: str | None = None, find: FindPr
     version = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]["version"]
     for operator, name in (("aruba", "aruba-cloud-operator"), ("component", "component-operator")):
         tag = f"{registry.rstrip('/')}/{name}:{version}"
-        if code := build_image(root, tag, base, find, operator):
+        if code := build_image(root, tag, base, find, operator=operator, platform=platform):
             return code
         if subprocess.run([str(find_engine(find)[0]), "push", tag], check=False).returncode:
             print(f"images: cannot push {tag}: log in to the registry, and run the command again", file=sys.stderr)
@@ -73,8 +91,10 @@ def _probe_engine(argv: Sequence[str]) -> str | None:
     return lines[-1][:200] if lines else f"exit {process.returncode}"
 
 
-def build_command(engine: str, root: Path, tag: str, base: str | None, operator: str) -> list[str]:
-    """Returns a build command that all three engines accept."""
+def build_command(
+    engine: str, root: Path, tag: str, base: str | None, operator: str, *, platform: str = ""
+) -> list[str]:
+    """Returns a build command that all three engines accept. Without `platform`, they build for their own."""
     version = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]["version"]
     build_args = {"VERSION": version, "REVISION": read_revision(root), **({"BASE": base} if base else {})}
     if operator == "component":
@@ -82,6 +102,8 @@ def build_command(engine: str, root: Path, tag: str, base: str | None, operator:
         build_args["TITLE"] = "component-operator"
         build_args["DESCRIPTION"] = "The Kubernetes operator for Helm charts, kustomizations and YAML"
     arguments = [word for name, value in build_args.items() for word in ("--build-arg", f"{name}={value}")]
+    if platform:
+        arguments += ["--platform", platform]
     return [engine, "build", "--file", str(root / "Containerfile"), *arguments, "--tag", tag, str(root)]
 
 
