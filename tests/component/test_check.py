@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import shutil
+from base64 import b64encode
 from pathlib import Path
 
 import pytest
@@ -58,6 +59,25 @@ def test_a_quantity_needs_a_unit_that_kubernetes_knows(run_check, size, is_valid
     quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "a"}, "spec": {"hard": {"memory": size}}}
     errors, _ = run_check({"a.yaml": yaml.safe_dump(quota), "project.yaml": PROJECT})
     assert ["should be a quantity" in error for error in errors] == ([] if is_valid else [True])
+
+
+def test_an_object_above_the_size_limit_of_its_kind_is_an_error(run_check):
+    def manifest(kind: str, name: str, **fields) -> str:
+        return json.dumps({"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, **fields})
+
+    largest = b64encode(bytes(2**20)).decode()
+    files = {
+        "a.yaml": git_component("app", "app", values={"text": "x" * 1504 * 1024}),
+        "b.yaml": manifest("ConfigMap", "large", data={"a": "x"}, binaryData={"b": largest}),
+        "c.yaml": manifest("Widget", "large", apiVersion="example.org/v1", spec="x" * 1536 * 1024),
+        "d.yaml": manifest("Secret", "fits", data={"a": largest}),
+        "e.yaml": manifest("ConfigMap", "fits", data={"a": "<" * 2**20}),  # JSON needs six bytes for this character
+    }
+    errors, _ = run_check(files)
+    assert [error.split(":")[0] for error in errors] == ["a.yaml", "b.yaml", "c.yaml"]
+    assert "it has 1,505 KiB, but a Component may have at most 1,504 KiB: move large values" in errors[0]
+    assert "it has 1,025 KiB, but the data of a ConfigMap may have at most 1,024 KiB" in errors[1]
+    assert "it has 1,537 KiB, but by default etcd stores at most 1,536 KiB" in errors[2]
 
 
 def test_a_syntax_error_in_a_base_is_reported_in_its_own_file(run_check):

@@ -15,6 +15,7 @@ from hooks.aruba.model.annotations import ALL_ANNOTATIONS
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.check import flux_sources
+from hooks.cli.check.sizes import check_size
 from hooks.cli.plan.manifests import schema_of_kind, suggest
 from hooks.cli.shared.checkout.discovery import is_component
 from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, error, unchecked
@@ -106,6 +107,8 @@ class SchemaCheck:
         name = type_name(obj.raw)
         if "sops" in obj.raw:
             yield unchecked("it is encrypted", obj)
+        elif too_large := check_size(obj):
+            yield too_large
         elif self.has_misspelt_kind(obj):
             yield error(f"{obj.raw['apiVersion']} has no kind {obj.key.kind}{self._misspelling(name)}", obj, "kind")
         else:

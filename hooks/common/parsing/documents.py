@@ -8,7 +8,16 @@ from typing import Any, NamedTuple
 
 from hooks.common.json_depth import parse_any_depth
 from hooks.common.kube_types.objects import Raw
-from hooks.common.parsing.errors import IS_LIST, IS_SCALAR, REQUIRED, InvalidFileError, Parse, ParseFault
+from hooks.common.parsing.errors import (
+    CIRCULAR_ALIAS,
+    EXCESSIVE_ALIASES,
+    IS_LIST,
+    IS_SCALAR,
+    REQUIRED,
+    InvalidFileError,
+    Parse,
+    ParseFault,
+)
 from hooks.common.parsing.hints import explain_syntax_error
 from hooks.common.parsing.missing_separator import find_missing_separator
 from hooks.common.parsing.splitting import json_documents, split_documents
@@ -16,6 +25,8 @@ from hooks.common.parsing.text import NOT_UTF8, WRONG_ENCODING, find_bad_encodin
 
 Content = bytes | str | InvalidFileError
 _UNDECODABLE = "\ue002"
+_ANCHOR = re.compile(r"&([\w-]+)")
+_ALIAS = re.compile(r"\*([\w-]+)")
 
 
 class ParsedFiles(NamedTuple):
@@ -117,6 +128,17 @@ def check_separators(name: str, content: bytes, parse: Parse = _parse) -> None:
     for line, document in () if find_nul(text) else split_documents(NOT_UTF8.sub(_UNDECODABLE, text)):
         if fault := find_missing_separator(document, parse):
             raise InvalidFileError(f"{name}{_line_suffix(fault, line)}: {fault.text}")
+
+
+def check_aliases(name: str, content: bytes | str, parse: Parse = _parse) -> None:
+    """Raises `InvalidFileError` for excessive or circular aliases in a text that another program will read."""
+    text = NOT_UTF8.sub(_UNDECODABLE, normalize_text(content))
+    if set(_ANCHOR.findall(text)).isdisjoint(_ALIAS.findall(text)) or find_nul(text):
+        return
+    for line, document in split_documents(text):
+        parsed = parse(document)
+        if isinstance(parsed, ParseFault) and parsed.text in (CIRCULAR_ALIAS, EXCESSIVE_ALIASES):
+            raise InvalidFileError(f"{name}{_line_suffix(parsed, line)}: {parsed.text}")
 
 
 def _read_maps(name: str, content: Content, parse: Parse, secret: bool) -> list[Raw]:

@@ -43,7 +43,8 @@ def _error_mark(error: yaml.MarkedYAMLError) -> Any:
 class _Builder:
     def __init__(self, events: Iterator[yaml.Event]) -> None:
         self._events = events
-        self._anchors: dict[str, tuple[Any, int]] = {}
+        self._anchors: dict[str, tuple[Any, int] | None] = {}
+        """Each value with its size, or None while it is being read."""
         self._value_count = self._aliased_count = 0
         self.line = 1
         self.trailing_error = ""
@@ -75,6 +76,8 @@ class _Builder:
             return self._resolve_alias(str(event.anchor))
         count_before = self._value_count
         self._value_count += 1
+        if event.anchor:
+            self._anchors[event.anchor] = None
         if isinstance(event, yaml.ScalarEvent):
             value = resolve_scalar(event.value, event.tag, quoted=bool(event.style))
         elif depth >= MAX_DEPTH:
@@ -89,11 +92,14 @@ class _Builder:
     def _resolve_alias(self, name: str) -> Any:
         if name not in self._anchors:
             raise ValueError(words.NO_ANCHOR)
-        value, size = self._anchors[name]
+        anchored = self._anchors[name]
+        if anchored is None:
+            raise ValueError(words.CIRCULAR_ALIAS)
+        value, size = anchored
         self._value_count += size
         self._aliased_count += size
         if self._aliased_count > MAX_ALIASED_VALUES:
-            raise ValueError("document contains excessive aliasing")
+            raise ValueError(words.EXCESSIVE_ALIASES)
         return value
 
     def _read_list(self, depth: int) -> list[Any]:

@@ -50,6 +50,11 @@ def check_separators(name: str, content: bytes) -> None:
     documents.check_separators(name, content, parse)
 
 
+@_as_bad_input()
+def check_aliases(name: str, content: bytes | str) -> None:
+    documents.check_aliases(name, content, parse)
+
+
 def is_blank(template: str) -> bool:
     """Says whether a file has only comments and separators."""
     return not any(split_documents(normalize_text(_TEMPLATE_COMMENT.sub("", template))))

@@ -17,7 +17,13 @@ from hooks.component.render.documents import find_objects, read_map, read_object
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import files_below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, FileCollector, LoadFiles, kustomization_in
+from hooks.component.render.kustomize_paths import (
+    KUSTOMIZATION_FILES,
+    FileCollector,
+    LoadFiles,
+    check_patches,
+    kustomization_in,
+)
 from hooks.component.render.manifest_files import find_resources
 from hooks.component.render.sandbox import kubectl_path
 
@@ -58,6 +64,7 @@ def build_as_flux(
     if generated and not components and not find_resources(files_below(tree, folder), flux=True):
         return []
     file, collected = _collect_files(with_kustomization(dict(tree), folder, flux=True), folder, load, components)
+    check_patches("spec.postBuild", changes)
     collected[file] = _to_yaml(_add_post_build(read_map(file, collected[file]), changes))
     _write_trace(trace)
     return _build_objects(collected, folder, f'the folder "{folder or "."}"' if generated else file)
@@ -113,6 +120,7 @@ def apply_post_build(objects: list[dict[str, Any]], changes: dict[str, Any], tra
     changes = {name: changes[name] for name in ("patches", "images") if name in changes}
     if not changes or not objects:
         return objects
+    check_patches("spec.postBuild", changes)
     _write_trace(trace)
     # Kustomize refuses two objects with one name, such as a Helm hook and an ordinary object, so each gets its own run.
     by_name: dict[tuple[str, ...], list[dict[str, Any]]] = {}

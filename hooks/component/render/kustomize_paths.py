@@ -1,7 +1,8 @@
 """Collects the files that a kustomization names, and checks that all are in the source.
 
 Kustomize runs without its load restrictor. It would read any file of this machine, download a URL, and clone a git
-address. So each field that it takes a path from must be listed here.
+address. So each field that it takes a path from must be listed here. It also expands YAML aliases without
+a limit, so those are checked in each text that it will parse.
 """
 
 import json
@@ -12,7 +13,7 @@ from itertools import count
 from typing import Any, NamedTuple
 
 from hooks.common.parsing.text import as_utf8, normalize_bytes
-from hooks.component.render.documents import check_separators, read_map, read_objects
+from hooks.component.render.documents import check_aliases, check_separators, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes, as_text, resolve_path
 
@@ -27,6 +28,8 @@ _FILE_FIELDS = (
     *(f"{generator}.{field}" for generator in ("configMapGenerator", "secretGenerator") for field in _GENERATOR_FIELDS),
 )
 _PLUGIN_FILE_FIELDS = ("path", "paths", "replacements.path", "targetFilePath", *_GENERATOR_FIELDS)
+_PATCH_FIELDS = ("patches.patch", "patchesJson6902.patch", "patchesStrategicMerge")
+_PLUGIN_PATCH_FIELDS = ("patch", "patches", "paths", "jsonOp")
 _URL = re.compile(r"https?:", re.IGNORECASE)
 _GIT = re.compile(r"[a-z][a-z0-9+.-]*:[:/]|[\w-]+@|github\.com[/:]", re.IGNORECASE)
 """Kustomize tries a file of this name first, but not a folder."""
@@ -57,6 +60,12 @@ def named_paths(file: str, text: bytes) -> Iterator[str]:
     return (entry.split("=", 1)[-1] for _, entry in entries if not _INLINE.search(entry))
 
 
+def check_patches(origin: str, content: Any, fields: tuple[str, ...] = _PATCH_FIELDS) -> None:
+    """Raises BadInput if an inline patch has excessive or circular aliases."""
+    for field, patch in _field_entries(content, fields):
+        check_aliases(f"{origin}, {field}", patch)
+
+
 class FileCollector(NamedTuple):
     """Adds files to `tree`. `run` returns the output of kustomize for a tree, a folder, and a name for errors."""
 
@@ -72,6 +81,7 @@ class FileCollector(NamedTuple):
             self.tree[file] = normalize_bytes(self.tree[file])  # kustomize must see the text that is checked here
             if any(key.casefold().startswith("helmchart") and value for key, value in content.items()):
                 raise BadInput(f"{file}: helmCharts is not supported: install the chart with a Component of its own")
+            check_patches(file, content)
             self._collect_files(file, content, _FILE_FIELDS)
             for field in _PLUGIN_FIELDS:
                 if entries := [entry for _, entry in _field_entries(content, (field,))]:
@@ -105,6 +115,7 @@ class FileCollector(NamedTuple):
         for entry in entries:
             if _INLINE.search(entry):
                 texts[path := self._unused_path("", texts)] = as_bytes(entry)
+                check_aliases(f"{file}, {field}", entry)
             elif (path := self._load_entry(file, field, entry)) not in self.tree:
                 self._prebuild_plugins(path, parents)
             paths.append(path)
@@ -115,6 +126,7 @@ class FileCollector(NamedTuple):
                     f"{file}: the operator does not run plugins such as {plugin['kind']} in {plugin['apiVersion']}: "
                     f"remove it from {field}"
                 )
+            check_patches(f"{file}, {field}", plugin, _PLUGIN_PATCH_FIELDS)
             self._collect_files(file, plugin, _PLUGIN_FILE_FIELDS)
 
     def _prebuild_plugins(self, folder: str, parents: tuple[str, ...]) -> None:
@@ -151,6 +163,9 @@ class FileCollector(NamedTuple):
         elif path not in self.tree and not kustomization_in(self.tree, path):
             problem = "is neither a file nor a folder with a kustomization, or .component-ignore leaves it out"
         else:
+            is_data = field.endswith(_GENERATOR_FIELDS)
+            if path in self.tree and not is_data:
+                check_aliases(path, self.tree[path])
             return path
         rows = enumerate(as_text(self.tree[file]).split("\n"), 1)
         line = next((number for number, row in rows if entry in row), None)

@@ -21,6 +21,8 @@ _LINE = re.compile(r"(?:yaml: )?(?:line (\d+): )?")
 _ERROR_TEXTS = {
     "cannot unmarshal array": errors.IS_LIST,
     "cannot unmarshal": errors.IS_SCALAR,
+    "value contains itself": errors.CIRCULAR_ALIAS,
+    "excessive aliasing": errors.EXCESSIVE_ALIASES,
     # The parser would quote the start of a password, which is too short to be recognised.
     "unknown anchor": errors.NO_ANCHOR,
     "invalid map key": errors.MAP_AS_KEY,

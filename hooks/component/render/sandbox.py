@@ -49,7 +49,8 @@ def landlock_version() -> int:
 def limit_memory() -> None:
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     if sys.platform == "linux":  # macOS refuses this limit
-        resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
+        limit = _cap_at_hard_limit(resource.RLIMIT_AS, MAX_MEMORY_BYTES)
+        resource.setrlimit(resource.RLIMIT_AS, (limit, limit))
         with suppress(OSError):  # if the container runs out of memory, the kernel should not choose the server
             Path("/proc/self/oom_score_adj").write_text("1000")
 
@@ -58,7 +59,14 @@ def renew_cpu_limit() -> None:
     """Raises the CPU limit for the next job, because the limit counts from the start of the process."""
     used = resource.getrusage(resource.RUSAGE_SELF)
     _, hard = resource.getrlimit(resource.RLIMIT_CPU)
-    resource.setrlimit(resource.RLIMIT_CPU, (int(used.ru_utime + used.ru_stime) + CPU_SECONDS, hard))
+    soft = _cap_at_hard_limit(resource.RLIMIT_CPU, int(used.ru_utime + used.ru_stime) + CPU_SECONDS)
+    resource.setrlimit(resource.RLIMIT_CPU, (soft, hard))
+
+
+def _cap_at_hard_limit(kind: int, wanted: int) -> int:
+    """A process cannot exceed the hard limit that it has inherited, for example from `ulimit`."""
+    _, hard = resource.getrlimit(kind)
+    return wanted if hard == resource.RLIM_INFINITY else min(wanted, hard)
 
 
 def confine(scratch: Path, port: int) -> None:

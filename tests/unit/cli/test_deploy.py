@@ -56,6 +56,11 @@ def deploy(tmp_path, monkeypatch, capsys):
     return run
 
 
+def test_circular_aliases_are_refused_before_kustomize_runs(deploy):
+    files = {"app/kustomization.yaml": "resources: [a.yaml]", "app/a.yaml": "a: &a [*a]"}
+    assert "a.yaml: an alias is inside the value that it refers to" in deploy(files, code=2)
+
+
 @pytest.mark.parametrize("line", [*VALUES_BY_ARGUMENT, *ERROR_BY_ARGUMENT], ids=lambda line: line[:20])
 def test_the_option_set_is_parsed_as_helm_does(line, tmp_path):
     """The tables give for each --set argument the values that it adds to the YAML text `VALUES`, or its error."""

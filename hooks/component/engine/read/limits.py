@@ -17,6 +17,7 @@ ETCD_MAX_BYTES = 3 * MIB // 2
 """The default size limit of one object in etcd."""
 RESERVED_BYTES = 32 * 2**10
 """Bytes for the rest of the status, with its longest message, and for etcd's own needs."""
+MAX_COMPONENT_BYTES = ETCD_MAX_BYTES - RESERVED_BYTES
 _SAMPLE_TIME = "2000-01-01T00:00:00.000000Z"
 _IN_PROGRESS_FIELDS = {"phase": Phase.UPDATING, "status": Readiness.IN_PROGRESS, "lastAppliedAt": _SAMPLE_TIME}
 """The additional fields of a record while its object is being applied."""
@@ -63,15 +64,15 @@ def check_status_size(component: Raw, inventory: Sequence[Item], dependents: Seq
     applied = component["status"].get("appliedGeneration") == meta.get("generation")
     if applied and wanted <= {item.key for item in inventory}:  # it has been stored like that
         return None
-    base_size = _json_size({**component, "metadata": {**meta, "managedFields": None}, "status": None})
+    base_size = json_size({**component, "metadata": {**meta, "managedFields": None}, "status": None})
     dropped = [item.model_dump(mode="json", exclude_defaults=True) for item in inventory if item.key not in wanted]
-    list_size = _json_size([*map(_estimate_record, dependents), *dropped])
-    if base_size + list_size + RESERVED_BYTES <= ETCD_MAX_BYTES:
+    list_size = json_size([*map(_estimate_record, dependents), *dropped])
+    if base_size + list_size <= MAX_COMPONENT_BYTES:
         return None
     return invalid(
         f"the list of {len(wanted) + len(dropped)} objects needs {list_size >> 10} KiB in the status, and the rest of "
         f"the Component has {base_size >> 10} KiB, but the limit for both together is "
-        f"{(ETCD_MAX_BYTES - RESERVED_BYTES) >> 10} KiB: use several Components, or move spec.values to a Secret in "
+        f"{MAX_COMPONENT_BYTES >> 10} KiB: use several Components, or move spec.values to a Secret in "
         "spec.valuesFrom"
     )
 
@@ -79,7 +80,7 @@ def check_status_size(component: Raw, inventory: Sequence[Item], dependents: Seq
 def has_room_for(component: Raw, size: int) -> bool:
     """Says whether etcd would store the Component with this many more bytes."""
     stored = {**component, "metadata": {**component["metadata"], "managedFields": None}}
-    return _json_size(stored) + size + RESERVED_BYTES <= ETCD_MAX_BYTES
+    return json_size(stored) + size <= MAX_COMPONENT_BYTES
 
 
 def _estimate_record(obj: Dependent) -> Raw:
@@ -90,7 +91,7 @@ def _estimate_record(obj: Dependent) -> Raw:
     return record | {"digest": obj.digest} | ({"managedTypes": types} if types else {})
 
 
-def _json_size(value: Any) -> int:
+def json_size(value: Any) -> int:
     """Returns the length in Go's JSON, which writes three characters as escapes."""
     text = json.dumps(value, separators=(",", ":"), ensure_ascii=False)
     return len(text.encode(errors="replace")) + 5 * sum(map(text.count, "<>&"))

@@ -41,6 +41,8 @@ def read_errors(files, *args, **options):  # returns the messages of the error t
         (b"a: b: c\n", "line 10: mapping values are not allowed"),
         (b"a: \x1b[0m\n", "control characters are not allowed"),
         (b"a: *hidden\n", "an alias has no anchor"),
+        (b"a: &hidden [*hidden]\n", "an alias is inside the value that it refers to"),
+        (b"a: &hidden 1\nb: &hidden [*hidden]\n", "an alias is inside the value that it refers to"),
         (b"a: {{ .Values.a }}\n", "a key is not a string"),
         (b"~: 1\n", "a key is not a string"),
         (b"a: .nan\n", "infinity and NaN need quotes"),

@@ -75,3 +75,12 @@ def test_the_root_of_a_repository_is_refused_and_the_error_lists_its_cluster_fol
     apps = flux_object("Kustomization", "apps", "flux-system")
     _, messages = run({"clusters/eu/apps.yaml": apps, "clusters/us/apps.yaml": apps}, code=2, path=".")
     assert "Pass the folder of one cluster, such as clusters/eu, clusters/us" in messages
+
+
+def test_circular_aliases_are_refused_before_kustomize_runs(run):
+    cycle = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: &a {b: *a}}"
+    _, messages = run({"cluster/a.yaml": cycle}, code=2)
+    assert "cluster/a.yaml: an alias is inside the value that it refers to" in messages
+    patching = kustomization("apps", patches=[{"patch": cycle}])
+    _, messages = run({"cluster/a.yaml": patching, "apps/a.yaml": release()}, code=1)
+    assert "patches.patch: an alias is inside the value that it refers to" in messages

@@ -6,6 +6,7 @@ import gzip
 import json
 import socket
 import subprocess
+import sys
 from contextlib import aclosing
 from math import inf
 
@@ -34,6 +35,8 @@ PATH_PATCH = (
     f"resources: [p]\npatches: [{{target: {{name: a}}, patch: '- {{op: add, path: /path, value: {TOKEN_PATH}}}'}}]"
 )
 ALIAS_BOMB = "a0: &a0 [x, x]\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(40))
+CYCLE = "a: &a [*a]\n"
+CIRCULAR = "an alias is inside the value that it refers to"
 
 
 def kustomization(text, **more):
@@ -44,6 +47,19 @@ REFUSED = {
     "recursion": (chart(a='{{ define "a" }}{{ include "a" . }}{{ end }}\n{{ include "a" . }}'), "templates/a.yaml"),
     "environment variable": (chart(a='{{ env "HOME" }}'), 'templates/a.yaml, line 1: function "env" not defined'),
     "YAML alias bomb": (chart(a=ALIAS_BOMB), "templates/a.yaml, document 1: document contains excessive aliasing"),
+    "alias bomb in a resource": (kustomization("resources: [a]", a=ALIAS_BOMB), "a: document contains excessive"),
+    "cycle in a later document": (kustomization("resources: [a]", a=f"b: 1\n---\n{CYCLE}"), f"a: {CIRCULAR}"),
+    "cycle in a patch": (kustomization("patches: [{path: p}]", p="- &a [*a]"), f"p: {CIRCULAR}"),
+    "cycle in an inline patch": (
+        kustomization(f"patches: [{{patch: {json.dumps(CYCLE)}}}]"),
+        f"kustomization.yaml, patches.patch: {CIRCULAR}",
+    ),
+    "cycle in a plugin": (kustomization("transformers: [p]", p=CYCLE), f"p: {CIRCULAR}"),
+    "cycle in an inline plugin": (kustomization(f"transformers: [{json.dumps(CYCLE)}]"), f"transformers: {CIRCULAR}"),
+    "cycle in the patch of a plugin": (
+        kustomization("transformers: [p]", p=URL_PLUGIN.replace(f"path: {URL}", f"patch: {json.dumps(CYCLE)}")),
+        f"transformers, patch: {CIRCULAR}",
+    ),
     "gzip bomb": (chart() | {"charts/a.tgz": gzip.compress(bytes(2**22))}, "charts/a.tgz: "),
     "list of values": (chart() | {"values.yaml": "- a"}, "values.yaml: this is a list, but an object is needed"),
     "missing subchart": (chart(meta={"dependencies": [{"name": "db"}]}), '"db" is not in the folder charts'),
@@ -98,6 +114,28 @@ STOPPED_BY_LIMITS = {
 def test_hostile_input_is_refused_also_without_landlock(name):
     files, message = REFUSED[name]
     assert message in render_error(files)
+
+
+def test_ordinary_aliases_and_any_text_in_a_data_file_reach_kustomize():
+    thing = "apiVersion: v1\nkind: Thing\nmetadata: {name: a}\nfirst: &list [1]\nsecond: *list\n"
+    files = kustomization("resources: [a]\nconfigMapGenerator: [{name: b, files: [data]}]", a=thing, data=CYCLE)
+    objects = {obj["kind"]: obj for obj in render_objects(files)}
+    assert objects["Thing"]["second"] == [1]
+    assert objects["ConfigMap"]["data"] == {"data": CYCLE}
+
+
+@needs_linux("no other system limits the memory")
+def test_the_limits_of_a_worker_do_not_exceed_those_of_its_shell():
+    script = """
+from resource import RLIMIT_AS, RLIMIT_CPU, getrlimit
+from hooks.component.render import sandbox
+sandbox.limit_memory()
+sandbox.renew_cpu_limit()
+print(*getrlimit(RLIMIT_CPU), *getrlimit(RLIMIT_AS))
+"""
+    command = ["bash", "-c", f'ulimit -t 40 -v {2**20} && exec "$@"', "bash", sys.executable, "-c", script]
+    printed = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+    assert printed.split() == ["40", "40", str(2**30), str(2**30)]
 
 
 def test_kustomize_runs_a_built_plugin_with_the_path_that_was_checked():
