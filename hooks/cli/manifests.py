@@ -8,7 +8,7 @@ from pathlib import Path
 from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.installation import PACKAGE, data_root
 from hooks.cli.shared.operators import OPERATORS, OperatorInfo
-from hooks.cli.usage.manifests import IMAGE_PART
+from hooks.cli.usage.manifests import FLUX_POLICY_PART, IMAGE_PART
 from hooks.cli.usage.options import BOTH
 from hooks.common.text import list_first
 
@@ -22,17 +22,30 @@ _IMAGE_FILES = (
 
 def run(args: Namespace) -> int:
     """Returns 0, 1 if a file cannot be written, or 2 if the arguments do not fit."""
+    if args.part == FLUX_POLICY_PART:
+        return _print_flux_policy(args)
+    if args.namespace or args.flux_namespace:
+        return report_failure("manifests", f"--namespace and --flux-namespace work only with {FLUX_POLICY_PART}")
     operators = [info for name, info in OPERATORS.items() if args.operator in (name, BOTH)]
     if args.to:
         return _write_files(dict(find_packaged_files(_part_patterns(args.part, operators))), args.to, args.force)
     if args.part not in operators[0].printed_files:
-        parts = ", ".join(operators[0].printed_files)
+        parts = ", ".join((*operators[0].printed_files, FLUX_POLICY_PART))
         return report_failure("manifests", f"specify a part to print ({parts}), or write files with --to DIR")
     groups = args.kind_groups if any(info.chart.has_kind_groups for info in operators) else ()
     grouped = _group_patterns(args.part, groups)
     for _, file in find_packaged_files((*(info.printed_files[args.part] for info in operators), *grouped)):
         if file.name != "kustomization.yaml":
             sys.stdout.buffer.write(b"---\n" + file.read_bytes())
+    return 0
+
+
+def _print_flux_policy(args: Namespace) -> int:
+    from hooks.component.manifests.flux_policy import render_flux_policy  # noqa: PLC0415 - other parts need no operator
+
+    if args.to:
+        return report_failure("manifests", f"{FLUX_POLICY_PART} can only be printed: remove --to")
+    sys.stdout.write(render_flux_policy(args.namespace, args.flux_namespace))
     return 0
 
 

@@ -7,6 +7,7 @@ from hooks.cli.doctor.component_objects import check_components, check_sap_opera
 from hooks.cli.doctor.component_settings import check_settings
 from hooks.cli.doctor.expected import ExpectedManifests
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.doctor.flux_access import check_flux_access
 from hooks.cli.doctor.installation import InstalledOperator, check_installation
 from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in, review_access
 from hooks.cli.doctor.teams import check_teams
@@ -47,6 +48,7 @@ async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str =
     items = listed if isinstance(listed, list) else []
     findings += await _check_own_permissions(cluster, installed, settings)
     if installed.account:
+        findings += await check_flux_access(cluster, installed.workloads, installed.workload)
         findings += await _check_impersonation(
             cluster, installed.account, items, settings.default_service_account, installed.setup
         )

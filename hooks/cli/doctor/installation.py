@@ -103,7 +103,7 @@ async def check_installation(
     if _is_absent(setup, workloads):
         return [_report_absent(cluster, [setup])], None
     listed = workloads if isinstance(workloads, list) else []
-    setup = setup._replace(workload=next((item for item in listed if _runs_webhooks(item, setup)), None))
+    setup = setup._replace(workload=find_webhooks_workload(listed, setup))
     crd_findings = await check_crds(cluster, expected, setup)
     controllers = await check_controllers(cluster, expected, setup)
     metacontroller = await check_metacontroller(cluster, workloads, setup)
@@ -143,6 +143,10 @@ def _is_absent(setup: OperatorSetup, workloads: list[Workload] | KubeFailure | N
 def _report_absent(cluster: ApiClient, setups: Sequence[OperatorSetup]) -> Finding:
     subject = f"the {setups[0].chart.title} is" if len(setups) == 1 else "the operators are"
     return fail(f"{subject} not installed at {cluster.server}", install(setups))
+
+
+def find_webhooks_workload(workloads: Iterable[Workload], setup: OperatorSetup) -> Workload | None:
+    return next((workload for workload in workloads if _runs_webhooks(workload, setup)), None)
 
 
 def _runs_webhooks(workload: Workload, setup: OperatorSetup) -> bool:

@@ -27,3 +27,9 @@ RESTRICT = Remedy(
     "To allow Components only in {namespaces}, with no permissions outside their Namespace",
     "aruba-hooks install --operator component {flags}",
 )
+ADMIT_TO_FLUX = Remedy(
+    "admit-operator-to-flux",
+    "Flux's NetworkPolicies block the operator.",
+    "To admit the operator",
+    "aruba-hooks manifests flux-policy --namespace {namespace} --flux-namespace {flux_namespace} | kubectl apply -f -",
+)

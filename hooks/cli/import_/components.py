@@ -12,9 +12,10 @@ from typing import NamedTuple
 
 from hooks.cli.import_.writing import LEFT_OUT_FILE, SUGGESTED_FILE, write_folder, write_stdout
 from hooks.cli.render import as_yaml
-from hooks.cli.shared.cluster_flags import cluster_flags
+from hooks.cli.shared.cluster_flags import cluster_flags, for_cluster
 from hooks.cli.shared.formatting import print_line, print_stderr
 from hooks.cli.usage.import_ import STDOUT
+from hooks.common.advice import Message
 from hooks.common.text import list_first, one_line
 from hooks.component.importing.result import ImportedComponent, ImportNote
 from hooks.component.model.status import Key
@@ -54,8 +55,13 @@ def commands_for(keys: Iterable[Key], verb: str, *options: str) -> Iterator[Comm
         yield "kubectl", "-n", namespace, verb, *options, kind, *group
 
 
-def write_components(results: Sequence[ImportedComponent], steps: Sequence[SwitchStep], args: Namespace) -> int:
-    """Writes the manifests, and prints the rest to stderr. Returns 1 if one cannot take over. Raises OutputError."""
+def write_components(
+    results: Sequence[ImportedComponent], steps: Sequence[SwitchStep], args: Namespace, warnings: Sequence[Message] = ()
+) -> int:
+    """Writes the manifests, and prints the rest to stderr. Returns 1 if one cannot take over. Raises OutputError.
+
+    `warnings` concern the switch, so they are printed directly above its steps.
+    """
     written = {Key.of(result.component): _format(result) for result in results if result.component}
     left_out = "".join(_format(result) for result in results if not result.component)
     if args.output == STDOUT:
@@ -72,6 +78,8 @@ def write_components(results: Sequence[ImportedComponent], steps: Sequence[Switc
         counts += f"; {len(written) - ready} Components are suspended, and {len(results) - len(written)} are left out"
     print_stderr("import", counts)
     if ready:
+        for warning in warnings:
+            print_stderr("import", for_cluster(warning.with_cause(f"warning: {warning.cause}"), args))
         _print_steps(steps, args)
     return int(any(result.is_blocked for result in results))
 

@@ -7,10 +7,13 @@ from argparse import Namespace
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
+from hooks.cli.doctor.flux_access import SUBJECT
 from hooks.cli.import_.components import Command, SwitchStep, apply_step, commands_for, select, write_components
-from hooks.cli.import_.flux_cluster import read_cluster
+from hooks.cli.import_.flux_cluster import check_downloads, read_cluster
 from hooks.cli.shared.cluster import ApiClient, with_cluster
 from hooks.cli.shared.formatting import report_failure
+from hooks.cli.shared.remedies import CHECK_OPERATOR
+from hooks.common.advice import Message
 from hooks.common.kube_types.tool_keys import FLUX_KEPT_MANAGER
 from hooks.component.importing.flux_setup import FluxSetup
 from hooks.component.importing.result import ImportedComponent
@@ -24,16 +27,20 @@ _SUSPEND = "--type=merge", f"--field-manager={FLUX_KEPT_MANAGER}", "-p", json.du
 def import_from_flux(args: Namespace) -> int:
     async def from_cluster(cluster: ApiClient) -> int:
         namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
-        return _import(await read_cluster(cluster, namespace), namespace, args)
+        setup = await read_cluster(cluster, namespace)
+        warnings = [] if isinstance(setup, str) else await check_downloads(cluster)
+        return _import(setup, namespace, warnings, args)
 
     if args.filename:
         from hooks.cli.import_.flux_files import read_repository  # noqa: PLC0415 - it loads Helm's library
 
-        return _import(read_repository(args.filename, args.files, args.namespace), args.namespace or "", args)
+        setup = read_repository(args.filename, args.files, args.namespace)
+        warning = Message(f"{SUBJECT} not checked: -f reads no cluster", (CHECK_OPERATOR.advise(plugin="component"),))
+        return _import(setup, args.namespace or "", [warning], args)
     return with_cluster("import", args, from_cluster)
 
 
-def _import(setup: FluxSetup | str, namespace: str, args: Namespace) -> int:
+def _import(setup: FluxSetup | str, namespace: str, warnings: Sequence[Message], args: Namespace) -> int:
     if isinstance(setup, str):
         return report_failure("import", setup)
     selected = select((key for key in setup.applied if namespace in ("", key.namespace)), args.resource)
@@ -43,7 +50,7 @@ def _import(setup: FluxSetup | str, namespace: str, args: Namespace) -> int:
         place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "to import"
         return report_failure("import", f"there is no Kustomization and no HelmRelease {place}")
     results = import_flux(setup, selected)
-    return write_components(results, list(_steps(setup, results, args)), args)
+    return write_components(results, list(_steps(setup, results, args)), args, warnings)
 
 
 def _steps(setup: FluxSetup, results: Sequence[ImportedComponent], args: Namespace) -> Iterator[SwitchStep]:

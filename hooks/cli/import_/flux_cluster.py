@@ -2,8 +2,15 @@
 
 from __future__ import annotations
 
+from hooks.cli.doctor.finding import Level
+from hooks.cli.doctor.flux_access import check_flux_access
+from hooks.cli.doctor.installation import find_webhooks_workload
+from hooks.cli.shared import operators
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.setup import find_setup
+from hooks.cli.shared.workloads import list_workloads
+from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
@@ -37,6 +44,15 @@ async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
     optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
     absent = [key for key in optional if namespace in ("", key.namespace) and await _is_absent(cluster, key)]
     return FluxSetup(objects, parents, frozenset(absent))
+
+
+async def check_downloads(cluster: ApiClient) -> list[Message]:
+    """Returns why the operator may be unable to download the sources, which would show only after Flux is suspended."""
+    setup = await find_setup(cluster, operators.COMPONENT)
+    workloads = await list_workloads(cluster)
+    operator = find_webhooks_workload(workloads, setup) if isinstance(workloads, list) else None
+    findings = await check_flux_access(cluster, workloads, operator)
+    return [finding.message for finding in findings if finding.level is Level.WARN]
 
 
 async def _list_all(cluster: ApiClient, namespace: str) -> dict[Key, Raw] | str:

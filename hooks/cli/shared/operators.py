@@ -134,7 +134,8 @@ OPERATORS = MappingProxyType(
             },
             written_files={
                 "crds": "component-operator/crds/*.yaml",
-                "controllers": "component-operator/metacontroller/* component-operator/overlay/*",
+                "controllers": "component-operator/metacontroller/* component-operator/overlay/* "
+                "component-operator/flux/*",
                 "charts": "helm/component-operator/**/*",
                 "examples": "hooks/cli/first-component.yaml hooks/cli/demo/environment.yaml "
                 "hooks/cli/demo/component.yaml hooks/cli/demo/platform.yaml hooks/cli/demo/wordpress.yaml "

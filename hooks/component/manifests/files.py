@@ -1,6 +1,6 @@
 """Generates all files that depend on the models of the API. Called by `hooks.cli.generate`."""
 
-from hooks.component.manifests import chart
+from hooks.component.manifests import chart, flux_policy
 from hooks.component.manifests.kinds import served_kinds
 from hooks.component.manifests.pages import generate_pages
 from hooks.component.manifests.rbac import metacontroller_watch_rbac, operator_rbac
@@ -15,7 +15,7 @@ _FOLDERS = OutputFolders(
     "docs/reference/component-operator/kinds",
     "docs/reference/component-operator/samples",
 )
-FOLDERS = (*_FOLDERS, *chart.FOLDERS)
+FOLDERS = (*_FOLDERS, *chart.FOLDERS, flux_policy.FOLDER)
 
 
 def generate_files() -> dict[str, str]:
@@ -25,4 +25,4 @@ def generate_files() -> dict[str, str]:
     watch_rbac = metacontroller_watch_rbac(names)
     pages = generate_pages(BANNER, kinds)
     operator = OperatorManifests(names, kinds, rbac, watch_rbac, pages, "Component operator")
-    return operator_files(BANNER, _FOLDERS, operator) | chart.generate_files()
+    return operator_files(BANNER, _FOLDERS, operator) | chart.generate_files() | flux_policy.generate_files()

@@ -33,6 +33,7 @@ from tests.advice.sources import (
     kustomize,
     schemaless_crd,
 )
+from tests.support.component.flux_installation import flux_policies, source_controller
 from tests.support.time import LoopClock
 from tests.unit.cli.installed import InstalledCluster
 
@@ -135,6 +136,11 @@ async def create_object_of_disabled_group(source: ManifestSource) -> None:
     assert response.is_success, response.text
 
 
+async def install_flux(source: ManifestSource) -> None:
+    crd = schemaless_crd("source.toolkit.fluxcd.io", "v1", "GitRepository")
+    await apply_as_tool(source.kube, crd, source_controller("flux"), *flux_policies("flux"))
+
+
 def damage_case(
     remedy: Remedy, title: str, *problem: object, tools: tuple[Tool, ...] = BY_HAND, **options: object
 ) -> Case:
@@ -146,6 +152,7 @@ NO_CONTROLLER = (f"kubectl delete compositecontroller {COMPONENTS}", "CompositeC
 NO_CRDS = ("kubectl delete crd vpcs.arubacloud.com subnets.arubacloud.com", "^CRD .* is missing")
 DISABLED_GROUP = (create_object_of_disabled_group, "the group keys (is disabled|has)|includes keys")
 LOW_RATE_SYMPTOM = "requests per second to the"
+BLOCKED_BY_FLUX = "^no NetworkPolicy of|^NetworkPolicies of .* not checked"
 DUPLICATE = adding("""{apiVersion: metacontroller.k8s.io/v1alpha1, kind: CompositeController, metadata: {name: mine},
   spec: {parentResource: {apiVersion: core.cs.sap.com/v1alpha1, resource: components}}}""")  # a second controller
 SEPARATE_METACONTROLLER = adding("""{apiVersion: v1, kind: Namespace, metadata: {name: engine}}
@@ -173,6 +180,7 @@ MAIN_CASES = [
     damage_case(remedies.APPLY_METACONTROLLER_CRDS, "missing", ChartSource, "component", *NO_METACONTROLLER_CRD),
     damage_case(doctor_remedies.DELETE_DUPLICATE, "duplicate", ChartSource, "component", DUPLICATE, "also serves",
         tools=(Tool.FLUX,)),
+    damage_case(doctor_remedies.ADMIT_TO_FLUX, "chart", ChartSource, "component", install_flux, BLOCKED_BY_FLUX),
 ]  # fmt: skip
 OTHER_CASES = [  # the CI runs only a sample of these
     damage_case(remedies.CHANGE_VALUES, "group", ChartSource, "aruba", *DISABLED_GROUP, tools=(Tool.HAND, Tool.FLUX)),
@@ -196,6 +204,8 @@ OTHER_CASES = [  # the CI runs only a sample of these
         "kubectl -n ops delete cm aruba-cloud-operator-hooks", "^ConfigMap .* is missing|api-gateway is not set"),
     damage_case(remedies.APPLY_AGAIN, "crds", ChartSource, "aruba", *NO_CRDS, tools=(Tool.FLUX,)),
     damage_case(doctor_remedies.DELETE_DUPLICATE, "duplicate", ChartSource, "component", DUPLICATE, "also serves"),
+    damage_case(doctor_remedies.ADMIT_TO_FLUX, "overlay", KustomizationSource, "component", install_flux,
+        BLOCKED_BY_FLUX),
 ]  # fmt: skip
 CASES = [*MAIN_CASES, *OTHER_CASES]
 

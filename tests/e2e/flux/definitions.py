@@ -1,4 +1,4 @@
-"""Flux's real CRDs, as its command prints them."""
+"""Flux's real CRDs and other manifests, as its command prints them."""
 
 from __future__ import annotations
 
@@ -11,12 +11,14 @@ from tests.e2e.programs import binary
 
 
 @cache
-def _installation() -> list[dict]:
+def flux_installation() -> list[dict]:
     printed = subprocess.check_output([binary("flux"), "install", "--export"])
     return list(yaml.load_all(printed, yaml.CSafeLoader))
 
 
 def flux_definitions(*kinds: str) -> list[str]:
     """Returns the CRD of each kind as YAML."""
-    crds = {obj["spec"]["names"]["kind"]: obj for obj in _installation() if obj["kind"] == "CustomResourceDefinition"}
+    crds = {
+        obj["spec"]["names"]["kind"]: obj for obj in flux_installation() if obj["kind"] == "CustomResourceDefinition"
+    }
     return [yaml.safe_dump(crds[kind]) for kind in kinds]

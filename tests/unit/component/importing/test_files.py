@@ -84,3 +84,9 @@ def test_circular_aliases_are_refused_before_kustomize_runs(run):
     patching = kustomization("apps", patches=[{"patch": cycle}])
     _, messages = run({"cluster/a.yaml": patching, "apps/a.yaml": release()}, code=1)
     assert "patches.patch: an alias is inside the value that it refers to" in messages
+
+
+def test_the_steps_follow_a_warning_that_the_network_policies_were_not_checked(run):
+    _, messages = run({"cluster/a.yaml": release()})
+    warning = messages.index("warning: NetworkPolicies of Flux's source controller not checked")
+    assert warning < messages.index("kubectl component doctor") < messages.index("1. Suspend")
