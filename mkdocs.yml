@@ -156,6 +156,7 @@ nav:
       - Reference:
           - reference/advice.md
           - reference/installation.md
+          - reference/strict.md
           - reference/security.md
           - reference/outages.md
           - reference/restores.md

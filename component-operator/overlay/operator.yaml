@@ -302,6 +302,8 @@ spec:
               value: required
             - name: COMPONENT_NAMESPACE
               value: "component-system"
+            - name: COMPONENT_ARTIFACT_SERVERS
+              value: "any"
             - name: COMPONENT_BODY_LIMIT
               value: "67108864"
             - name: COMPONENT_CROSS_NAMESPACE_DEPENDENCIES
@@ -328,6 +330,8 @@ spec:
               value: "10"
             - name: COMPONENT_RENDER_WORKERS
               value: "2"
+            - name: COMPONENT_SHARED_SOURCES
+              value: "false"
           ports:
             - {name: hooks, containerPort: 8080, protocol: TCP}
             - {name: metrics, containerPort: 8081, protocol: TCP}

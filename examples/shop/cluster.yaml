@@ -1,11 +1,46 @@
 # Apply this file once. The cluster then follows the folder `environments` of your repository.
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository
-metadata: {name: shop, namespace: default}
+metadata:
+  name: shop
+  namespace: default
+  annotations: {component-operator.cs.sap.com/allow-references-from: "shop-dev,shop-prod"}  # may read this repository
 spec:
   url: https://git.example/team/shop.git
   ref: {branch: main}
   interval: 1m
+---
+# The Component `environments` may manage only Components, and only in the Namespaces that have this binding.
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: environments, namespace: default}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: shop-environments}
+rules:
+  - {apiGroups: [core.cs.sap.com], resources: [components], verbs: [get, list, create, patch, delete]}
+  - {apiGroups: [""], resources: [namespaces], verbs: [get]}
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: shop-dev}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: environments, namespace: shop-dev}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: shop-environments}
+subjects: [{kind: ServiceAccount, name: environments, namespace: default}]
+---
+apiVersion: v1
+kind: Namespace
+metadata: {name: shop-prod}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: environments, namespace: shop-prod}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: shop-environments}
+subjects: [{kind: ServiceAccount, name: environments, namespace: default}]
 ---
 apiVersion: core.cs.sap.com/v1alpha1
 kind: Component
@@ -14,6 +49,7 @@ metadata:
   namespace: default
   annotations: {component-operator.cs.sap.com/prune: confirm-data}  # asks before it deletes an environment
 spec:
+  serviceAccountName: environments
   sourceRef: {fluxGitRepository: {name: shop}}
   path: environments
   timeout: 30m

@@ -293,6 +293,9 @@ rbac:
   create: true
   # add the kinds to the cluster's default roles `view`, `edit` and `admin`
   aggregate: true
+  # if false, only `view` gets the kinds. Writing them needs a binding to the ClusterRole `aruba-cloud-operator-
+  # edit`
+  aggregateToEdit: true
   # Secrets that the operator may read for `userDataFrom`, by Namespace, such as `shop: [web-init]`
   userDataSecrets: {}
 

@@ -64,6 +64,10 @@ options:
   # allowed targets of an `httpRepository` and its redirects: `[any]`, `[none]`, or URLs, including their
   # subpaths
   httpSources: ["any"]
+  # without `crossNamespaceSources`, allow a Flux source in another Namespace if its annotation consents
+  sharedSources: false
+  # where the artifacts of Flux may be: `[any]`, `[none]`, or the URLs of the source controller
+  artifactServers: ["any"]
   # render processes per Pod; each needs up to 450 MiB
   renderWorkers: 2
   # seconds for one render; raise it if the Pods have little CPU

@@ -135,6 +135,7 @@ def engine_settings(settings: Settings) -> EngineSettings:
         vault=settings.vault_enabled,
         tenants=settings.tenant_policy,
         references=settings.reference_policy,
+        database_consent=settings.database_consent,
         adoption=settings.adoption_scope,
         cluster_name=settings.cluster_name,
         all_events=settings.events == "all",

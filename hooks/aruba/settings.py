@@ -45,6 +45,7 @@ class Settings(CommonSettings):
     reference_policy: str = field(
         default="any", metadata=parsed_by(one_of("any", "same-tenant", "granted"), protects=True)
     )
+    database_consent: bool = field(default=False, metadata=parsed_by(flag, protects=True))
     adoption_scope: str = field(default="any", metadata=parsed_by(one_of("any", "namespace", "none"), protects=True))
     mode: str = field(default="manage", metadata=parsed_by(one_of("manage", "observe"), protects=True))
     adoption_policy: str = field(

@@ -67,6 +67,10 @@ class Settings(CommonSettings):
     """Whether a Component may use a Blueprint or a source of Flux in another Namespace."""
     http_sources: AllowedUrls = field(default=ANY_URL, metadata=parsed_by(_parse_http_sources, protects=True))
     """Where an `httpRepository` and its redirects may lead: `any`, `none`, or URLs with all that is below them."""
+    shared_sources: bool = field(default=False, metadata=parsed_by(flag, protects=True))
+    """Without `cross-namespace-sources`: whether a source of Flux may list other Namespaces that can use it."""
+    artifact_servers: AllowedUrls = field(default=ANY_URL, metadata=parsed_by(_parse_http_sources, protects=True))
+    """Where the artifacts of Flux may be: `any`, `none`, or the URLs of the source controller."""
     render_workers: int = field(default=2, metadata=parsed_by(count(64)))
     """How many processes may render at the same time. A change needs a restart."""
     render_timeout: int = field(default=10, metadata=parsed_by(count(MAX_RENDER_TIMEOUT)))

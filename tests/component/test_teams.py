@@ -19,7 +19,7 @@ from hooks.component.controllers.search import depends_on_label
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.manifests.rbac import operator_rbac
-from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, WOKEN
+from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, SOURCE_USERS, WOKEN
 from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
 from tests.support.artifacts import ArtifactServer, FakeSourceController
@@ -93,6 +93,33 @@ async def test_a_component_with_a_refused_reference_to_a_flux_source_is_not_woke
         await flux.publish("app", config_map_archive("app", "v2"), "v2")
         await until_applied(flux, "app", "v2", revision=2)
         assert await labels(cluster, "listener", "team-a") == {}
+
+
+async def test_a_flux_source_serves_only_the_namespaces_that_it_lists() -> None:
+    async with two_teams(controllers=controllers_with_flux, shared_sources=True, **NO_CROSS_NAMESPACE) as cluster:
+        flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
+        await flux.publish("app", config_map_archive("app"), namespace="team-a")
+        source = {"name": "app", "namespace": "team-a"}
+        await flux.user.apply(component("app", sourceRef={"fluxGitRepository": source}))
+        await flux.user.until_state("Error", "app", "does not allow Namespace default")
+
+        async def share_with(namespaces: str) -> None:
+            patch = {"metadata": {"annotations": {SOURCE_USERS: namespaces}}}
+            await flux.user.patch("GitRepository", "app", patch, namespace="team-a")
+
+        await share_with("default-2")
+        await asyncio.sleep(QUIET_AFTER)
+        assert await labels(cluster, "app") == {}
+        await flux.user.until_state("Error", "app", "does not allow Namespace default")
+        await share_with("default-2, default")
+        await until_applied(flux, "app", within=10)
+
+
+async def test_artifacts_come_only_from_the_listed_servers() -> None:
+    async with two_teams(controllers=controllers_with_flux, artifact_servers=("http://flux.example",)) as cluster:
+        flux = await FakeSourceController(cluster.user(), ArtifactServer(cluster.net)).install()
+        await flux.user.apply(component("app", sourceRef=await flux.publish("app", config_map_archive("app"))))
+        await flux.user.until_state("Error", "app", "setting artifact-servers does not list")
 
 
 async def test_a_forged_depends_on_label_has_no_effect_even_if_cross_namespace_references_are_allowed() -> None:

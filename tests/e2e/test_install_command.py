@@ -20,6 +20,7 @@ from tests.e2e.install_environment import (
 from tests.e2e.pages import follow_page
 from tests.supply.wheel import build_wheel, install
 from tests.support.component.user import blueprint, component, config_map
+from tests.support.manifests import cloud_object
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import check_output, steps
 from tests.support.releases import BEFORE_INSTALL_COMMAND, extract_release
@@ -103,6 +104,27 @@ async def assert_teams_are_separated(env: InstallEnvironment) -> None:
     await env.sh("kubectl -n shop delete -f attempts.yaml --timeout=90s")
 
 
+async def assert_an_editor_reaches_no_other_team(env: InstallEnvironment) -> None:
+    """A user has the role edit in `shop`, and so can also act as its ServiceAccount. The other team is in `default`."""
+    await env.sh("kubectl -n shop create rolebinding editor --clusterrole=edit --user=editor")
+    project_id = await env.sh("kubectl get project first -o jsonpath={.status.resourceID}")
+    writes = await env.cloud_writes()
+    objects = (
+        cloud_object("VPC", "guest", {"projectReference": {"name": "first", "namespace": "default"}}, "shop"),
+        cloud_object("Project", "guest", {}, "shop", resource_id=project_id, adoption_policy="always"),
+    )
+    env.write("guest.yaml", yaml.safe_dump_all(objects))
+    assert "Forbidden" in await env.sh("kubectl apply -f guest.yaml --as=editor", fails=True)
+    for user in ("editor", "system:serviceaccount:shop:deployer"):
+        for action in ("get vpcs", "get components", "get secrets", "annotate namespace shop a=b"):
+            assert "Forbidden" in await env.sh(f"kubectl -n default {action} --as={user}", fails=True)
+    await env.sh("kubectl apply -f guest.yaml --as=system:serviceaccount:shop:deployer")
+    for kind, reason in (("vpc", "ReferenceNotPermitted"), ("project", "AdoptionNotAllowed")):
+        await env.until_prints(f"kubectl -n shop get {kind} guest -o jsonpath={{.status.conditions}}", reason)
+    await env.sh("kubectl delete -f guest.yaml --timeout=90s")
+    assert await env.cloud_writes() == writes
+
+
 @pytest.mark.core
 async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp_path: Path) -> None:
     async with packaged_environment(tmp_path) as env:
@@ -115,23 +137,20 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         databases = "--databases-in shop --databases-in default"  # lets the operator read Secrets there
         output = await env.sh(f"{command.text} {databases} --values settings.yaml {API_KEY_FLAGS}")
         check_output(command, output)  # the output has each line that the guide shows
-        await env.sh("aruba-hooks install --restrict-to default")  # Components may run only in this Namespace
         assert "aruba-local-secret" not in output + await env.sh("helm get all aruba -n aruba-system")  # the API key
         await env.sh(f"kubectl apply -f objects.yaml && {WAIT_UNTIL_READY}")
         can_create_roles = "kubectl auth can-i create clusterroles --as=system:serviceaccount:"
         for account in ("default:deployer", "component-system:component-operator-hooks"):
             await env.sh(can_create_roles + account, fails=True)
         await assert_teams_are_separated(env)
+        await assert_an_editor_reaches_no_other_team(env)
         await env.sh(BREAK_RESTRICTED_NAMESPACES)
         refusal = await env.sh("aruba-hooks install --operator component", fails=True)
         advice = "add --restrict-to shop. To give it up, add --operator component --set 'rbac.namespaces={default}'"
         assert advice in refusal
         repaired = await env.sh("aruba-hooks install --operator component --restrict-to shop")
         assert "Replacing the RoleBinding default/component-operator-hooks-components" in repaired
-        summary = (
-            "run only in default, shop, by default as the ServiceAccount deployer, which has the role admin in its"
-        )
-        assert summary in repaired
+        assert "run only in default, shop, by default as the ServiceAccount deployer, which has the roles" in repaired
 
         pods, stored, writes = await env.sh(GET_POD_UIDS), await secrets(env), await env.cloud_writes()
         again = await env.sh("ARUBA_CLIENT_ID=another ARUBA_CLIENT_SECRET=example aruba-hooks install")
@@ -156,6 +175,13 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         operator = "--as=system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
         await env.sh(f"kubectl get secret db {operator} && kubectl get backupschedules,dbaases {operator}")
 
+        await env.sh("helm uninstall component-operator -n component-system --no-hooks")
+        await env.sh("helm uninstall aruba -n aruba-system")
+        planned = await env.sh("aruba-hooks install --registry registry.example/team --strict --dry-run")
+        assert planned.count("keeps the restrictions of its earlier release") == 2
+        assert "options." not in planned  # they are all strict already
+        assert "settings." not in planned
+
 
 async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
     """The Helm releases and the Secret of the API key have custom names. Metacontroller is installed separately."""
@@ -177,6 +203,10 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
 
         output = await follow_page(env, "docs/operate/upgrade.md", ["1. Upgrade"])
         assert "Components are not restricted" in output
+        assert "Everybody who has the role edit or admin in any Namespace can use the API key" in output
+        refusal = await env.sh("aruba-hooks install --strict --dry-run", fails=True)
+        assert "would stop the Components default/shop, because their Namespaces have no ServiceAccount" in refusal
+        assert "Nothing was changed" in await env.sh("aruba-hooks install --strict --restrict-to default --dry-run")
         assert (await env.sh(LIST_RELEASES)).split() == ["apps", "cloud"]
         pods = await env.sh(f"{GET_POD_UIDS} --field-selector status.phase=Running")
         await env.sh(

@@ -40,7 +40,8 @@ def test_generate_creates_all_files(generated_root, capsys):
     core_kinds, all_kinds = len(kinds.CORE_KINDS), len(kinds.KINDS)
     samples = sum(len(stack_samples(discover(), kind)) for kind in discover())  # objects of the sample stack
     # For each operator, in the order of its FOLDERS: CRDs, controllers, pages, samples and two folders of the chart.
-    files_per_folder = [(core_kinds + 2, 5, all_kinds + 3, samples, 6, 14), (5, 5, 4, 4, 4, 14)]
+    # The Component operator also has a folder with the NetworkPolicy for Flux.
+    files_per_folder = [(core_kinds + 2, 5, all_kinds + 3, samples, 6, 14), (5, 5, 4, 4, 4, 14, 1)]
     for operator, expected in zip(generate.MANIFEST_PACKAGES, files_per_folder, strict=True):
         folders = [(generated_root / folder).iterdir() for folder in operator.FOLDERS]
         assert tuple(sum(path.is_file() for path in folder) for folder in folders) == expected

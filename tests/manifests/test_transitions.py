@@ -84,7 +84,8 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
     references = {field.name for field in CATALOG[kind].references}
     increase_only = {"sizeGB": "grow", "kubernetesVersion": "be raised", "highAvailability": "be turned on or raised"}
     replacing = set(CATALOG[kind].replace.fields)  # an edit of these fields replaces the resource
-    assert set(rules) - set(increase_only) - references == set(kind_data(kind).immutable) - references - replacing
+    refused = set(kind_data(kind).immutable) - {"tags"}  # an edit of fixed tags is accepted, and only reported
+    assert set(rules) - set(increase_only) - references == refused - references - replacing
     for name, rule in rules.items():
         end = f"can only {increase_only[name]}" if name in increase_only else "cannot be changed"
         if name in references:  # a seed is a reference that only provides the initial data, so it may be removed

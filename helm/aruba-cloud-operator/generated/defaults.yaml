@@ -651,6 +651,11 @@ items:
     always: true
   - section:
       - rbac
+    name: aggregateToEdit
+    default: true
+    always: true
+  - section:
+      - rbac
     name: userDataSecrets
     default: {}
     always: true

@@ -112,6 +112,17 @@ items:
     always: false
   - section:
       - options
+    name: sharedSources
+    default: false
+    always: true
+  - section:
+      - options
+    name: artifactServers
+    default:
+      - any
+    always: false
+  - section:
+      - options
     name: renderWorkers
     default: 2
     always: true

@@ -53,6 +53,7 @@ DBAAS_DATABASE = Kind(
     recreate=False,
     irreplaceable=True,
     privileged=True,
+    own_consent=True,
     group="databases",
     checks=(Check(("name",), name_fits),),
     impossible=(Impossible(f"!self.name.matches('^{SQL_NAME}$')", f"spec.name {SQL_NAME_RULE}"),),

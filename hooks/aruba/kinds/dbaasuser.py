@@ -67,6 +67,7 @@ DBAAS_USER = Kind(
     states=States.EXISTS,
     located=False,
     privileged=True,
+    own_consent=True,
     group="databases",
     changes=(Rotate("passwordFrom.secretKeyRef", "password"),),
     checks=(Check(("username",), username_fits), Check(("username",), password_required)),

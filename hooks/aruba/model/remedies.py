@@ -298,6 +298,11 @@ GRANT_REFERENCES = Remedy(
     "A reference leads to another Namespace",
     "Ask the owner of Namespace {other} to add {own} to its annotation {key}",
 )
+GRANT_OBJECT = Remedy(
+    "grant-object",
+    "A reference leads to a database or a user in another Namespace",
+    "Ask the owner of {other} to add {own} to its annotation {key}",
+)
 BIND_SECRETS_ROLE = Remedy(
     "bind-secrets-role",
     "The operator may not read or write Secrets in the Namespace",

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from hooks.aruba.settings import Settings
 from hooks.cli.doctor.finding import Finding, fail, ok, warn
+from hooks.cli.doctor.key_users import check_key_users
 from hooks.cli.doctor.readiness import fetch_url
 from hooks.cli.doctor.settings_sources import SettingsSources, read_sources
 from hooks.cli.shared.cluster import ApiClient
@@ -24,7 +25,8 @@ async def check_aruba_settings(
     sources, findings = await read_sources(cluster, namespace, setup.workload, restore_config_map=restore)
     if sources is None or sources.unread_config_maps:  # the defaults would not be the operator's settings
         return findings
-    return [*findings, *_check_keys(sources, setup), *await _check_addresses(http, sources, peers)]
+    findings += [*_check_keys(sources, setup), *await _check_addresses(http, sources, peers)]
+    return [*findings, *await check_key_users(cluster, sources, namespace, setup)]
 
 
 def _check_keys(sources: SettingsSources, setup: OperatorSetup) -> Iterator[Finding]:
@@ -42,13 +44,6 @@ def _check_keys(sources: SettingsSources, setup: OperatorSetup) -> Iterator[Find
         yield ok(
             "cluster-name is not set, so a complete copy of this cluster (a restored etcd snapshot) looks like this "
             "installation: set cluster-name in such a copy before its operator starts"
-        )
-    if sources.value("reference-policy") in ("", "any") and "reference-policy" not in sources.unreadable:
-        yield ok(
-            "reference-policy is any, so anyone with permission to create objects in one Namespace can use the objects "
-            "of all others without consent: tunnel into their subnets, peer with their VPCs, open ports in their "
-            "SecurityGroups, and read their Snapshots and Backups through new volumes (docs/operate/teams-cloud.md)",
-            setup.change_settings("To require consent", {"reference-policy": "granted"}),
         )
     if not errors:
         yield ok(f"settings: {sources.origin} are complete")

@@ -12,6 +12,7 @@ from hooks.cli.doctor.finding import Finding, Level, fail, ok, skip, warn
 from hooks.cli.doctor.metacontroller import MetacontrollerReport, check_metacontroller
 from hooks.cli.doctor.permissions import Permission, check_permissions
 from hooks.cli.doctor.rate_limits import KindLoad, check_limits
+from hooks.cli.doctor.teams import describe_metacontroller
 from hooks.cli.doctor.webhook_server import ServerReport, check_server
 from hooks.cli.shared.cluster import ApiClient, meta
 from hooks.cli.shared.operators import OperatorChart
@@ -116,6 +117,8 @@ async def check_installation(
     parts = [*controllers.findings, *metacontroller.findings, *server_findings]
     is_down = any(finding.level is Level.FAIL for finding in parts)
     findings = [api_ok, *crd_findings, *await _check_ambiguous_names(cluster, expected), *parts]
+    if metacontroller.workload:
+        findings.append(describe_metacontroller(metacontroller.workload.namespace))
     return findings, InstalledOperator(
         expected, setup, controllers, workloads, metacontroller, servers, namespace, is_down
     )

@@ -21,6 +21,12 @@ ADD_QUOTA = Remedy(
     "To add one in {namespace}",
     "kubectl create quota components -n {namespace} --hard={resource}=200",
 )
+TRY_STRICT = Remedy(
+    "try-strict",
+    "Everybody with the role edit can use the API key.",
+    "To see what a strict installation would change",
+    "aruba-hooks install --strict --dry-run",
+)
 RESTRICT = Remedy(
     "restrict-components",
     "Components are not restricted.",

@@ -11,7 +11,7 @@ from pydantic.alias_generators import to_snake
 from hooks.cli.doctor import remedies
 from hooks.cli.doctor.finding import Finding, not_checked, ok, warn
 from hooks.cli.doctor.permissions import Permission, review_access
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, meta, path_name
+from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.operators import CHARTS
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step
 from hooks.cli.shared.setup.steps import as_list
@@ -27,8 +27,8 @@ GUIDE = "docs/operate/teams-components.md"
 _QUOTA = f"count/components.{GROUP}"
 _GROUPS_OF_ALL = frozenset({"system:serviceaccounts", "system:authenticated"})
 _USER_ROLES = ("view", "edit", "admin", "cluster-admin")
-_RBAC_API = "/apis/rbac.authorization.k8s.io/v1"
-_COLLECTIONS = (f"{_RBAC_API}/rolebindings", f"{_RBAC_API}/clusterrolebindings", "/api/v1/resourcequotas")
+RBAC_API = "/apis/rbac.authorization.k8s.io/v1"
+_COLLECTIONS = (f"{RBAC_API}/rolebindings", f"{RBAC_API}/clusterrolebindings", "/api/v1/resourcequotas")
 
 
 class TeamOption(NamedTuple):
@@ -95,7 +95,6 @@ class TeamSetup(NamedTuple):
     """Whether the operator may impersonate the ServiceAccounts of all Namespaces."""
     objects: Sequence[Raw]
     """Bindings of roles, ResourceQuotas and Components. Others are ignored."""
-    has_cloud_kinds: bool
     installation: OperatorSetup
 
 
@@ -116,8 +115,7 @@ async def check_teams(
         if isinstance(listed, KubeFailure):
             return [not_checked("the separation of teams", listed)._replace(topic=TOPIC)]
         objects += listed or ()
-    has_cloud_kinds = await cluster.get(ARUBA_API) is not None
-    return describe_teams(TeamSetup(settings, operator, is_cluster_wide, objects, has_cloud_kinds, installation))
+    return describe_teams(TeamSetup(settings, operator, is_cluster_wide, objects, installation))
 
 
 def describe_teams(setup: TeamSetup) -> list[Finding]:
@@ -125,18 +123,37 @@ def describe_teams(setup: TeamSetup) -> list[Finding]:
     return [finding._replace(topic=TOPIC) for finding in _describe(setup)]
 
 
+def describe_metacontroller(namespace: str) -> Finding:
+    text = (
+        f"Whoever can create Pods in {namespace} has the permissions of Metacontroller, and can become a cluster "
+        "administrator with them"
+    )
+    return ok(text)._replace(topic=TOPIC)
+
+
+def advise_strict(installation: OperatorSetup) -> Step:
+    if installation.method is InstallMethod.INSTALL:
+        return remedies.TRY_STRICT.advise()
+    return "to change that, use the strict values (docs/reference/strict.md)"
+
+
 def _describe(setup: TeamSetup) -> Iterator[Finding]:
     if not setup.settings.default_service_account:
-        rights = "all permissions in the cluster" if setup.is_cluster_wide else "the operator's permissions"
+        rights = "the permissions of a cluster administrator" if setup.is_cluster_wide else "the operator's permissions"
         yield warn(f"Components are not restricted: anyone who can create a Component has {rights}", _restrict(setup))
         return
     teams = _find_teams(setup)
     place = f"only in {list_first(teams)}" if teams and not setup.is_cluster_wide else "in any Namespace"
     identity = f"the ServiceAccount {setup.settings.default_service_account}{_describe_roles(setup, teams)}"
     yield ok(f"Components are restricted: they run {place}, by default as {identity}")
+    if setup.is_cluster_wide:
+        text = f"Whoever can create Pods in {setup.operator[0]} can become a cluster administrator, like the operator"
+        yield ok(text, _restrict(setup))
     open_options = [option for option in TEAM_OPTIONS if option.is_open(setup.settings)]
     if closed := [option.feature for option in TEAM_OPTIONS if option not in open_options]:
-        yield ok(f"Components cannot {_join(closed, 'or')}")
+        has_exception = setup.settings.shared_sources and not setup.settings.cross_namespace_sources
+        exception = ". The owner of a Flux source can share it with other Namespaces" if has_exception else ""
+        yield ok(f"Components cannot {_join(closed, 'or')}{exception}")
     if open_options:
         features = _join([option.feature for option in open_options], "and")
         settings = {key: value for option in open_options for key, value in option.setting.items()}
@@ -165,9 +182,6 @@ def _describe_open(setup: TeamSetup, teams: list[str]) -> Iterator[Finding]:
     if unlimited := [team for team in teams if team not in limited]:
         text = f"Still open: no quota limits the number of Components in {list_first(unlimited)}"
         yield ok(text, remedies.ADD_QUOTA.advise(namespace=unlimited[0], resource=_QUOTA))
-    if setup.has_cloud_kinds:
-        text = "Still open: these settings do not separate cloud objects, not even those inside Components"
-        yield ok(text, "see docs/operate/teams-cloud.md")
 
 
 def _find_teams(setup: TeamSetup) -> list[str]:

@@ -4,8 +4,9 @@ import shlex
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
 from hooks.aruba.importing import ImportResult
+from hooks.aruba.model.annotations import REFERENCE_GRANTS
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.marks import PASSWORD, SECRETS_ROLE

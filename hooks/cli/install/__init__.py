@@ -44,7 +44,7 @@ def run(args: Namespace) -> int:
         )
     try:
         values = merge_values(args.values, args.set, args.set_string, args.set_file)
-        choices = Choices(values, args.registry, tuple(args.restrict_to), tuple(args.databases_in))
+        choices = Choices(values, args.registry, tuple(args.restrict_to), tuple(args.databases_in), args.strict)
         return run_with_helm("install", args, lambda: (_export if args.export else _install)(args, choices))
     except InvalidFileError as error:
         return report_failure("install", *error.args)
@@ -74,14 +74,18 @@ def _install(args: Namespace, choices: Choices) -> int:
     from hooks.cli.install.helm import Helm  # noqa: PLC0415 - it needs the extra
     from hooks.cli.install.installer import Installer, Request  # noqa: PLC0415
 
-    needs_key = any(chart.has_api_key for chart in requested_charts(args) or CHARTS.values())
+    needs_key = not args.dry_run and any(chart.has_api_key for chart in requested_charts(args) or CHARTS.values())
     key = read_offered_key(args.client_id_file, args.client_secret_file, os.environ) if needs_key else None
+    timeout = args.timeout.total_seconds()
     request = Request(
-        requested_charts(args), choices, args.namespace or "", key, args.timeout.total_seconds(), args.force_conflicts
+        requested_charts(args), choices, args.namespace or "", key, timeout, args.force_conflicts, args.dry_run
     )
 
     async def install(cluster: ApiClient) -> int:
         targets = await Installer(cluster, Helm(cluster_access(args)), request, print_message).run()
+        if args.dry_run:
+            print_message("No check has failed. Nothing was changed.")
+            return 0
         charts = [target.installation.chart for target in targets]
         print_message("Checking the installation")
         findings = await doctor.check_operators(cluster, [name for name, chart in CHARTS.items() if chart in charts])
@@ -90,7 +94,7 @@ def _install(args: Namespace, choices: Choices) -> int:
             raise CommandError("a check failed. Apply the fix that it names, and run the command again")
         for chart in charts:
             print_message(f"The {chart.title} is ready.")
-        for line in _as_sentences(finding for finding in findings if finding.topic == teams.TOPIC):
+        for line in _as_sentences(dict.fromkeys(finding for finding in findings if finding.topic == teams.TOPIC)):
             print_message(line)
         return 0
 

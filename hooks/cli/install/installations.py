@@ -11,7 +11,7 @@ from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from hooks.cli.install import api
-from hooks.cli.install.helm import Helm, Release, has_webhooks
+from hooks.cli.install.helm import Helm, Release, effective_values, has_webhooks
 from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import OperatorChart
@@ -19,6 +19,7 @@ from hooks.cli.shared.setup.detection import decode_release, release_of
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE
 
+RESTRICTIONS = "arubacloud.com/restrictions"
 ABANDONED_AFTER = timedelta(minutes=5)
 """Helm's default timeout. A release that is pending for longer belongs to a process that was killed."""
 
@@ -40,10 +41,17 @@ class ChartInstallation(NamedTuple):
     """Why the commands must not change this installation, with the next step."""
     has_crds: bool = False
     owns_crds: bool = False
+    restrictions: Raw | None = None
+    """The values that restrict users, as the chart has recorded them in its CRD. They outlast `helm uninstall`."""
 
     @property
     def values(self) -> Raw:
-        return self.release.values if self.release else self.saved_values or {}
+        return self.release.values if self.release else self.saved_values or self.restrictions or {}
+
+    @property
+    def has_lost_values(self) -> bool:
+        """Whether `helm uninstall` has removed an earlier release, and with it all values."""
+        return self.owns_crds and not self.release and self.saved_values is None
 
     @property
     def version(self) -> str:
@@ -66,8 +74,10 @@ async def find_installation(cluster: ApiClient, helm: Helm, chart: OperatorChart
     if release and release.status != "uninstalled":
         return found._replace(release=release)
     saved = await api.read_secret(cluster, found.namespace, found.values_secret) or {}
+    if "values" not in saved and release:
+        return found._replace(saved_values=release.values, saved_version=release.version)
     if "values" not in saved:
-        return found._replace(saved_values=release.values, saved_version=release.version) if release else found
+        return found._replace(restrictions=_read_restrictions(chart, crd))
     return found._replace(
         saved_values=_parse_values(found, saved["values"]),
         saved_version=saved.get("version", b"").decode(errors="replace"),
@@ -113,6 +123,22 @@ def _find_other_manager(found: ChartInstallation, controller: Raw | None, releas
     if controller and not release:
         return f"the {title} was installed without a Helm release: change it with the tool that installed it"
     return ""
+
+
+def _read_restrictions(chart: OperatorChart, crd: Raw | None) -> Raw | None:
+    """Returns the recorded values that differ from the chart's defaults. Older charts have recorded none."""
+    if not (recorded := dig(crd, "metadata", "annotations", RESTRICTIONS)):
+        return None
+    defaults = effective_values(chart, {})
+    try:
+        sections = {
+            section: {key: value for key, value in values.items() if value != dig(defaults, section, key)}
+            for section, values in json.loads(recorded).items()
+        }
+    except (ValueError, AttributeError):
+        cause = f"the annotation {RESTRICTIONS} of the CRD {chart.main_kind} does not contain chart values"
+        raise CommandError(f"{cause}: correct it") from None
+    return {section: values for section, values in sections.items() if values}
 
 
 def _parse_values(installation: ChartInstallation, content: bytes) -> Raw:

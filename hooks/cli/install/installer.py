@@ -11,11 +11,13 @@ from hooks.aruba.credentials.credential import Credential
 from hooks.cli.doctor.memory import estimate_memory
 from hooks.cli.install import api, metacontroller, secret_access, team_namespaces
 from hooks.cli.install.api_key import choose_key, from_secret, to_secret
-from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
+from hooks.cli.install.checks import check_cluster, check_installation, check_namespaces
 from hooks.cli.install.helm import Helm, chart_metadata, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation, save_values, unlock_release
-from hooks.cli.install.manifests import operator_namespace, team_objects
+from hooks.cli.install.manifests import cloud_binding, operator_namespace, team_objects
+from hooks.cli.install.restrictions import ValueChange, check_restrictions, find_cloud_accounts
 from hooks.cli.install.rollout import wait_for_rollout
+from hooks.cli.install.strict import describe_strict_changes
 from hooks.cli.install.values import (
     OWN_METACONTROLLER,
     Choices,
@@ -48,6 +50,7 @@ class Request(NamedTuple):
     api_key: Credential | None
     timeout: float
     force_conflicts: bool = False
+    dry_run: bool = False
 
 
 class PlannedInstallation(NamedTuple):
@@ -65,14 +68,20 @@ class Installer:
         self._helm = helm
         self._request = request
         self._report = report
+        self._cloud_accounts: Sequence[tuple[str, str]] = ()
 
     async def run(self) -> list[PlannedInstallation]:
         """Returns the installations when their Pods are ready. Raises `CommandError`."""
         self._report(f"Cluster: {self._cluster.server}, Kubernetes {await check_cluster(self._cluster)}")
         targets = await self._plan()
+        if self._request.dry_run:
+            for installation, values in targets:
+                self._report_changes(installation, values)
+            return targets
         keys = [await self._choose_api_key(target) for target in targets]
         for target, key in zip(targets, keys, strict=True):
             await self._prepare(target, key)
+        await self._create(*(cloud_binding(*account) for account in self._cloud_accounts))
         for target in targets:
             await self._apply(target)
         self._report("Waiting for the Pods")
@@ -107,9 +116,17 @@ class Installer:
             ]
             if not chooses_metacontroller(choices.values):
                 values = await self._with_metacontroller(PlannedInstallation(item, values), others, workloads)
-            if item.chart.has_team_accounts:
-                values = await self._separate_teams(PlannedInstallation(item, values), found)
+            await self._check_lost_values(item, values)
+            if item.chart.has_team_accounts and choices.restrict_to:
+                protected = _operator_namespaces(PlannedInstallation(item, values), found)
+                check_namespaces(values["rbac"]["namespaces"], protected)
+                is_new = not (item.version or dig(item.restrictions, "rbac", "namespaces"))
+                values = with_closed(values, missing_team_options(values) if is_new else [])
             targets.append(PlannedInstallation(item, values))
+        planned = {item.chart: values for item, values in targets}
+        changes = {item.chart: ValueChange.of(item, planned.get(item.chart)) for item in found}
+        self._cloud_accounts = await find_cloud_accounts(self._cluster, changes, request.choices.restrict_to)
+        await check_restrictions(self._cluster, changes, request.choices, self._cloud_accounts, request.dry_run)
         objects = [
             obj for item, values in targets for obj in render_chart(item.chart, item.name, item.namespace, values)
         ]
@@ -138,20 +155,26 @@ class Installer:
         self._report(f"Metacontroller needs {estimate}: raising {changes}")
         return target._replace(values=merge_values(values, {"metacontroller": raised}))
 
-    async def _separate_teams(self, target: PlannedInstallation, found: list[ChartInstallation]) -> Raw:
-        """Checks `--restrict-to`, and closes the options for teams, unless the operator has run with them before."""
-        installation, values = target
-        if not self._request.choices.restrict_to:
-            are_values_lost = installation.owns_crds and not installation.release and installation.saved_values is None
-            if are_values_lost and dig(values, "options", "defaultServiceAccount") is None:
-                await team_namespaces.check_no_restriction_is_lost(self._cluster)
-            return values
-        closing = [] if installation.version else missing_team_options(values)
-        protected = _operator_namespaces(target, found)
-        is_first = not dig(installation.values, "options", "defaultServiceAccount")
-        allowed, aggregates = values["rbac"]["namespaces"], bool(values["rbac"].get("aggregate"))
-        await check_restriction(self._cluster, allowed, protected, closing, is_first=is_first, aggregates=aggregates)
-        return with_closed(values, closing)
+    async def _check_lost_values(self, installation: ChartInstallation, values: Raw) -> None:
+        """Keeps a reinstallation from lifting restrictions. Without a record of them, it looks for their traces."""
+        if not installation.has_lost_values:
+            return
+        if installation.restrictions:
+            self._report(f"The {installation.chart.title} keeps the restrictions of its earlier release")
+        if installation.restrictions is not None:
+            return
+        if installation.chart.has_team_accounts and dig(values, "options", "defaultServiceAccount") is None:
+            await team_namespaces.check_no_restriction_is_lost(self._cluster)
+        if installation.chart.has_api_key and dig(values, "settings", "reference-policy") is None:
+            await team_namespaces.check_no_consent_is_lost(self._cluster)
+
+    def _report_changes(self, installation: ChartInstallation, values: Raw) -> None:
+        verb = "upgrade" if installation.release else "install"
+        self._report(f"Would {verb} the {installation.chart.title} ({installation.namespace}/{installation.name})")
+        if self._request.choices.strict:
+            before, after = (effective_values(installation.chart, item) for item in (installation.values, values))
+            for line in describe_strict_changes(installation.chart, before, after):
+                self._report(f"  {line}")
 
     async def _with_metacontroller(
         self, target: PlannedInstallation, others: list[PlannedInstallation], workloads: list[Workload]

@@ -1,14 +1,17 @@
 """The objects of an installation that are not in its chart, and the output of `install --export`."""
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from hooks.cli.doctor.component_settings import serves_components
 from hooks.cli.doctor.finding import Finding
-from hooks.cli.doctor.settings_sources import read_environment
-from hooks.cli.doctor.teams import TeamSetup, describe_teams
+from hooks.cli.doctor.key_users import CLOUD_ROLE, KeySetup, describe_key_users
+from hooks.cli.doctor.settings_sources import SettingsSources, read_environment
+from hooks.cli.doctor.teams import TeamSetup, describe_metacontroller, describe_teams
 from hooks.cli.install.checks import check_namespaces
 from hooks.cli.install.helm import effective_values, metacontroller_crds, render_chart
 from hooks.cli.install.secret_access import access_objects, check_secret_namespaces
+from hooks.cli.install.strict import cloud_needs_binding
 from hooks.cli.install.values import (
     OWN_METACONTROLLER,
     api_key_secret,
@@ -19,7 +22,7 @@ from hooks.cli.install.values import (
     with_closed,
 )
 from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.operators import CHARTS, COMPONENT, OperatorChart
+from hooks.cli.shared.operators import ARUBA, CHARTS, COMPONENT, OperatorChart
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload
 from hooks.common.kube_types.objects import Raw, dig
@@ -37,18 +40,26 @@ def operator_namespace(name: str) -> Raw:
 
 def team_objects(namespace: str, account: str) -> tuple[Raw, Raw, Raw]:
     """Returns a Namespace for Components, their ServiceAccount, and its binding as administrator of that Namespace."""
-    metadata = {"name": account, "namespace": namespace}
     return (
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}},
-        {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata},
-        {
-            "apiVersion": "rbac.authorization.k8s.io/v1",
-            "kind": "RoleBinding",
-            "metadata": metadata,
-            "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "admin"},
-            "subjects": [{"kind": "ServiceAccount", **metadata}],
-        },
+        {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": account, "namespace": namespace}},
+        _binding(namespace, account, account, "admin"),
     )
+
+
+def cloud_binding(namespace: str, account: str) -> Raw:
+    """Returns the binding that lets a ServiceAccount write cloud objects where the role admin does not."""
+    return _binding(namespace, account, f"{account}-cloud", CLOUD_ROLE)
+
+
+def _binding(namespace: str, account: str, name: str, role: str) -> Raw:
+    return {
+        "apiVersion": "rbac.authorization.k8s.io/v1",
+        "kind": "RoleBinding",
+        "metadata": {"name": name, "namespace": namespace},
+        "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": role},
+        "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": namespace}],
+    }
 
 
 def export_manifests(
@@ -62,6 +73,7 @@ def export_manifests(
     commands: list[str] = []
     metacontroller = OWN_METACONTROLLER
     protected = {chart.namespace for chart in CHARTS.values()}
+    binds_cloud = any(cloud_needs_binding(values) for _, _, values in chosen)
     for chart, namespace, given in sorted(chosen, key=lambda item: not has_metacontroller(item[2])):
         values = given if chooses_metacontroller(given) else merge_values(given, {"metacontroller": metacontroller})
         if chart.has_team_accounts and restrict_to:
@@ -77,6 +89,7 @@ def export_manifests(
         protected |= {namespace, dig(values, "metacontroller", "namespace")}
         if account := dig(values, "options", "defaultServiceAccount"):
             objects += [item for team in restrict_to for item in team_objects(team, account)]
+            objects += [cloud_binding(team, account) for team in restrict_to if binds_cloud]
     check_namespaces(restrict_to, protected)
     check_secret_namespaces(databases_in, protected)
     if secrets := [item["metadata"]["name"] for item in objects if item["kind"] == "Secret"]:
@@ -93,10 +106,24 @@ def export_manifests(
         commands
     ) + commands
     text = "".join(f"# {line}\n" for line in header) + "".join(f"---\n{to_yaml(item)}" for item in documents)
-    return text, _describe_teams(documents, has_cloud_kinds=any(chart.has_api_key for chart, _, _ in chosen))
+    cloud = (_describe_key(documents, namespace, values) for chart, namespace, values in chosen if chart.has_api_key)
+    return text, [*chain.from_iterable(cloud), *_describe_teams(documents), *_describe_metacontroller(documents)]
 
 
-def _describe_teams(objects: list[Raw], *, has_cloud_kinds: bool) -> list[Finding]:
+def _describe_key(objects: list[Raw], namespace: str, values: Raw) -> list[Finding]:
+    settings = {key: str(value).lower() for key, value in (values.get("settings") or {}).items()}
+    settings["vault-enabled"] = str(dig(values, "config", "auth", "mode") == "multi").lower()
+    sources = SettingsSources(settings, {}, {}, frozenset(), "the values")
+    return describe_key_users(KeySetup(sources, objects, namespace, OperatorSetup(ARUBA, InstallMethod.RENDERED)))
+
+
+def _describe_metacontroller(objects: list[Raw]) -> list[Finding]:
+    workloads = (item for item in objects if item["kind"] in ("Deployment", "StatefulSet"))
+    found = (item["metadata"] for item in workloads if item["metadata"]["name"].endswith("metacontroller"))
+    return [describe_metacontroller(metadata["namespace"]) for metadata in found]
+
+
+def _describe_teams(objects: list[Raw]) -> list[Finding]:
     workloads = (Workload("Deployment", item) for item in objects if item["kind"] == "Deployment")
     operator = next(filter(serves_components, workloads), None)
     settings = operator and Settings.load({}, {}, read_environment(operator, Settings.PREFIX)[0]).settings
@@ -104,16 +131,8 @@ def _describe_teams(objects: list[Raw], *, has_cloud_kinds: bool) -> list[Findin
         return []
     is_cluster_wide = any("*" in rule.get("apiGroups", ()) for item in objects for rule in item.get("rules") or ())
     account = (operator.namespace, operator.account)
-    return describe_teams(
-        TeamSetup(
-            settings,
-            account,
-            is_cluster_wide,
-            objects,
-            has_cloud_kinds,
-            OperatorSetup(COMPONENT, InstallMethod.RENDERED),
-        )
-    )
+    installation = OperatorSetup(COMPONENT, InstallMethod.RENDERED)
+    return describe_teams(TeamSetup(settings, account, is_cluster_wide, objects, installation))
 
 
 def _for_gitops(item: Raw) -> Raw:

@@ -1,10 +1,11 @@
-"""Decides the chart values of an installation. No I/O."""
+"""Decides the chart values of an installation, without a cluster."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
 from hooks.cli.doctor.memory import HEADROOM, MemoryEstimate
 from hooks.cli.doctor.teams import TEAM_OPTIONS, TeamOption
+from hooks.cli.install.strict import with_strict
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import API_KEY_SECRET, CHARTS, DEPLOYER, OperatorChart
 from hooks.common.kube_types.objects import Raw, dig
@@ -26,6 +27,7 @@ class Choices(NamedTuple):
     registry: str = ""
     restrict_to: tuple[str, ...] = ()
     databases_in: tuple[str, ...] = ()
+    strict: bool = False
 
 
 def split_choices(choices: Choices, charts: Sequence[OperatorChart]) -> list[Choices]:
@@ -51,7 +53,7 @@ def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, inst
     if not installed and isinstance(previous.get("metacontroller"), dict):
         rest = {key: value for key, value in previous["metacontroller"].items() if key not in _METACONTROLLER_CHOICE}
         previous = previous | {"metacontroller": rest}
-    values = previous
+    values = with_strict(chart, previous, choices.values) if choices.strict else previous
     if choices.registry:
         image = {"registry": "", "repository": f"{choices.registry.rstrip('/')}/{chart.name}", "tag": "", "digest": ""}
         values = merge_values(values, {"image": image})

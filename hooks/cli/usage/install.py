@@ -7,7 +7,8 @@ from hooks.cli.usage.options import BOTH, OPERATORS, add_kubeconfig, add_value_o
 from hooks.common.times import parse_duration
 
 EXAMPLES = """
-%(prog)s --registry registry.example/team
+%(prog)s --registry registry.example/team --strict --restrict-to default
+%(prog)s --strict --dry-run
 %(prog)s --operator component --restrict-to shop --restrict-to blog
 %(prog)s --operator aruba --client-id-file client-id --client-secret-file client-secret
 %(prog)s --databases-in shop-dev --databases-in shop-prod
@@ -20,6 +21,11 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_installation_options(parser, "operators to install (default: those that the cluster has, or else both)")
     help_text = "location of the images, such as registry.example/team (default: that of the last run or the release)"
     parser.add_argument("--registry", type=_parse_registry, default="", help=help_text)
+    help_text = (
+        "trust nothing across Namespaces without the owner's consent, keep cloud objects out of the role edit, and "
+        "prune data only after a confirmation; kept in upgrades"
+    )
+    parser.add_argument("--strict", action="store_true", help=help_text)
     help_text = (
         "allow Components only in this Namespace, as its administrators, and separate it from others; repeatable"
     )
@@ -39,8 +45,11 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_value_options(parser)
     help_text = "overwrite the chart's fields that somebody has changed in the cluster"
     parser.add_argument("--force-conflicts", action="store_true", help=help_text)
+    instead = parser.add_mutually_exclusive_group()
+    help_text = "only run the checks, and list all existing objects that --strict or --restrict-to would stop"
+    instead.add_argument("--dry-run", action="store_true", help=help_text)
     help_text = "print the manifests without Secrets, for a GitOps tool, and use no cluster"
-    parser.add_argument("--export", action="store_true", help=help_text)
+    instead.add_argument("--export", action="store_true", help=help_text)
     help_text = "how long to wait for the Pods of each operator (default: %(default)s)"
     parser.add_argument("--timeout", type=parse_duration, default="10m", help=help_text)
 

@@ -90,16 +90,20 @@ class ComponentSearch(NamedTuple):
         return found if isinstance(found, KubeFailure) else list(found)
 
     async def find_source_users(
-        self, source: SourceName, deadline: Deadline, *, consistent: bool = False
+        self, source: SourceName, deadline: Deadline, *, consistent: bool = False, is_shared: bool = False
     ) -> list[Raw] | KubeFailure:
-        """Returns the Components whose spec names this source. A `consistent` search misses none."""
+        """Returns the Components whose spec names this source. A `consistent` search misses none.
+
+        `is_shared`: the source has users in other Namespaces, whatever the setting cross-namespace-sources says.
+        """
 
         def names_source(raw: Raw) -> bool:
             ref = dig(raw, "spec", "sourceRef", source.field)
             return (dig(ref, "namespace") or raw["metadata"]["namespace"], dig(ref, "name")) == source[1:]
 
         read, path = self.client.list if consistent else self.client.search, f"spec.sourceRef.{source.field}"
-        scope, by_name = self._source_scope(source.namespace), {f"{path}.name": source.name}
+        scope = ALL_NAMESPACES if is_shared else self._source_scope(source.namespace)
+        by_name = {f"{path}.name": source.name}
         queries = [(scope, by_name)]
         # Many Namespaces can have a source of this name, so two narrow searches are cheaper. A consistent result needs
         # one list, because both searches could miss a Component that is edited between them.

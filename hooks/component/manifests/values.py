@@ -68,6 +68,17 @@ OPTIONS = (
         "allowed targets of an `httpRepository` and its redirects: `[any]`, `[none]`, or URLs, including their "
         "subpaths",
     ),
+    _option(
+        "shared_sources",
+        BOOLEAN,
+        "without `crossNamespaceSources`, allow a Flux source in another Namespace if its annotation consents",
+    ),
+    ChartValue(
+        "options.artifactServers",
+        list(Settings().artifact_servers),
+        _HTTP_SOURCES,
+        "where the artifacts of Flux may be: `[any]`, `[none]`, or the URLs of the source controller",
+    ),
     _option("render_workers", integer(1, 64), "render processes per Pod; each needs up to 450 MiB"),
     _option(
         "render_timeout", integer(1, MAX_RENDER_TIMEOUT), "seconds for one render; raise it if the Pods have little CPU"

@@ -20,6 +20,9 @@ class Options(Protocol):
     def cross_namespace_sources(self) -> bool: ...
 
     @property
+    def shared_sources(self) -> bool: ...
+
+    @property
     def prune(self) -> str: ...
 
     @property

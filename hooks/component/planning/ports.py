@@ -214,7 +214,8 @@ class PlannedSteps:
         local = self.planned_sources.local
         if local is not None and await self.planned_sources.is_local(namespace, spec, deadline):
             artifact = Artifact(url="local", digest=spec.digest or "local", revision=spec.revision or "local")
-            return self.sources.check_allowed(namespace, spec) or source_from_files(artifact, local.files)
+            refusal = await self.sources.check_access(namespace, spec, deadline)
+            return refusal or source_from_files(artifact, local.files)
         while True:
             found = await self.sources.resolve(namespace, spec, deadline, keep)
             if isinstance(found, Fault) and found.cause is FaultCause.SOURCE_UNREACHABLE:

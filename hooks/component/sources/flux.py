@@ -12,7 +12,8 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.model.faults import missing, refused
+from hooks.component.model.faults import Fault, missing, refused
+from hooks.component.model.names import SOURCE_USERS
 from hooks.component.model.spec import ObjectRef
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.download import ArchiveAddress
@@ -94,8 +95,30 @@ class FluxSource(Source):
             return missing(f"{self} does not exist: create it, or change spec.sourceRef")
         return read_version(self, live, last)
 
+    async def check_consent(self, request: SourceRequest) -> Fault | KubeFailure | None:
+        """Refuses a Namespace that the source does not list. The text does not reveal whether the source exists."""
+        client = request.access.client
+        resource = await self.find_kind(client, request.deadline)
+        if resource is None or isinstance(resource, KubeFailure):
+            return resource
+        live = await client.get(resource, self.namespace, self.name, request.deadline)
+        if isinstance(live, KubeFailure):
+            return live
+        if live is not None and is_shared_with(live, request.namespace):
+            return None
+        return refused(
+            f"{self} does not exist, or does not allow Namespace {request.namespace} to use it: ask its owner to add "
+            f"{request.namespace} to its annotation {SOURCE_USERS}"
+        )
+
     async def load(self, request: SourceRequest, version: SourceStatus, artifact: Artifact) -> ResolveResult:
-        address = ArchiveAddress(artifact.url or "", artifact.digest or "")
+        url, servers = artifact.url or "", request.access.artifact_servers()
+        if not is_allowed(url, servers):
+            return refused(
+                f"{self} has its artifact at {server_of(url)}, which the operator's setting artifact-servers does not "
+                "list: if that is Flux's source controller, add it to the chart's value options.artifactServers"
+            )
+        address = ArchiveAddress(url, artifact.digest or "", allowed=servers)
         if not request.access.cross_namespace():
             # Flux lets the role edit write the status of a source, and serves all artifacts without credentials.
             if (folder := self.own_folder(address.url)) is None:
@@ -120,6 +143,16 @@ class FluxSource(Source):
     @property
     def _folder(self) -> str:
         return f"/{self.kind.lower()}/{self.namespace}/{self.name}/"
+
+
+def is_shared_with(source: Raw, namespace: str) -> bool:
+    """Returns whether the owner of a source lets the Components of another Namespace use it."""
+    listed = str(dig(source, "metadata", "annotations", SOURCE_USERS) or "")
+    return not {namespace, "*"}.isdisjoint(name.strip() for name in listed.split(","))
+
+
+def server_of(url: str) -> str:
+    return f"{URL(url).scheme}://{URL(url).netloc.decode()}" if is_url(url) else "an invalid URL"
 
 
 def read_version(source: FluxSource, live: Raw, last: SourceStatus | None = None) -> SourceStatus | FailingSource:

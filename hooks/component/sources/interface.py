@@ -34,6 +34,8 @@ class SourceAccess(NamedTuple):
     cross_namespace: Callable[[], bool]
     may_store: Callable[[], bool]
     allowed_urls: Callable[[], AllowedUrls]
+    shared_sources: Callable[[], bool]
+    artifact_servers: Callable[[], AllowedUrls]
 
 
 class SourceRequest(NamedTuple):

@@ -6,11 +6,13 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.webhook_api.replies import RelatedRule
 from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.spec import ComponentSpec, SourceRef
 from hooks.component.model.status import SourceStatus, SourceWait
 from hooks.component.sources.cache import ArchiveCache
+from hooks.component.sources.flux import FluxSource
 from hooks.component.sources.interface import Source, SourceAccess, SourceRequest
 from hooks.component.sources.registry import find_source
 from hooks.component.sources.source import FailingSource, Fetch, FetchedSource, ResolveResult, Staleness, check_pin
@@ -29,6 +31,7 @@ class SourceResolver:
     """Resolves sources. `cross_namespace` returns whether a Component may use a source in another Namespace.
 
     `stores` returns whether BlueprintVersions may be written, and `http_sources` where an `httpRepository` may be.
+    `shared_sources` and `artifact_servers` return the settings with these names.
     """
 
     def __init__(
@@ -39,14 +42,15 @@ class SourceResolver:
         cross_namespace: Callable[[], bool],
         stores: Callable[[], bool] = lambda: True,
         http_sources: Callable[[], AllowedUrls] = lambda: ANY_URL,
+        shared_sources: Callable[[], bool] = lambda: False,
+        artifact_servers: Callable[[], AllowedUrls] = lambda: ANY_URL,
     ) -> None:
         self._clock = clock
         self.throttles = SourceThrottles(clock)
         unpacker = Unpacker(clock)
         cache = ArchiveCache(http_client, unpacker, clock)
-        self._access = SourceAccess(
-            client, http_client, unpacker, cache, self.throttles, cross_namespace, stores, http_sources
-        )
+        settings = (cross_namespace, stores, http_sources, shared_sources, artifact_servers)
+        self._access = SourceAccess(client, http_client, unpacker, cache, self.throttles, *settings)
 
     async def resolve(
         self,
@@ -62,18 +66,28 @@ class SourceResolver:
         unless the spec now asks for another source or version, or the version is no longer stored.
         `last` is the version in the status of any Component. It is used again, as stale, while its source fails.
         """
-        if refusal := self.check_allowed(namespace, spec):
+        if refusal := await self.check_access(namespace, spec, deadline):
             return refusal
         if not (source := find_source(namespace, spec.sourceRef)):
             return refused("spec.sourceRef specifies no source: set one of its fields")
         request = SourceRequest(self._access, namespace, spec, deadline)
         return await _resolve_previous(source, request, keep) or await _resolve_current(source, request, last)
 
+    async def check_access(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> Fault | KubeFailure | None:
+        """Says why the settings, or the owner of a source in another Namespace, do not allow this source."""
+        if refusal := self.check_allowed(namespace, spec):
+            return refusal
+        source = find_source(namespace, spec.sourceRef)
+        if isinstance(source, FluxSource) and source.namespace != namespace and not self._access.cross_namespace():
+            return await source.check_consent(SourceRequest(self._access, namespace, spec, deadline))
+        return None
+
     def check_allowed(self, namespace: str, spec: ComponentSpec) -> Fault | None:
         """Says why the settings do not allow this source."""
         source = find_source(namespace, spec.sourceRef)
         target = source.object_name if source else None
-        if target and target.namespace != namespace and not self._access.cross_namespace():
+        can_consent = isinstance(source, FluxSource) and self._access.shared_sources()
+        if target and target.namespace != namespace and not (self._access.cross_namespace() or can_consent):
             return refused(
                 f"spec.sourceRef names a source in Namespace {target.namespace}, but the operator's setting "
                 f"cross-namespace-sources is false: use a source in {namespace}"

@@ -167,3 +167,9 @@ securityContext:
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{/* A CRD with the values that restrict users. `helm uninstall` keeps it, so `install` can apply them again. */}}
+{{- define "@operator@.withRestrictions" -}}
+{{- $annotation := printf "    arubacloud.com/restrictions: %s\n" (last . | toJson | quote) -}}
+{{ first . | replace "\n  annotations:\n" (print "\n  annotations:\n" $annotation) }}
+{{- end }}

@@ -21,8 +21,8 @@ from tests.support.releases import BEFORE_COMPONENTS, BEFORE_HTTP_SOURCES_OPTION
 from tools.charts import CHART, COMPONENT_RELEASE  # CHART is the folder of the Aruba operator's chart
 
 _, _, COMPONENT_CHART = COMPONENT_RELEASE  # Namespace, release name, chart folder
-NO_HTTP_SOURCES = nested("options.httpSources", None)
-"""The old release lacks this list. It stays unset in an upgrade, and the process has the same default as the chart."""
+NO_HTTP_SOURCES = merged(nested("options.httpSources", None), nested("options.artifactServers", None))
+"""The old release lacks these lists. Each stays unset in an upgrade, and the process has the same default as the chart."""
 CURRENT_LOGIN_URL = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 """The value that the upgrade guide tells users to set, because the old default names a host that Aruba has left."""
 

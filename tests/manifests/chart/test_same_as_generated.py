@@ -60,6 +60,7 @@ def test_the_crds_are_the_generated_ones(catalog):
     for kind in catalog:
         committed = yaml.safe_load((REPO_ROOT / "crds" / f"{kind.names.plural}.yaml").read_text())
         item = only("CustomResourceDefinition", found, committed["metadata"]["name"])
+        item["metadata"]["annotations"].pop("arubacloud.com/restrictions", None)
         annotations = committed["metadata"]["annotations"] | KEEP_ANNOTATION  # helm.sh/resource-policy: keep
         assert item == {**committed, "metadata": {**committed["metadata"], "annotations": annotations}}
     assert len(found) == len(list(catalog))

@@ -128,6 +128,7 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
     "serviceAccount.automount": (MINIMAL_VALUES, False),
     "rbac.create": (MINIMAL_VALUES, False),
     "rbac.aggregate": (MINIMAL_VALUES, False),
+    "rbac.aggregateToEdit": (MINIMAL_VALUES, False),
     "networkPolicy.enabled": (MINIMAL_VALUES, False),
     "networkPolicy.hooksFrom": (MINIMAL_VALUES, [{"podSelector": {}}]),
     "networkPolicy.metricsFrom": (MINIMAL_VALUES, [{"podSelector": {}}]),

@@ -54,6 +54,8 @@ NON_DEFAULTS = {  # a value for each setting
     "events": "all",
     "events_address": "http://notification-controller.flux-system.svc/",
     "cross_namespace_dependencies": False,
+    "shared_sources": True,
+    "artifact_servers": ("http://flux.example",),
     "cross_namespace_sources": False,
     "http_sources": ("https://charts.example/team", "http://files.example:8080"),
     "render_workers": 5,

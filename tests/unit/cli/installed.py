@@ -30,6 +30,7 @@ SECRET = f"/api/v1/namespaces/{NAMESPACE}/secrets/operator-config"
 ACCESS_REVIEWS = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
 ARUBA_API = "/apis/arubacloud.com/v1alpha1"
 ISSUER = "https://login.test/auth/realms/cmp/.well-known/openid-configuration"
+CONSENT_SETTINGS = {"reference-policy": "granted", "adoption-scope": "namespace", "database-consent": "true"}
 GATEWAY = "https://api.test"
 
 
@@ -86,7 +87,8 @@ def _paths(groups: tuple[str, ...]) -> dict[str, Any]:
         READYZ: readiness(),
         CONFIG: {
             "kind": "ConfigMap",
-            "data": {"api-gateway": GATEWAY, "keycloak-url": "https://login.test/auth", "realm-api": "cmp"},
+            "data": {"api-gateway": GATEWAY, "keycloak-url": "https://login.test/auth", "realm-api": "cmp"}
+            | CONSENT_SETTINGS,
         },
         SECRET: secret(**{"client-id": "me", "client-secret": "hush"}),
         ACCESS_REVIEWS: True,  # True: `is_allowed` decides

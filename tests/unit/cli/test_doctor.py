@@ -355,6 +355,10 @@ async def test_settings_are_read_from_the_sources_of_the_deployment(installation
     env = [
         {"name": "ARUBA_KEYCLOAK_URL", "value": "https://login.test/auth"},
         {"name": "ARUBA_REALM_API", "value": "cmp"},
+        *(
+            {"name": f"ARUBA_{key.upper().replace('-', '_')}", "value": value}
+            for key, value in installed.CONSENT_SETTINGS.items()
+        ),
         {"name": "ARUBA_API_GATEWAY", "value": installed.GATEWAY},
         {"name": "ARUBA_CLIENT_ID", "valueFrom": {"secretKeyRef": {"name": "x", "key": "y"}}},
     ]

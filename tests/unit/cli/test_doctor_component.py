@@ -166,7 +166,7 @@ async def test_the_finalizer_of_saps_operator_is_reported_only_until_the_takeove
 
 async def test_a_missing_default_service_account_is_reported():
     installation = ComponentInstallation(default_service_account="")
-    assert "has all permissions in the cluster" in await installation.problems()
+    assert "has the permissions of a cluster administrator" in await installation.problems()
     installation.is_allowed = lambda spec: spec["resourceAttributes"]["verb"] != "*"
     assert "limited permissions: shop/app" in await installation.problems()
 

@@ -6,6 +6,7 @@ from hooks.aruba.kinds import discover
 from hooks.cli.doctor.kind_groups import SECRET_ACCESS_OBJECTS  # a ClusterRole, an admission policy and its binding
 from tests.unit.cli.installed import (
     ARUBA_API,
+    CONFIG,
     CRDS,
     DEPLOYMENTS,
     InstalledCluster,
@@ -59,10 +60,10 @@ async def test_the_admission_policy_must_be_bound() -> None:
     assert "binding" in (await only_problem(installation)).what
 
 
-async def test_doctor_says_what_the_default_reference_policy_allows() -> None:
+async def test_doctor_warns_of_each_consent_that_the_settings_do_not_require() -> None:
     installation = installation_with(controllers="", setting="")
-    [finding] = [finding for finding in await installation.run_doctor() if "reference-policy" in finding.what]
-    assert (finding.level, "peer with their VPCs" in str(finding)) == ("ok", True)
-    granted = [{"name": "ARUBA_REFERENCE_POLICY", "value": "granted"}]
-    installation.paths[DEPLOYMENTS] = {"items": [hooks_deployment(env=granted)]}
-    assert [finding for finding in await installation.run_doctor() if "reference-policy" in finding.what] == []
+    del installation.paths[CONFIG]["data"]["reference-policy"]
+    finding = await only_problem(installation)
+    assert "others can: use its cloud objects" in finding.what
+    assert "adopt" not in finding.what
+    assert "reference-policy: granted" in str(finding)

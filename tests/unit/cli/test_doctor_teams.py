@@ -26,7 +26,7 @@ def team_bindings(namespace, role="admin"):  # for the operator, and for the Ser
 
 def team_findings(objects, cluster_wide=False, **settings):  # `cluster_wide`: it may impersonate in any Namespace
     chosen = Settings(**{"default_service_account": "deployer", "http_sources": (), **SEPARATING_SETTINGS, **settings})
-    setup = TeamSetup(chosen, OPERATOR, cluster_wide, objects, has_cloud_kinds=False, installation=RENDERED_SETUP)
+    setup = TeamSetup(chosen, OPERATOR, cluster_wide, objects, installation=RENDERED_SETUP)
     return [str(finding) for finding in describe_teams(setup)]
 
 

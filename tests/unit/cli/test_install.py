@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import io
 import sys
-from functools import partial
 
 import pytest
 import yaml
@@ -17,7 +16,7 @@ from hooks.cli import uninstall
 from hooks.cli.doctor.component import _check_impersonation
 from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
 from hooks.cli.install import api_key, metacontroller, secret_access
-from hooks.cli.install.checks import check_cluster, check_installation, check_restriction
+from hooks.cli.install.checks import check_cluster, check_installation
 from hooks.cli.install.helm import Release, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation  # the state of an operator
 from hooks.cli.install.installer import Installer, Request, select_installations
@@ -173,43 +172,6 @@ def test_install_refuses_while_saps_operator_is_running():
 async def test_an_old_kubernetes_is_refused():
     with pytest.raises(CommandError, match=r"v1\.29\.9-gke\.1, but the operators need 1\.30"):
         await check_cluster(FakeCluster({"/version": {"gitVersion": "v1.29.9-gke.1"}}))
-
-
-async def test_a_restriction_is_refused_if_it_stops_a_component_or_includes_an_operators_namespace():
-    cluster = FakeCluster({"/components": [{"metadata": {"name": "web", "namespace": "blog"}}]})
-    with pytest.raises(CommandError, match="would stop the Components blog/web"):
-        await check_restriction(cluster, allowed=["shop"], protected=set())
-    with pytest.raises(CommandError, match="could act as an operator"):
-        await check_restriction(cluster, allowed=["blog", "ops"], protected={"ops"})  # `ops` is an operator's Namespace
-
-
-@pytest.mark.parametrize(
-    ("meta", "cause"), [({}, "objects outside their Namespace"), ({"deletionTimestamp": "now"}, "stop the deletion")]
-)
-async def test_the_first_restrict_to_is_refused_while_components_need_the_operators_permissions(meta, cause):
-    web = {"metadata": {"name": "web", "namespace": "blog", **meta}, "status": {"inventory": [{"kind": "ClusterRole"}]}}
-    cluster = FakeCluster({"/components": [web]})
-    await check_restriction(cluster, allowed=["blog"], protected=set())
-    with pytest.raises(CommandError, match=cause):
-        await check_restriction(cluster, allowed=["blog"], protected=set(), is_first=True)
-
-
-async def test_the_first_restrict_to_is_refused_for_a_kind_that_the_role_admin_cannot_write():
-    def cluster_with(group, kind):
-        inventory = [{"group": group, "version": "v1", "kind": kind, "namespace": "blog"}]
-        web = {"metadata": {"name": "web", "namespace": "blog"}, "status": {"inventory": inventory}}
-        read_all = {"apiGroups": ["*"], "resources": ["*"], "verbs": ["get"]}
-        admin = {"rules": [read_all, {"apiGroups": [""], "resources": ["secrets"], "verbs": ["patch"]}]}
-        served = {"resources": [{"name": f"{kind.lower()}s", "kind": kind}]}
-        return FakeCluster({"/components": [web], "/clusterroles/admin": admin, "/v1": served})
-
-    restrict = partial(check_restriction, allowed=["blog"], protected=set(), is_first=True)
-    await restrict(cluster_with("", "Secret"))
-    await restrict(cluster_with("core.cs.sap.com", "Blueprint"), aggregates=True)
-    with pytest.raises(CommandError, match=r"blog/web, because the role admin cannot write the kind ResourceQuota\."):
-        await restrict(cluster_with("", "ResourceQuota"), aggregates=True)
-    with pytest.raises(CommandError, match=r"--set rbac\.aggregate=true"):
-        await restrict(cluster_with("core.cs.sap.com", "Blueprint"))
 
 
 DELETING_NAMESPACE = {"/namespaces/blog": {"metadata": {"name": "blog", "deletionTimestamp": "now"}}}

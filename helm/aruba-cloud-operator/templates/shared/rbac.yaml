@@ -64,7 +64,8 @@ subjects:
 {{- end }}
 {{- end }}
 {{- if .Values.rbac.aggregate }}
-{{- range $role, $into := dict "view" (list "view") "edit" (list "edit" "admin") }}
+{{- $editors := ternary list (list "edit" "admin") (eq (toString .Values.rbac.aggregateToEdit) "false") }}
+{{- range $role, $into := dict "view" (list "view") "edit" $editors }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

@@ -61,6 +61,8 @@ class EngineSettings(NamedTuple):
     """Data whose prune has had to stop is deleted only with `allow-delete`."""
     is_adoption_narrowed: bool = False
     """The setting is `any`, and only the privileged kind has made `adoption` stricter."""
+    database_consent: bool = False
+    """A reference from another Namespace to a kind with `own_consent` needs the annotation on the object too."""
 
     @property
     def prune_duration(self) -> timedelta:

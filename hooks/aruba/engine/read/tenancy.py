@@ -13,7 +13,7 @@ from hooks.aruba.engine.read.references import ResolvedRefs, other_namespaces, s
 from hooks.aruba.engine.read.status import is_reconcile_requested
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_TENANT
+from hooks.aruba.model.annotations import DELETE_POLICY, REFERENCE_GRANTS, RESOURCE_TENANT
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references, omitted
 from hooks.aruba.model.phases import GROUP, VERSION
@@ -28,8 +28,6 @@ from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 
 ALLOWED_TENANTS = "arubacloud.com/tenants"
 """On a Namespace: the tenants that its objects may name, separated by commas."""
-REFERENCE_GRANTS = "arubacloud.com/allow-references-from"
-"""On a Namespace: the Namespaces whose objects may refer to objects in it, separated by commas; `*` means all."""
 ADOPTION_GRANTS = "arubacloud.com/allow-adoption-in"
 """On a Namespace: the IDs of the projects in which its objects may adopt, separated by commas; `*` means all."""
 SAME_TENANT = "same-tenant"
@@ -185,6 +183,8 @@ def check_tenancy(
     spec_errors = () if in_spec == call_tenant or unknown else _check_tenant(in_spec, meta, own_namespace)
     for_changes = [*spec_errors, *_check_tenant_required(kind, in_spec, settings)]
     for_changes += _check_grants(kind, parent, references, namespaces)
+    if settings.database_consent:
+        for_changes += _check_own_consent(parent, references)
     if settings.references == SAME_TENANT and not (unknown and project is None):
         for_changes += _check_same_tenant(parent, references, in_spec)
     for_calls = () if unknown and not call_tenant else _check_tenant(call_tenant, meta, own_namespace)
@@ -258,6 +258,17 @@ def _check_grants(
             text = f"a backup can only overwrite the database that it was made of; in addition, {text}"
             advice.insert(0, remedies.DOWNLOAD_BACKUP.advise(other.subject))
         yield Violation("ReferenceMustBeGranted", text, NOT_PERMITTED, tuple(advice))
+
+
+def _check_own_consent(parent: Parent, references: ResolvedRefs) -> Iterator[Violation]:
+    """Yields a violation for each database or user of another Namespace whose annotation does not list this one."""
+    own = parent.metadata.namespace or ""
+    for other in references.objects:
+        needs_consent = other.kind.own_consent and other.raw is not None and other.namespace != own
+        if needs_consent and own not in Grants(other.raw).grants:
+            text = f"the reference to {other} is not permitted, because it needs the consent of that object too"
+            advice = remedies.GRANT_OBJECT.advise(other=str(other), own=own, key=REFERENCE_GRANTS)
+            yield Violation("ObjectMustConsent", text, NOT_PERMITTED, (advice,))
 
 
 def _is_backup_from_elsewhere(kind: Kind, other: OtherObject, references: ResolvedRefs) -> bool:

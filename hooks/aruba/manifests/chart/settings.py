@@ -16,6 +16,7 @@ _ENUMS = MappingProxyType(
     {
         "tenant-policy": ["any", "namespace"],
         "reference-policy": ["any", "same-tenant", "granted"],
+        "database-consent": ["false", "true", False, True],
         "adoption-scope": ["any", "namespace", "none"],
         "mode": ["manage", "observe"],
         "adoption-policy": ["never", "if-unowned", "always", "restore"],

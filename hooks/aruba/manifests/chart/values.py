@@ -111,6 +111,12 @@ _CONFIG = (
 _CLUSTER_INTEGRATION = (
     *ACCOUNT_VALUES,
     flag_value("rbac.aggregate", True, "add the kinds to the cluster's default roles `view`, `edit` and `admin`"),
+    flag_value(
+        "rbac.aggregateToEdit",
+        True,
+        "if false, only `view` gets the kinds. Writing them needs a binding to the ClusterRole "
+        "`aruba-cloud-operator-edit`",
+    ),
     ChartValue(
         "rbac.userDataSecrets",
         {},

@@ -1,0 +1,9 @@
+# The values of `aruba-hooks install --strict`: nothing is trusted across Namespaces until the owner of the target
+# consents. With Vault, also set settings.tenant-policy to `namespace`. See docs/reference/strict.md.
+settings:
+  reference-policy: granted
+  adoption-scope: namespace
+  database-consent: true
+  blocked-prune-policy: confirm
+rbac:
+  aggregateToEdit: false

@@ -1,0 +1,81 @@
+"""Compares the restrictions before and after an installation, for both operators together."""
+
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple, Self
+
+from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
+from hooks.cli.install import team_namespaces
+from hooks.cli.install.helm import effective_values
+from hooks.cli.install.installations import ChartInstallation
+from hooks.cli.install.stopped import refuse_to_stop
+from hooks.cli.install.stopped_cloud_objects import find_components_without_cloud_role, find_stopped_cloud_objects
+from hooks.cli.install.stopped_components import Restriction, find_stopped_components
+from hooks.cli.install.strict import cloud_needs_binding
+from hooks.cli.install.values import Choices
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.operators import ARUBA, COMPONENT, OperatorChart
+from hooks.common.kube_types.objects import Raw
+from hooks.component.model.names import GROUP as COMPONENT_GROUP
+
+Account = tuple[str, str]
+"""The Namespace and the name of a ServiceAccount."""
+
+
+class ValueChange(NamedTuple):
+    """The values of an operator before and after this run, with the chart's defaults."""
+
+    before: Raw
+    after: Raw
+    is_planned: bool
+    """Whether this run installs or upgrades the operator."""
+    was_installed: bool
+
+    @classmethod
+    def of(cls, installation: ChartInstallation, planned: Raw | None) -> Self:
+        before = effective_values(installation.chart, installation.values)
+        after = before if planned is None else effective_values(installation.chart, planned)
+        return cls(before, after, planned is not None, installation.release is not None)
+
+    @property
+    def is_present(self) -> bool:
+        return self.is_planned or self.was_installed
+
+
+Changes = Mapping[OperatorChart, ValueChange]
+
+
+async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to: Sequence[str]) -> list[Account]:
+    """Returns the default ServiceAccounts that need a binding for cloud objects, because admin lacks those kinds.
+
+    Each account gets it only once, so that an administrator can remove it again.
+    """
+    aruba, component = changes[ARUBA], changes[COMPONENT]
+    if not (aruba.is_present and cloud_needs_binding(aruba.after)):
+        return []
+    account, teams = component.after["options"]["defaultServiceAccount"], component.after["rbac"]["namespaces"]
+    begins = not cloud_needs_binding(aruba.before)
+    found = []
+    for team in teams:
+        is_listed = team in component.before["rbac"]["namespaces"]
+        is_new = team in restrict_to and not (is_listed and await team_namespaces.has_account(cluster, team, account))
+        if is_new or (begins and await team_namespaces.is_administrator(cluster, team, account)):
+            found.append((team, account))
+    return found
+
+
+async def check_restrictions(
+    cluster: ApiClient, changes: Changes, choices: Choices, cloud_accounts: Sequence[Account], lists_all: bool
+) -> None:
+    """Raises `CommandError` if `--strict` or `--restrict-to` would stop existing objects."""
+    aruba, component = changes[ARUBA], changes[COMPONENT]
+    stopped = []
+    if component.is_planned and (choices.strict or choices.restrict_to):
+        groups = {CLOUD_GROUP: aruba, COMPONENT_GROUP: component}
+        granted = [group for group, item in groups.items() if item.is_present and item.after["rbac"]["aggregate"]]
+        stopped += await find_stopped_components(cluster, Restriction(component.before, component.after, granted))
+    if aruba.is_planned and choices.strict:
+        stopped += await find_stopped_cloud_objects(cluster, aruba.before, aruba.after)
+        if cloud_needs_binding(aruba.after) and not cloud_needs_binding(aruba.before):
+            account = component.after["options"]["defaultServiceAccount"]
+            stopped += await find_components_without_cloud_role(cluster, account, [team for team, _ in cloud_accounts])
+    refuse_to_stop(stopped, "--strict" if choices.strict else "--restrict-to", lists_all=lists_all)

@@ -1,0 +1,201 @@
+"""What `install --strict` and `--restrict-to` choose, refuse and keep. tests/e2e runs them in a real cluster."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+import yaml
+
+from hooks.__main__ import main
+from hooks.cli.install.helm import render_chart
+from hooks.cli.install.installations import RESTRICTIONS
+from hooks.cli.install.installer import Installer, Request
+from hooks.cli.install.values import Choices, choose_values
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import ARUBA, COMPONENT
+from tests.support.manifests import cloud_object
+from tests.unit.cli.test_install import EXPORT, HELM_RELEASE, NO_WORKLOADS, OWNED_BY_HELM, FakeCluster, FakeHelm
+
+STRICT = {"strict": True}
+ADMIN_BINDING = {"roleRef": {"name": "admin"}}
+
+
+class Cluster(FakeCluster):
+    def __init__(self, objects=(), cloud=()):
+        super().__init__({**NO_WORKLOADS, **dict(objects)})
+        self.cloud = cloud
+
+    async def list_kinds(self, kinds, slim=False):
+        return {str(kind): [item for item in self.cloud if item["kind"] == str(kind)] for kind in kinds}
+
+
+async def plan(cluster, charts=(ARUBA, COMPONENT), helm=None, values=None, dry_run=False, **choices):
+    """Returns the installer after its checks, and the values of each chart."""
+    chosen = Choices(values or {}, registry="registry.example", **choices)
+    installer = Installer(cluster, helm or FakeHelm(), Request(charts, chosen, "", None, 0, dry_run=dry_run), print)
+    return installer, {target.installation.chart: target.values for target in await installer._plan()}
+
+
+def component(namespace="blog", *inventory, spec=None, **metadata):
+    metadata = {"name": "web", "namespace": namespace, **metadata}
+    return {"metadata": metadata, "spec": spec or {}, "status": {"inventory": list(inventory)}}
+
+
+def entry(group, kind, namespace="blog"):
+    return {"group": group, "version": "v1", "kind": kind, "namespace": namespace}
+
+
+def namespace(name, **annotations):
+    keys = {f"arubacloud.com/{key.replace('_', '-')}": value for key, value in annotations.items()}
+    return {"metadata": {"name": name, "annotations": keys}}
+
+
+def test_strict_keeps_earlier_restrictions_and_yields_to_the_values_of_this_run():
+    previous = {
+        "options": {"httpSources": ["https://own.example"], "remoteClusters": True, "defaultServiceAccount": "a"}
+    }
+    chosen = Choices({"options": {"prune": "automatic"}}, strict=True)
+    options = choose_values(COMPONENT, previous, chosen, installed=True)["options"]
+    assert options["httpSources"] == ["https://own.example"]
+    assert (options["defaultServiceAccount"], options["remoteClusters"], options["prune"]) == ("a", False, "automatic")
+
+
+@pytest.mark.parametrize(("mode", "policy"), [("single", None), ("multi", "namespace")])
+def test_strict_restricts_tenants_only_if_they_have_keys_of_their_own(mode, policy):
+    values = choose_values(ARUBA, {}, Choices({"config": {"auth": {"mode": mode}}}, strict=True), installed=True)
+    assert values["settings"].get("tenant-policy") == policy
+
+
+def test_the_strict_export_gives_the_cloud_kinds_only_to_the_listed_teams(capsys):
+    assert main([*EXPORT, "--strict", "--restrict-to", "blue"]) == 0
+    printed = capsys.readouterr()
+    objects = {(item["kind"], item["metadata"]["name"]): item for item in yaml.safe_load_all(printed.out)}
+    assert not [
+        key for key in objects["ClusterRole", "aruba-cloud-operator-edit"]["metadata"]["labels"] if "aggr" in key
+    ]
+    assert objects["RoleBinding", "deployer-cloud"]["metadata"]["namespace"] == "blue"
+    assert "the subjects of the bindings blue/deployer-cloud" in printed.err
+    assert "without its consent" in printed.err
+
+
+@pytest.mark.parametrize(
+    ("item", "cause"),
+    [
+        (component("other"), "other/web, because their Namespaces are not allowed"),
+        (component("blog", {"kind": "ClusterRole"}), "objects outside their Namespace"),
+        (component(deletionTimestamp="now"), "they are being deleted"),
+    ],
+)
+async def test_the_first_restriction_is_refused_if_it_would_stop_a_component(item, cause):
+    with pytest.raises(CommandError, match=cause):
+        await plan(Cluster({"/components": [item]}), (COMPONENT,), restrict_to=("blog",))
+
+
+async def test_components_are_not_allowed_in_the_namespace_of_an_operator():
+    with pytest.raises(CommandError, match="could act as an operator"):
+        await plan(Cluster(), (COMPONENT,), restrict_to=("aruba-system",))
+
+
+async def test_a_kind_counts_as_writable_if_the_role_admin_has_it_or_the_same_run_adds_it():
+    def cluster_with(group, kind):
+        admin = {"rules": [{"apiGroups": [""], "resources": ["secrets"], "verbs": ["patch"]}]}
+        served = {"resources": [{"name": f"{kind.lower()}s", "kind": kind}]}
+        web = component("blog", entry(group, kind))
+        return Cluster({"/components": [web], "/clusterroles/admin": admin, "/v1": served})
+
+    blog = {"restrict_to": ("blog",)}
+    await plan(cluster_with("", "Secret"), (COMPONENT,), **blog)
+    await plan(cluster_with("arubacloud.com", "Project"), **blog)
+    await plan(cluster_with("core.cs.sap.com", "Blueprint"), (COMPONENT,), **blog, **STRICT)
+    with pytest.raises(CommandError, match=r"blog/web, because the role admin cannot write the kind Project\."):
+        await plan(cluster_with("arubacloud.com", "Project"), (COMPONENT,), **blog)
+    with pytest.raises(CommandError, match=r"--set rbac\.aggregate=true"):
+        await plan(cluster_with("core.cs.sap.com", "Blueprint"), (COMPONENT,), **blog)
+
+
+async def test_a_dry_run_lists_all_objects_that_strict_would_stop():
+    shared = {"name": "shared", "namespace": "blue"}
+    cloud = [
+        *(cloud_object("VPC", f"vpc-{number}", {"projectReference": shared}, "green") for number in range(9)),
+        cloud_object("VPC", "invited", {"projectReference": shared}, "red"),
+        cloud_object("DBaaSDatabase", "shared", {}, "blue"),
+        cloud_object("DBaaSBackup", "copy", {"databaseReference": shared}, "red"),
+        cloud_object("Project", "old", {}, "green", resource_id="0" * 24),
+    ]
+    elsewhere = component("blog", spec={"sourceRef": {"fluxBucket": {"name": "files"}}})
+    elsewhere["status"]["sourceRef"] = {"artifact": {"url": "http://flux.example:9090/bucket/blog/files/1.tgz"}}
+    objects = {"/namespaces": [namespace("blue", allow_references_from="red")], "/components": [elsewhere]}
+    with pytest.raises(CommandError) as refusal:
+        await plan(Cluster(objects, cloud), dry_run=True, restrict_to=("blog",), **STRICT)
+    text = str(refusal.value.message)
+    assert "VPC green/vpc-8, because they refer to Namespace blue. Add green to its annotation" in text
+    assert "DBaaSBackup red/copy, because they refer to DBaaSDatabase blue/shared" in text
+    assert "Project green/old, because they have not adopted" in text
+    assert "--set 'component.options.artifactServers={http://flux.example:9090}'" in text
+    assert "invited" not in text
+
+
+@pytest.mark.parametrize("listed", ["blog", "shop"])
+async def test_strict_accepts_a_source_in_another_namespace_only_if_it_is_shared(listed):
+    web = component(spec={"sourceRef": {"fluxGitRepository": {"name": "all", "namespace": "git"}}})
+    source = {"metadata": {"annotations": {"component-operator.cs.sap.com/allow-references-from": listed}}}
+    group = {"versions": [{"groupVersion": "source.toolkit.fluxcd.io/v1"}]}
+    cluster = Cluster({"/components": [web], "/source.toolkit.fluxcd.io": group, "/gitrepositories/all": source})
+    if listed == "blog":
+        await plan(cluster, restrict_to=("blog",), **STRICT)
+    else:
+        with pytest.raises(CommandError, match="Add their Namespaces to the annotation"):
+            await plan(cluster, restrict_to=("blog",), **STRICT)
+
+
+class Releases:
+    def __init__(self, aruba, components):
+        self.values = {ARUBA: aruba, COMPONENT: components}
+
+    async def read(self, name, _namespace):
+        (chart,) = (chart for chart in self.values if chart.release == name)
+        return HELM_RELEASE._replace(chart=chart.name, values={"hookAuth": {"mode": "none"}, **self.values[chart]})
+
+
+KEY = {"config": {"existingSecret": "key"}}
+TWO_TEAMS = {"options": {"defaultServiceAccount": "deployer"}, "rbac": {"namespaces": ["blog", "narrow"]}}
+TEAM_OBJECTS = {
+    **{f"/namespaces/{name}": namespace(name) for name in ("blog", "narrow")},
+    "/serviceaccounts/deployer": {"metadata": {}},
+    "/blog/rolebindings/deployer": ADMIN_BINDING,
+}
+
+
+async def test_a_team_gets_the_cloud_role_once_and_only_if_it_is_still_the_administrator():
+    installer, values = await plan(Cluster(TEAM_OBJECTS), helm=Releases(KEY, TWO_TEAMS), **STRICT)
+    assert installer._cloud_accounts == [("blog", "deployer")]
+    again = Releases(values[ARUBA], values[COMPONENT])
+    installer, _ = await plan(Cluster(TEAM_OBJECTS), helm=again, restrict_to=("blog", "new"), **STRICT)
+    assert installer._cloud_accounts == [("new", "deployer")]
+
+
+async def test_strict_names_the_binding_for_an_account_that_would_lose_the_cloud_kinds():
+    web = component("narrow", entry("arubacloud.com", "Project", "narrow"))
+    with pytest.raises(CommandError, match="kubectl -n narrow create rolebinding deployer-cloud --clusterrole="):
+        await plan(Cluster({**TEAM_OBJECTS, "/components": [web]}), helm=Releases(KEY, TWO_TEAMS), **STRICT)
+
+
+@pytest.mark.parametrize("chart", [ARUBA, COMPONENT], ids=["aruba", "component"])
+async def test_every_strict_value_outlasts_helm_uninstall(chart):
+    _, first = await plan(Cluster(), (chart,), **STRICT)
+    rendered = render_chart(chart, chart.release, chart.namespace, first[chart])
+    (crd,) = (item for item in rendered if RESTRICTIONS in (item["metadata"].get("annotations") or {}))
+    crd["metadata"]["annotations"] |= OWNED_BY_HELM["metadata"]["annotations"]
+    _, second = await plan(Cluster({f"/customresourcedefinitions/{chart.main_kind}": crd}), (chart,))
+    assert json.dumps(second[chart], sort_keys=True) == json.dumps(first[chart], sort_keys=True)
+
+
+async def test_without_a_record_a_sign_of_separated_cloud_objects_stops_the_reinstallation():
+    left = {f"/customresourcedefinitions/{ARUBA.main_kind}": OWNED_BY_HELM}
+    await plan(Cluster(left), (ARUBA,))
+    left["/namespaces"] = [namespace("blue", tenants="t-1")]
+    with pytest.raises(CommandError, match="To separate them again, add --strict"):
+        await plan(Cluster(left), (ARUBA,))
+    await plan(Cluster(left), (ARUBA,), **STRICT)
+    await plan(Cluster(left), (ARUBA,), values={"aruba": {"settings": {"reference-policy": "any"}}})
