@@ -49,10 +49,10 @@ def immutable_fields(kind: str) -> list[str]:
 
 
 def refused_fields(kind: str) -> list[str]:
-    """Returns the immutable fields whose edit is refused. An edit of the others replaces the resource."""
+    """Returns the immutable fields whose edit is refused. Other edits replace the resource, or are only reported."""
     declared = kinds.KINDS[kind]
     followed = [declared.owner.name] if declared.replace.follows_owner else []
-    return [field for field in immutable_fields(kind) if field not in (*declared.replace.fields, *followed)]
+    return [field for field in immutable_fields(kind) if field not in (*declared.replace.fields, *followed, "tags")]
 
 
 def other_value(kind: str, field: str) -> Any:
