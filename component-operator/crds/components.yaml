@@ -618,7 +618,7 @@ spec:
                       description: Last version of the Component known to belong to this operation.
                       type: string
                     storedHooks:
-                      description: Digest of the hook manifests stored in a Secret.
+                      description: Digest of the hook manifests in the stored release.
                       type: string
                     deleteHooksIn:
                       description: Namespaces of the chart's delete hooks; an empty string for cluster-scoped hooks.
@@ -698,6 +698,27 @@ spec:
                   required:
                     - type
                     - revision
+                release:
+                  description: The stored manifests from which the running version is repaired.
+                  type: object
+                  properties:
+                    render:
+                      description: Short digest of the objects in target.
+                      type: string
+                    target:
+                      description: Digest of the manifests that are being applied, or were applied last.
+                      type: string
+                    applied:
+                      description: 'During an upgrade: digest of the manifests of the last finished operation.'
+                      type: string
+                    problem:
+                      description: Why the manifests are not stored.
+                      type: string
+                    repaired:
+                      description: The last objects that were created again while an upgrade could not start.
+                      type: array
+                      items:
+                        type: string
                 history:
                   description: 'With spec.rollback: the revisions that became ready, most recently used last.'
                   type: array
@@ -766,10 +787,10 @@ spec:
                     keeps that operator's name.
                   type: string
                 keyFingerprint:
-                  description: Identifies the random key and UID used to generate passwords. Not secret; needed for a restore.
+                  description: Identifies the random key and UID used to generate passwords. Not secret.
                   type: string
                 createdAt:
-                  description: 'After an undelete: when the first Component was created.'
+                  description: 'After an undelete or a restore: when the first Component was created.'
                   type: string
                   format: date-time
                 beforeDeletion:

@@ -20,7 +20,8 @@ from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.ports import PassSteps, Ports
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
-from hooks.component.controllers.stores.helm_hooks import HookStore
+from hooks.component.controllers.stores.random_key import RandomKey
+from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.dependencies import dependency_summary
@@ -127,14 +128,13 @@ def assemble(  # noqa: PLR0913 - tests replace each part
             dependencies.read, clusters.resolve, sources.resolve, renderer.render, history.write, recorder.listener
         ),
         sources,
-        current().namespace,
         clusters,
         search,
         LabelWriter(client, kube_client, telemetry.log),
         dependencies,
         current,
         CascadeDetector(client),
-        HookStore(client),
+        ReleaseStore(client, RandomKey(client, current().namespace)),
         history,
         HealthChecker(renderer.pool, clock),
         LRUCache(ABSENT_CACHE_SIZE),

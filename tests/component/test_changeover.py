@@ -67,7 +67,7 @@ def written_names(cluster: ComponentSystem) -> set[str]:
     """Returns the last path segment of each write of the operator, except for its Leases, Events and own Secrets."""
     paths = {path for method, path in cluster.requests if method != "GET" and "/events" not in path}
     paths = {
-        path for path in paths if not any(own in path for own in ("/component-hooks-", "/leases/", "/components/"))
+        path for path in paths if not any(own in path for own in ("/component-release-", "/leases/", "/components/"))
     }
     return {path.rpartition("/")[2] for path in paths} - {"secrets", "namespaces", "leases"}
 

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-from base64 import b64encode
+import zlib
+from base64 import b64decode, b64encode
 from secrets import token_hex
 
 import pytest
 
-from hooks.component.controllers.stores import helm_hooks  # stores the delete hooks in a Secret
+from hooks.component.stored import release  # the format of the Secret that has the delete hooks
 from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.runs import hook_job, start_new_revision, with_helm_annotations
@@ -55,8 +56,11 @@ async def test_the_delete_hooks_of_the_last_upgrade_run(user, runs) -> None:
     files = chart(hook=hook_job("hook-{{ .Values.n }}", "pre-delete"))
     for revision in (1, 2, 3):
         await user.install_files(files, as_revision=revision, values={"n": revision})
-    # One Secret stores the hooks of the last two revisions.
-    assert [len(secret["data"]) for secret in await user.list_secrets()] == [2]
+    (release,) = await user.list_secrets()
+    stored = "".join(
+        zlib.decompress(b64decode(part)).decode() for key, part in release["data"].items() if len(key) == 64
+    )
+    assert [number for number in (1, 2, 3) if f"hook-{number}" in stored] == [2, 3]
     await user.patch("Component", "app", {"spec": {"namespace": "other", "suspend": True}})
     await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
     assert runs.take_started() == ["hook-3"]
@@ -81,8 +85,8 @@ async def test_a_failed_delete_hook_blocks_the_deletion_and_the_message_says_how
 async def test_a_missing_or_changed_secret_with_the_delete_hooks_blocks_the_deletion(user, runs, damage) -> None:
     await user.install_files(DELETE_HOOKS_CHART)
     (stored,) = await user.list_secrets()
-    name, (key,) = stored["metadata"]["name"], stored["data"]
-    forged = b64encode(helm_hooks.pack_hooks([])).decode()  # a valid record without hooks
+    name, key = stored["metadata"]["name"], (await user.status())["operation"]["storedHooks"]
+    forged = b64encode(release.pack_hooks([])).decode()  # a valid record without hooks
     await (user.delete("Secret", name) if damage == "deleted" else user.patch("Secret", name, {"data": {key: forged}}))
     await user.delete("Component", "app")
     assert (await user.until_status("Deleting/DeletionBlocked", f"{name} with the pre-delete")).endswith(
@@ -120,7 +124,7 @@ async def test_delete_hooks_do_not_block_the_deletion_of_their_namespace(user, r
 
 
 async def test_delete_hooks_too_large_to_store_are_refused_before_anything_is_applied(user, monkeypatch) -> None:
-    monkeypatch.setattr(helm_hooks, "MAX_PACKED_BYTES", 2048)
+    monkeypatch.setattr(release, "MAX_HOOK_BYTES", 2048)
     large = with_helm_annotations(config_map("large", text=token_hex(4096)), hook="pre-delete")
     await user.deploy_files(chart(a=config_map("a"), large=large))
     await user.until_status("Error", "the limit is 2 KiB")

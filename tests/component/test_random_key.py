@@ -1,4 +1,4 @@
-"""Generated passwords, which derive from the operator's random key, change only if the user confirms it."""
+"""The operator's random key, from which new values derive, and on which Components without a stored release depend."""
 
 from __future__ import annotations
 
@@ -13,7 +13,6 @@ from tests.support.component.cluster import KUBE
 from tests.support.component.faults import refuse
 from tests.support.component.plans import plan
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.rendering import chart
 
 PASSWORD_TEMPLATE = "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData:\n  word: a{{ randAlphaNum 20 }}\n"
 OTHER_KEY = b64encode(b"k" * 32).decode()
@@ -45,8 +44,9 @@ async def forget_fingerprint(user: AppUser) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize(("key", "text"), [(None, "is missing"), (OTHER_KEY, "does not contain the random key")])
-async def test_a_lost_key_stops_the_component_until_it_is_restored(user, key, text) -> None:
+async def test_a_lost_key_stops_a_component_without_a_stored_release_until_it_is_restored(user, key, text) -> None:
     before = await deploy_password(user)
+    await user.forget_release()
     saved = await swap_random_key(user, key)
     message = await user.until_status("Error", text)
     assert (await plan(user, component("app"))).says(message)
@@ -57,15 +57,25 @@ async def test_a_lost_key_stops_the_component_until_it_is_restored(user, key, te
 
 
 @pytest.mark.parametrize("key", [None, OTHER_KEY])
+async def test_a_lost_key_does_not_matter_to_a_stored_release(user, key) -> None:
+    before = await deploy_password(user)
+    await swap_random_key(user, key)
+    await user.deploy(PASSWORD_TEMPLATE + "  more: a{{ randAlphaNum 20 }}\n")
+    await user.until_ready(revision=2)
+    assert await password(user) == before
+
+
+@pytest.mark.parametrize("key", [None, OTHER_KEY])
 async def test_a_confirmation_accepts_one_new_key_and_not_the_next_loss_of_the_key(user, key) -> None:
     before = await deploy_password(user)
+    await user.forget_release()
     await swap_random_key(user, key)
     await confirm_as_advised(user, await user.until_status("Error", f"{CONFIRM}=new-key:"))
     await user.until_status("Ready")
-    assert (second := await password(user)) != before
+    await user.forget_release()
     await swap_random_key(user, None)
     await user.until_status("Error", "is missing")
-    assert await password(user) == second
+    assert await password(user) == before
 
 
 async def test_a_short_key_is_refused(user) -> None:
@@ -95,10 +105,10 @@ async def test_the_status_of_an_older_release_gets_the_key_fingerprint_without_a
 
 async def test_a_key_that_was_lost_before_the_status_had_a_fingerprint_overwrites_no_password(user) -> None:
     before = await deploy_password(user)
+    await user.forget_release()
     await forget_fingerprint(user)
-    saved = await swap_random_key(user, OTHER_KEY)
-    await user.until_status("Error", "would overwrite those in Secret default/db")
-    await swap_random_key(user, saved)
+    await swap_random_key(user, OTHER_KEY)
+    await user.clock.sleep(30)
     await user.until_status("Ready")
     assert await password(user) == before
 
@@ -108,7 +118,7 @@ async def test_a_new_component_does_not_overwrite_a_password_that_it_finds(user)
     await user.apply(PASSWORD_TEMPLATE.replace("{{ randAlphaNum 20 }}", "old"), config_map("plain", text="old"))
     before = await password(user)
     await user.deploy(PASSWORD_TEMPLATE, config_map("plain"))
-    message = await user.until_status("Error", "would overwrite those in Secret default/db. ")
+    message = await user.until_status("Error", "would generate another value for word in Secret default/db, because")
     assert await password(user) == before
     await confirm_as_advised(user, message)
     await user.until_status("Ready")
@@ -155,142 +165,5 @@ async def test_a_component_that_is_restored_with_its_status_keeps_its_passwords(
     await user.set_status("Component", "app", **status | ({} if has_fingerprint else {"keyFingerprint": None}))
     for edit in range(2):
         await user.apply(component("app", values={"a": edit}))
-        await user.until_status(*(("Ready",) if has_fingerprint else ("Error", "would overwrite")))
-    assert await password(user) == before
-
-
-def secret_with(*lines: str) -> str:
-    return "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n" + "\n".join(lines) + "\n"
-
-
-def passwords_template(*names: str) -> str:
-    users = " ".join(f'"{name}"' for name in names)
-    return secret_with(
-        "stringData:", f"{{{{- range list {users} }}}}", "  {{ . }}: {{ randAlpha 9 | quote }}", "{{- end }}"
-    )
-
-
-ENCODED_PASSWORD = "  word: {{ randAlpha 9 | b64enc }}"
-
-
-@pytest.mark.quick
-@pytest.mark.parametrize(
-    ("old", "new"),
-    [
-        (passwords_template("word"), passwords_template("analytics", "word")),
-        (passwords_template("analytics", "word"), passwords_template("word")),
-        (
-            secret_with("data:", ENCODED_PASSWORD),
-            secret_with("data:", "  a: {{ randAlpha 5 | b64enc }}", ENCODED_PASSWORD),
-        ),
-        tuple(
-            secret_with("stringData:", f'  word: {{{{ tpl "log={level}\\nword={{{{ randAlpha 9 }}}}" . | quote }}}}')
-            for level in ("info", "debug")
-        ),
-        tuple(
-            secret_with("stringData:", *(f"  {key}: a{{{{ randAlpha 20 | sha256sum }}}}" for key in keys))
-            for keys in (["word"], ["analytics", "word"])
-        ),
-        (
-            secret_with("stringData:", "  word: password={{ randAlpha 9 }}"),
-            secret_with("stringData:", "  a: {{ randAlpha 5 }}", "  word: password = {{ randAlpha 9 }}"),
-        ),
-    ],
-    ids=["new entry", "removed entry", "new call", "inside a changed text of tpl", "hashed value", "changed label"],
-)
-async def test_an_upgrade_that_would_change_a_generated_password_needs_a_confirmation(user, old, new) -> None:
-    await user.install(old)
-    before = await password(user)
-    await user.deploy(new)
-    message = await user.until_status("Error", "would generate another value for word in Secret default/db")
-    assert await password(user) == before
-    await confirm_as_advised(user, message)
-    await user.until_status("Ready")
-    assert await password(user) != before
-
-
-async def test_a_config_map_needs_a_confirmation_to_change_a_generated_value_but_not_to_add_one(user) -> None:
-    await user.install(config_map("a", text="id={{ randAlpha 9 }}"))
-    await user.deploy(config_map("a", text="log=debug id={{ randAlpha 9 }} more={{ randAlpha 9 }}"))
-    await user.until_ready(revision=2)
-    await user.deploy(config_map("a", text="log=debug id={{ randAlpha 10 }}"))
-    await user.until_status("Error", "would generate another value for text in ConfigMap default/a")
-
-
-async def test_a_second_line_with_the_same_label_needs_no_confirmation(user) -> None:
-    for count in (1, 2):
-        await user.deploy(secret_with("stringData:", "  word: |", *["    key={{ randAlpha 9 }}"] * count))
-        await user.until_ready(revision=count)
-
-
-async def test_a_chart_that_fails_with_other_random_values_does_not_change_a_hashed_password(user) -> None:
-    """The guard renders with another seed to find transformed values. Here, only the real seed passes the check."""
-    first, hashed = "  first: {{ $first := randAlpha 9 }}{{ $first }}", "  word: a{{ randAlpha 20 | sha256sum }}"
-    await user.install(secret_with("stringData:", first, hashed))
-    expected = (await user.live("Secret", "db"))["data"]["first"]
-    check = f'{{{{ if ne (b64enc $first) "{expected}" }}}}{{{{ fail "unexpected value" }}}}{{{{ end }}}}'
-    await user.deploy(secret_with("stringData:", first, check, "  a: {{ randAlpha 5 }}", hashed))
-    await user.until_status("Error", "would generate another value for word in Secret default/db")
-
-
-async def test_a_hash_or_certificate_follows_its_arguments_without_a_confirmation(user) -> None:
-    for revision, name in enumerate(("old", "new"), start=1):
-        certificate = f'(genSelfSignedCert "db" nil (list "{name}") 9).Cert'
-        values = {"word": "randAlpha 9", "hash": f'htpasswd "admin" "{name}"', "pem": certificate}
-        lines = (f"  {key}: {{{{ {value} | quote }}}}" for key, value in values.items())
-        await user.deploy(secret_with("stringData:", *lines))
-        await user.until_ready(revision=revision)
-
-
-async def test_a_checksum_of_a_stable_password_and_a_setting_changes_without_a_confirmation(user) -> None:
-    for revision, host in enumerate(("old", "new"), start=1):
-        lines = "  word: {{ $word := randAlpha 9 }}{{ $word }}", f'  sum: a{{{{ cat $word "{host}" | sha256sum }}}}'
-        await user.deploy(secret_with("stringData:", *lines))
-        await user.until_ready(revision=revision)
-
-
-def looked_up_passwords(*names: str, value: str = "randAlpha 9") -> str:
-    """Each user keeps the password that a lookup finds, so only a new user calls the random function."""
-    found = '{{ $data := (lookup "v1" "Secret" "default" "db").data | default dict }}'
-    entry = "  {{ . }}: {{ if hasKey $data . }}{{ get $data . }}{{ else }}{{ " + value + " | b64enc }}{{ end }}"
-    users = " ".join(f'"{name}"' for name in names)
-    return secret_with(found, "data:", f"{{{{- range list {users} }}}}", entry, "{{- end }}")
-
-
-async def test_each_new_user_gets_another_password_than_those_that_a_lookup_keeps(user) -> None:
-    names, before = ("word", "guest", "vendor"), {}
-    for count in (1, 2, 3):
-        await user.install_files(chart(db=looked_up_passwords(*names[:count])), as_revision=count)
-        data = (await user.live("Secret", "db"))["data"]
-        assert len(set(data.values())) == count
-        assert before.items() < (before := data).items()
-
-
-@pytest.mark.parametrize(
-    ("old", "new"),
-    [
-        tuple(looked_up_passwords(*names, value="randAlpha 9 | sha256sum") for names in (["word"], ["word", "guest"])),
-        (passwords_template("word"), passwords_template("guest")),
-    ],
-    ids=["transformed, beside the old user", "in place of the old user"],
-)
-async def test_an_upgrade_does_not_give_a_new_user_the_password_of_another(user, old, new) -> None:
-    await user.install_files(chart(db=old))
-    await user.deploy_files(chart(db=new))
-    await user.until_status("Error", "use a generated value again, for guest in Secret default/db (as in word")
-    assert list((await user.live("Secret", "db"))["data"]) == ["word"]
-
-
-async def test_an_upgrade_may_repeat_a_password_in_a_url_and_rename_its_secret(user) -> None:
-    first = secret_with("stringData:", "  word: {{ $word := randAlpha 9 }}{{ $word }}")
-    second = first + "  url: db://{{ $word }}\n"
-    for revision, text in enumerate((first, second, second.replace("name: db", "name: login")), start=1):
-        await user.install_files(chart(db=text), as_revision=revision)
-
-
-async def test_a_further_generated_password_needs_no_confirmation(user) -> None:
-    await user.install(passwords_template("word"))
-    before = await password(user)
-    await user.deploy(passwords_template("word", "zone"))
-    await user.until_ready(revision=2)
+        await user.until_status("Ready")
     assert await password(user) == before

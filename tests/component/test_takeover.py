@@ -104,22 +104,13 @@ async def test_generated_passwords_are_kept_also_after_an_upgrade(user) -> None:
         await user.restart_hooks()
 
 
-@pytest.mark.parametrize("solution", ["confirmation", "restore"])
-async def test_a_deleted_secret_does_not_return_with_another_password_than_helms(user, solution) -> None:
+async def test_a_deleted_secret_returns_with_helms_password(user) -> None:
     files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
     before = await install_password_with_helm(user, files)
     await user.install_files(files, values={"n": 1})
     await user.delete("Secret", "db")
-    await user.deploy_files(files, values={"n": 2})
-    message = await user.until_status("Error", "Helm had generated password in Secret default/db")
-    assert await user.get("Secret", "db") is None
-    if solution == "confirmation":
-        await confirm_as_advised(user, message)
-    else:
-        await user.apply(secret("db") | {"data": before["data"]})
-    await user.deploy_files(files, values={"n": 3})
-    await user.until_status("Ready")
-    assert ((await user.live("Secret", "db"))["data"] == before["data"]) == (solution == "restore")
+    await user.install_files(files, as_revision=2, values={"n": 2})
+    assert (await user.live("Secret", "db"))["data"] == before["data"]
 
 
 async def test_a_restore_with_the_fingerprint_does_not_overwrite_helms_password(user) -> None:
@@ -133,7 +124,7 @@ async def test_a_restore_with_the_fingerprint_does_not_overwrite_helms_password(
     await user.apply(restored)
     await user.clock.sleep(30)
     assert (await user.live("Secret", "db"))["data"] == before["data"]
-    await user.until_status("Error", "pass them to the chart in spec.valuesFrom")
+    await user.until_status("Ready")
 
 
 async def test_a_late_fingerprint_does_not_overwrite_helms_password(user) -> None:
@@ -144,7 +135,7 @@ async def test_a_late_fingerprint_does_not_overwrite_helms_password(user) -> Non
     before = await install_password_with_helm(user, files)
     await user.install_files(files, values={"n": 1})
     await user.annotate("Component", "app", {CONFIRM: f"restored:{earlier_fingerprint}"})
-    await user.until_status("Error", "pass them to the chart in spec.valuesFrom")
+    await user.until_ready(revision=2)
     assert (await user.live("Secret", "db"))["data"] == before["data"]
 
 
@@ -170,8 +161,11 @@ async def test_a_generated_checksum_of_pods_is_not_taken_for_a_password(user) ->
 
 
 async def test_a_generated_value_that_cannot_be_kept_stops_the_takeover(user) -> None:
-    """The Secret has the password only as a part of a URL."""
-    files = HELM_CHART | chart(db=PASSWORD_TEMPLATE.replace("password: {{ $password }}, ", ""))
+    """The Secret has only a hash of the password."""
+    hashed = PASSWORD_TEMPLATE.replace("password: {{ $password }}, ", "").replace(
+        '$password }}"', '$password | sha256sum }}"'
+    )
+    files = HELM_CHART | chart(db=hashed)
     await apply_as_helm(user, before := secret("db", url="db:example"), release_secret(1, "deployed", files))
     await user.deploy_files(files, values={"n": 1})
     await user.until_status("Error", "pass them to the chart in spec.valuesFrom")
@@ -207,11 +201,10 @@ async def test_helms_release_secrets_are_found_in_the_storage_namespace_of_the_h
     assert runs.take_started() == []
 
 
-async def test_the_confirmations_after_the_rename_of_helms_secret_do_not_replace_each_other(user) -> None:
+async def test_helms_password_follows_a_rename_of_its_secret(user) -> None:
     files = HELM_CHART | chart(db=PASSWORD_TEMPLATE)
-    await install_password_with_helm(user, files)
+    before = await install_password_with_helm(user, files)
     await user.install_files(files, values={"n": 1})
-    await user.deploy_files(files | chart(db=PASSWORD_TEMPLATE.replace("name: db", "name: login")), values={"n": 1})
-    for cause in ("Helm had generated", "would generate another value"):
-        await confirm_as_advised(user, await user.until_status("Error", cause, within=900))
-    await user.until_status("Ready")
+    renamed = files | chart(db=PASSWORD_TEMPLATE.replace("name: db", "name: login"))
+    await user.install_files(renamed, as_revision=2, values={"n": 1})
+    assert (await user.live("Secret", "login"))["data"] == before["data"]

@@ -175,7 +175,7 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     await shop.sh(f"helm upgrade shop {url} --set debug=false,trace=false")
     assert await shop.env_names() == {"MODE"}
     assert shop.hook_runs() == ["install", *["upgrade"] * 4]  # three upgrades by Helm, and one by the Component
-    assert "component-hooks" not in await shop.sh("kubectl get secrets")  # it stored the Component's Helm hooks
+    assert "component-release" not in await shop.sh("kubectl get secrets")  # it stored the Component's Helm hooks
     await shop.user.delete("Namespace", shop.namespace)
 
 

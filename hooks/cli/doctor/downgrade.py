@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import Any
 
 from hooks.cli.doctor.downgrade_hooks import check_repeated_hooks, runs_hooks_as_waves
+from hooks.cli.doctor.downgrade_releases import check_stored_releases, lacks_stored_releases
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
 from hooks.cli.shared.cluster import ApiClient, path_name
 from hooks.common.kube_types.objects import Raw, dig
@@ -44,6 +45,8 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
                 )
         if old and runs_hooks_as_waves(old):
             findings += [finding async for finding in check_repeated_hooks(cluster, items or ())]
+        if old and lacks_stored_releases(old):
+            findings += [finding async for finding in check_stored_releases(cluster, items or ())]
     for finding in findings or [ok("the older version can read all objects")]:
         yield finding
 

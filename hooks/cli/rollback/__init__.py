@@ -20,10 +20,10 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import format_precise
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
+from hooks.component.stored import StoredManifests
 
 POLL_INTERVAL = 0.5
 

@@ -25,7 +25,6 @@ from hooks.component.engine.read.digest import ONCE_DIGEST, digest
 from hooks.component.engine.read.gitops_annotations import is_create_only
 from hooks.component.engine.read.helm_hooks import events_of, split_hooks
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.workloads import FIRST_ORDINAL, REPLICAS, ordinals_of
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.faults import Fault
@@ -35,6 +34,7 @@ from hooks.component.model.names import GROUP
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key, Phase
+from hooks.component.stored import StoredManifests
 
 _VERBS = ("delete", "keep", "create", "restore", "run", "skip")
 _PERSISTENT_VOLUME = ("", "PersistentVolume")

@@ -10,12 +10,12 @@ from hooks.component.engine.act.dry_run import is_invalid, try_update
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.helm_hooks import read_hooks, read_objects, split_hooks
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Key
+from hooks.component.stored import StoredManifests
 from hooks.kube.dynamic import DynamicClient
 
 

@@ -32,12 +32,12 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.gitops_annotations import is_create_only
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import HPA, JOB, has_ttl, is_custom
 from hooks.component.model.names import DIGEST, MOVED, SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Key, Phase
+from hooks.component.stored import StoredManifests
 from hooks.kube.dynamic import DynamicClient
 
 MAX_SHOWN = 20

@@ -6,9 +6,9 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.history import find_revision
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.stored_revision import StoredManifests, unpack_manifests, verified_content
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.status import Revision
+from hooks.component.stored import StoredManifests, unpack_manifests, verified_content
 from hooks.kube.transport import path_of
 
 

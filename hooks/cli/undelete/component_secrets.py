@@ -7,8 +7,8 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import require
 from hooks.cli.undelete.requests import write
 from hooks.common.kube_types.objects import Raw
-from hooks.component.controllers.stores.helm_hooks import hooks_secret_name
 from hooks.component.engine.read.component import Component
+from hooks.component.stored import legacy_hooks_secret_name
 from hooks.kube.transport import path_of
 
 
@@ -24,7 +24,7 @@ async def hand_over_secrets(cluster: ApiClient, old: Component, new: Component) 
     for name in _history_names(old):
         await _set_owners(cluster, old, name, [new.owner_reference])
     for name in _hooks_names(old):
-        await _copy(cluster, old, name, hooks_secret_name(new.uid))
+        await _copy(cluster, old, name, legacy_hooks_secret_name(new.uid))
         await write(cluster, "DELETE", _path(old, name), {}, f"delete the Secret {name}")
 
 
@@ -39,8 +39,10 @@ def _history_names(component: Component) -> list[str]:
 
 
 def _hooks_names(component: Component) -> list[str]:
+    """The stored release needs no hand-over, because it has no owner, and no UID in its name."""
     operation = component.status.operation
-    return [hooks_secret_name(component.uid)] if operation and operation.storedHooks else []
+    is_legacy = operation and operation.storedHooks and component.status.release is None
+    return [legacy_hooks_secret_name(component.uid)] if is_legacy else []
 
 
 def _path(component: Component, name: str | None = None) -> str:

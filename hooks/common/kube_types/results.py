@@ -1,8 +1,11 @@
 """Results of calls to the Kubernetes API. `kube` returns them and the engines read them (protocol §4.3)."""
 
-from typing import NamedTuple
+from collections.abc import Awaitable
+from typing import NamedTuple, TypeVar
 
 from hooks.common.kube_types.objects import Raw
+
+_T = TypeVar("_T")
 
 
 class Patched(NamedTuple):
@@ -52,3 +55,26 @@ def failure_of(result: Raw | Stale | KubeFailure | None) -> KubeFailure | None:
     if isinstance(result, Stale):
         return KubeFailure(result.text)
     return result if isinstance(result, KubeFailure) else None
+
+
+class RequestFailed(Exception):
+    """Carries a `KubeFailure` up to the code that ends the pass, or that can do without the request."""
+
+    def __init__(self, failure: KubeFailure) -> None:
+        super().__init__(failure.text)
+        self.failure = failure
+
+
+def checked(result: _T | KubeFailure) -> _T:
+    """Returns the result of a request. Raises `RequestFailed` if it has failed."""
+    if isinstance(result, KubeFailure):
+        raise RequestFailed(result)
+    return result
+
+
+async def or_failure(work: Awaitable[_T]) -> _T | KubeFailure:
+    """Returns the result of the work, or the failure of the request that has ended it."""
+    try:
+        return await work
+    except RequestFailed as error:
+        return error.failure

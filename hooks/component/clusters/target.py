@@ -8,7 +8,7 @@ from pydantic import ValidationError
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.component.clusters.remotes import RemoteCluster, RemoteClusterCache, catch_malformed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL, ClusterLocation, is_cluster_secret
@@ -41,8 +41,8 @@ class TargetCluster(NamedTuple):
         """Awaits work in this cluster. A temporary failure of a remote cluster becomes a fault of the Component."""
         server = self.location.server
         if server == LOCAL:
-            return await work
-        result = await catch_malformed(work)
+            return await or_failure(work)
+        result = await catch_malformed(or_failure(work))
         if isinstance(result, KubeFailure) and not result.permanent and not result.throttled:
             text = f"cannot continue in cluster {server}: {result.text}"
             return Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=result.code)

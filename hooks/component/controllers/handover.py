@@ -20,14 +20,11 @@ from hooks.component.engine.decide.handover import (
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.observe.ownership import OwnerId, describe_conflicts
+from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Outcome
-from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.faults import Fault, refused
-from hooks.component.model.messages import sentences
 from hooks.component.model.names import DROPPED
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.resources import COMPONENT
@@ -80,25 +77,6 @@ async def read_predecessor(
     if isinstance(dropped, KubeFailure):
         return None if dropped.permanent else dropped
     return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
-
-
-async def check_unannounced_rename(
-    component: Component, dependents: Mapping[Key, Dependent], target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Fault | KubeFailure | None:
-    """Returns the conflicts of a Component that looks like the new name of one that does not offer its objects."""
-    owner_and_kinds = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
-    if isinstance(owner_and_kinds, KubeFailure):
-        return owner_and_kinds
-    owner, resources = owner_and_kinds
-    live = await read_live_objects((), dependents, owner, resources, target.client, deadline)
-    if isinstance(live, KubeFailure):
-        return live
-    offers = await OfferReader(component, ports, deadline).read(dependents, live, owner)
-    if isinstance(offers, KubeFailure):
-        return offers
-    contested = [live[key] for key in offers.former_names]
-    conflicts = describe_conflicts(contested, owner, Advisor(component.raw), offers.former_names)
-    return refused(sentences(*conflicts)) if conflicts else None
 
 
 async def check_handed_over(

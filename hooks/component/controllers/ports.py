@@ -12,12 +12,11 @@ from hooks.component.controllers.dependencies import DependencyChecker, LiveDepe
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
-from hooks.component.controllers.stores.helm_hooks import HookStore
+from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.faults import Fault
 from hooks.component.model.options import Options
@@ -30,6 +29,7 @@ from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import ResolveQuery
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import ResolveResult
+from hooks.component.stored.manifests import StoredManifests
 from hooks.kube.dynamic import ClusterClient
 
 ReadDependencies = Callable[
@@ -58,15 +58,13 @@ class Ports(NamedTuple):
     """Records the Events of Blueprints, and knows the ID of the cluster."""
     steps: PassSteps
     sources: SourceResolver
-    namespace: str
-    """The operator's own Namespace."""
     clusters: ClusterResolver
     search: ComponentSearch
     labels: LabelWriter
     dependencies: DependencyChecker
     options: Callable[[], Options]
     cascade: CascadeDetector
-    hook_store: HookStore
+    releases: ReleaseStore
     history: HistoryStore
     health: HealthChecker
     absent_cache: LRUCache[str, set[Key]]

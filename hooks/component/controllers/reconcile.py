@@ -3,12 +3,14 @@
 1. Read the live Component, unless a throttle still runs (`backoff`). If it is being deleted, `deletion` takes over.
 2. Read the Components that it depends on (`dependencies`), and connect to its target cluster. If another Component
    has taken over from this one, stop (`handover`).
-3. Fetch the source and the Secrets (`desired.inputs`).
+3. Read the stored release. If it is that of an earlier Component, rebuild the status from it (`restore`). Then fetch
+   the source and the Secrets (`desired.inputs`).
 4. If a rollback is requested or in effect, apply the stored revision instead of steps 5 to 8 (`rollback`).
 5. If the inputs have changed, raise `status.revision` and requeue. Otherwise, wait for the dependencies, and for a
    parent that has the same source (`parents`).
 6. Render and validate the manifests (`desired`). The first render also looks for a Helm release (`takeover`).
-7. Install or upgrade (`release`): run the pre hooks, apply the objects wave by wave, run the post hooks, and prune.
+7. Install or upgrade (`release`): store the release (`storing`), run the pre hooks, apply the objects wave by wave, run
+   the post hooks, and prune. If steps 3 to 7 fail before the objects, repair the running version instead (`repair`).
 8. Record a ready revision in the history. After a failed upgrade, retry it or start a rollback (`rollback`).
 9. Reply with the new status and the time of the next pass. Other changes start one through `wakeups`.
 
@@ -18,10 +20,11 @@ pass. All progress is stored in the status, so that any replica can continue wit
 
 from collections.abc import Awaitable, Callable
 from functools import partial
+from typing import TypeVar
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -39,10 +42,13 @@ from hooks.component.controllers.handover import check_handed_over
 from hooks.component.controllers.parents import explain_dropped, wait_for_parent, wake_parent_after_handover
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.repair import repair_running_version
+from hooks.component.controllers.restore import needs_restore, restore_status, with_former_cluster
 from hooks.component.controllers.rollback.history import record_revision, trim_history
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, roll_back, wants_rollback
 from hooks.component.controllers.stores.leases import LeaseStore
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.wakeups.dependers import DependencyWatch
 from hooks.component.controllers.wakeups.watch_leases import (
     MISSING_LEASE_POLL,
@@ -75,10 +81,12 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK, UNDELETE
 from hooks.component.model.remedies import MANIFEST_EDITS
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Reason, SourceStatus
+from hooks.component.model.status import Reason, SourceStatus, State
 from hooks.component.monitoring.recorder import Recorder
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.source import Fetch
+
+_WorkResult = TypeVar("_WorkResult", bound=Result | None)
 
 
 async def reconcile_component(
@@ -111,7 +119,7 @@ async def _run_pass(
         watch = DependencyWatch(component, ports, deadline)
         await delete_watch_leases(leases, deadline)
     subscribe = watch.subscribe if watch else None
-    result = await _apply_or_delete(call, component, ports, recorder, deadline, leases, subscribe)
+    result = await _apply_or_delete(call, component, ports, recorder, deadline, subscribe)
     outcome = _to_outcome(call.parent, result, recorder, backoff)
     if isinstance(outcome, RetryLater):
         return outcome
@@ -163,7 +171,6 @@ async def _apply_or_delete(
     ports: Ports,
     recorder: Recorder,
     deadline: Deadline,
-    leases: LeaseStore,
     subscribe: Subscribe | None,
 ) -> Result:
     """Applies or deletes the Component, and redacts secrets in the result and in any exception."""
@@ -174,7 +181,7 @@ async def _apply_or_delete(
         if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
             await load_secrets(component, ports, deadline)
         if call.finalizing:
-            result = await delete_component(component, ports, deadline, leases)
+            result = await delete_component(component, ports, deadline)
         else:
             result = await apply_component(component, ports, deadline, subscribe)
             result = await trim_history(component, result, ports, deadline)
@@ -218,24 +225,50 @@ async def apply_component(
         if handed_over := await _run_in_cluster(component, target, ports, check):
             await wake_parent_after_handover(component, ports, deadline)
             return handed_over
-    result = await _apply_source(component, dependencies, target, ports, deadline)
+    result = await or_failure(_continue_release(component, dependencies, target, ports, deadline))
     return explain_dropped(component, result) if isinstance(result, Outcome) else result
 
 
-async def _apply_source(
+async def _continue_release(
     component: Component, dependencies: LiveDependencies, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Result:
+    """Applies the source. If that cannot start, it repairs the running version."""
+    release = await ports.releases.load(component, deadline)
+    component = with_former_cluster(component, release, target)
+    if needs_restore(component, release):
+        work = partial(restore_status, component, release, target, ports, deadline)
+        return await _run_in_cluster(component, target, ports, work)
+    result = await _apply_source(component, dependencies, release, target, ports, deadline)
+    if isinstance(result, KubeFailure) and result.permanent:
+        result = failed(result.text, result.code)._replace(cannot_start=True)
+    if isinstance(result, KubeFailure) or not result.cannot_start or result.state is State.PROCESSING:
+        return result
+    repair = partial(repair_running_version, component, result, release, target, ports, deadline)
+    repaired = await _run_in_cluster(component, target, ports, repair)
+    return repaired if isinstance(repaired, Outcome) and repaired.cannot_start else result
+
+
+async def _apply_source(
+    component: Component,
+    dependencies: LiveDependencies,
+    release: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
 ) -> Result:
     assert component.spec is not None, "the caller has checked the spec"
     inputs = await fetch_inputs(component, target, ports, deadline)
-    result = await _roll_back(component, inputs, target, ports, deadline) if wants_rollback(component) else None
+    result = (
+        await _roll_back(component, inputs, release, target, ports, deadline) if wants_rollback(component) else None
+    )
     if not isinstance(inputs, Inputs):
-        return result or fault_result(inputs)
+        return result or _not_started(inputs)
 
-    apply = partial(_render_and_apply, component, inputs, target, ports, deadline)
+    apply = partial(_render_and_apply, component, inputs, release, target, ports, deadline)
     if result is None and (waiting := _check_preconditions(component, inputs, dependencies, ports)):
         result = waiting
         if waiting.reason is Reason.RETRYING and may_block_dependency(component, dependencies):
-            offer = partial(_offer_dropped, component, waiting, inputs, target, ports, deadline)
+            offer = partial(_offer_dropped, component, waiting, inputs, release, target, ports, deadline)
             result = await _run_in_cluster(component, target, ports, offer)
     if result is None:
         result = await wait_for_parent(component, ports, deadline)
@@ -249,9 +282,14 @@ async def _apply_source(
     return result._replace(attempt=attempt) if isinstance(result, Outcome) else result
 
 
+def _not_started(fault: Fault | KubeFailure) -> Result:
+    result = fault_result(fault)
+    return result._replace(cannot_start=True) if isinstance(result, Outcome) else result
+
+
 async def _run_in_cluster(
-    component: Component, target: TargetCluster, ports: Ports, work: Callable[[], Awaitable[Result | None]]
-) -> Result | None:
+    component: Component, target: TargetCluster, ports: Ports, work: Callable[[], Awaitable[_WorkResult]]
+) -> _WorkResult | Result:
     """Runs `work` in a slot of the target cluster, unless the target has changed or no slot is free."""
     if outcome := check_cluster_change(component, target.location):
         return outcome
@@ -263,18 +301,18 @@ async def _run_in_cluster(
 
 
 async def _render_and_apply(
-    component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Result:
     """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure."""
-    desired = await render_desired(component, inputs, target, ports, deadline)
+    desired = await render_desired(component, inputs, release, target, ports, deadline)
     if isinstance(desired, Desired):
-        result = await roll_out(component, desired, target, ports, deadline)
+        result = await roll_out(component, desired, release, target, ports, deadline)
         if isinstance(result, Outcome):
             result = await record_revision(component, desired, inputs, result, ports, deadline)
             if desired.operation.parentRollback and component.parent_is_rolled_back:
                 result = result.without_advice(*MANIFEST_EDITS)
     else:
-        result = fault_result(desired)
+        result = _not_started(desired)
     if isinstance(result, KubeFailure):
         return result
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
@@ -283,10 +321,16 @@ async def _render_and_apply(
 
 
 async def _offer_dropped(
-    component: Component, waiting: Outcome, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component,
+    waiting: Outcome,
+    inputs: Inputs,
+    release: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
 ) -> Outcome:
     """Records which objects the manifests have dropped, because the awaited dependency may need to take them over."""
-    desired = await render_desired(component, inputs, target, ports, deadline)
+    desired = await or_failure(render_desired(component, inputs, release, target, ports, deadline))
     if not isinstance(desired, Desired):  # the templates may need what the dependency creates
         return waiting
     now, inventory = ports.clock.now(), component.status.inventory
@@ -296,7 +340,7 @@ async def _offer_dropped(
 
 
 async def _roll_back(
-    component: Component, inputs: FetchResult, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, inputs: FetchResult, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Result | None:
     """Runs the rollback. Returns None if a newer change supersedes it, so that the pass upgrades instead."""
     status = component.status
@@ -305,7 +349,7 @@ async def _roll_back(
             return RESTARTING
     elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
         return RESTARTING._replace(attempt=Attempt(digest, status.sourceRef or SourceStatus()))
-    work = partial(roll_back, component, inputs, target, ports, deadline)
+    work = partial(roll_back, component, inputs, release, target, ports, deadline)
     return await _run_in_cluster(component, target, ports, work)
 
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.chart_tests import handle_test_request
@@ -14,6 +14,8 @@ from hooks.component.controllers.config_users import wake_config_users
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.handover import OfferReader
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.act.rollout import Rollout
@@ -39,13 +41,14 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import MOVED
-from hooks.component.model.status import HookResult, Key, Operation, OperationStage
+from hooks.component.model.status import HookResult, Key, Operation, OperationStage, State
+from hooks.component.stored.release import digest_of, pack_hooks
 
 
 async def roll_out(
-    component: Component, desired: Desired, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, desired: Desired, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Result:
-    """Runs the Helm hooks, applies the objects wave by wave, and prunes, as far as this pass can."""
+    """Stores the release, runs the Helm hooks, applies the waves, and prunes, as far as this pass can."""
 
     async def evaluate_readiness(live: Mapping[Key, Raw]) -> ReadinessCheck | Fault | KubeFailure:
         found = await ports.health.build_check(component, deadline, live)
@@ -53,7 +56,7 @@ async def roll_out(
 
     component = component._replace(is_chart=desired.rendered.crds is not None)
     if isinstance(error := await evaluate_readiness({}), Fault | KubeFailure):  # before a hook runs
-        return fault_result(error)
+        return _as_not_started(fault_result(error))
     listener, attempt_id = ports.steps.new_listener(component, target), desired.operation.version
     readiness = ports.wrap_readiness(assess_readiness)
     rollout = Rollout(target.client, ports.kube, deadline, attempt_id, listener, readiness, evaluate_readiness)
@@ -63,17 +66,23 @@ async def roll_out(
     rollout = rollout._replace(read_offers=offers.read)
     admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports, deadline))
     if isinstance(admitted, Outcome | KubeFailure):
-        return admitted
+        return _as_not_started(admitted)
     component, desired = admitted
-    outcome = await _run_operation(component, desired, rollout, ports)
+    writer = ReleaseWriter(component, desired, release, ports, deadline)
+    outcome = await _run_operation(component, desired, rollout, writer)
     await offers.wake_givers()
     if isinstance(outcome, KubeFailure) or outcome.inventory is None:
         return outcome
     if component.spec and not component.spec.kubeConfig:
         await wake_config_users(component.status.inventory, outcome.inventory, desired.objects, ports, deadline)
+    outcome = outcome._replace(release=writer.status).with_sentences(after=writer.status.problem or "")
     drift_keys = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
     outcome = outcome._replace(follows_config=any(dependent.restarts for dependent in desired.objects.values()))
     return outcome._replace(location=target.location, corrects_drift=drift_keys, fingerprint=desired.seed_fingerprint)
+
+
+def _as_not_started(result: Result) -> Result:
+    return result._replace(cannot_start=True) if isinstance(result, Outcome) else result
 
 
 async def _admit_new_objects(
@@ -100,13 +109,20 @@ async def _admit_new_objects(
     return (checked, desired) if isinstance(checked, Component) else checked
 
 
-async def _run_operation(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Result:
-    """Stores the Helm hooks and runs the stages. The outcome has the new operation and all records."""
+async def _run_operation(component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter) -> Result:
+    """Stores the release and runs the stages. The outcome has the new operation and all records."""
     component = migrate_hook_records(component, desired)
-    operation = await _store_hooks(component, desired, rollout, ports)
+    recorded = {item.key for item in component.status.inventory if item.is_needed}
+    has_new = any(key not in recorded and not dependent.unmanaged for key, dependent in desired.objects.items())
+    last = component.status.operation
+    has_delete_hooks = any(map(desired.hooks.get, DELETE_EVENTS)) or bool(last and last.deleteHooksIn)
+    if has_new and has_delete_hooks and (conflict := await _check_conflicts(component, desired, rollout)):
+        return conflict
+    # A pass with new objects only records them. It may still find a conflict, so the next pass stores the release.
+    must_store = has_delete_hooks or not has_new
+    operation = await _store(component, desired, writer) if must_store else desired.operation
     if not isinstance(operation, Operation):
         return operation
-    last = component.status.operation
     if last and last.rolls_back and not operation.rolls_back:
         # The rollback may have kept values that the manifests do not have, also those that now stay the same.
         component = component.with_inventory(mark_for_reapply(component.status.inventory))
@@ -120,57 +136,48 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
     outcome = outcome._replace(workloads=stages.workloads)
     if not stages.has_pruned:
         outcome = with_waiting_removals(outcome)
-    if operation.stage is not OperationStage.DONE:
-        return outcome
+    if operation.stage is not OperationStage.DONE or has_new:
+        is_blocked = outcome.state is State.ERROR and (has_new or operation.stage is OperationStage.PRE_HOOKS)
+        return outcome._replace(cannot_start=is_blocked)
     settled = (item for item in component.hooks if is_settled(item) and (item.kind, item.name) in desired.hook_names)
     hooks = {item.key: item for item in (*settled, *(item for item in component.hooks if item.is_test))}
-    can_clear = operation.storedHooks and not operation.deleteHooksIn
-    if can_clear and await ports.hook_store.clear(component, rollout.deadline) is None:
+    await writer.store_finished(operation)
+    if not operation.deleteHooksIn:  # the next pass removes them from the release
         operation = operation.model_copy(update={"storedHooks": None})
     outcome = outcome._replace(hooks=tuple(hooks.values()), operation=operation)
     return await handle_test_request(component, desired, outcome, rollout)
 
 
-async def _store_hooks(component: Component, desired: Desired, rollout: Rollout, ports: Ports) -> Operation | Result:
-    """Stores the Helm hooks if there are delete hooks, or if a lookup could change them. Returns the operation."""
+async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
+    """Refuses a render with objects of another owner before its delete hooks are stored; they would harm that owner."""
+    plan = checked(await rollout.apply_waves(component, desired.objects, dry=True))
+    if plan.faults or plan.retry_at:
+        return rollout_outcome(plan)._replace(inventory=None, cannot_start=bool(plan.faults))
+    return None
+
+
+async def _store(component: Component, desired: Desired, writer: ReleaseWriter) -> Operation | Result:
+    """Stores the release. It has the Helm hooks if there are delete hooks, or if a lookup could change them."""
     operation = desired.operation
     if desired.hooks_from_store:
+        await writer.store(operation)
         return operation
     # In their final Namespace, which a later edit of the spec must not change.
     hooks = list({digest(hook.body): hook.body for group in desired.hooks.values() for hook in group}.values())
     delete_namespaces = sorted({hook.key.namespace for event in DELETE_EVENTS for hook in desired.hooks.get(event, ())})
     uses_lookup = any(query[0] in ("object", "list") for query in desired.rendered.queries)
-    stored_digest: str | Fault | KubeFailure | None = None
-    last = component.status.operation
-    has_secret = bool(last and last.storedHooks)
-    has_delete_hooks = delete_namespaces or (last and last.deleteHooksIn)
-    if has_delete_hooks and (conflict := await _check_conflicts(component, desired, rollout)):
-        return conflict
-    # Only the old operation says which old records have run, so they are stored together with the new one.
-    store_first = MUST_STORE._replace(inventory=component.status.inventory, hooks=component.hooks)
-    if delete_namespaces or (hooks and uses_lookup):
-        if not has_secret:  # the status names the Secret first, so that a deletion does not miss it
-            return store_first._replace(operation=operation.model_copy(update={"storedHooks": HOOKS_PENDING}))
-        stored_digest = await ports.hook_store.write(component, hooks, rollout.deadline)
-    elif has_secret:
-        stored_digest = await ports.hook_store.clear(component, rollout.deadline)
-    if isinstance(stored_digest, Fault | KubeFailure):
-        return fault_result(stored_digest)
-    # Until the status names the stored hooks, a pass after a crash would render them again and see this pass's writes.
-    not_in_status = stored_digest and uses_lookup and operation.storedHooks in (None, HOOKS_PENDING)
-    operation = operation.model_copy(update={"storedHooks": stored_digest, "deleteHooksIn": tuple(delete_namespaces)})
-    return store_first._replace(operation=operation) if not_in_status else operation
-
-
-async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
-    """Refuses a render with objects of another owner before its delete hooks are stored; they would harm that owner."""
-    recorded = {item.key for item in component.status.inventory if item.is_needed}
-    if all(key in recorded or dependent.unmanaged for key, dependent in desired.objects.items()):
-        return None
-    plan = await rollout.apply_waves(component, desired.objects, dry=True)
-    if isinstance(plan, KubeFailure):
-        return plan
-    return rollout_outcome(plan)._replace(inventory=None) if plan.faults or plan.retry_at else None
+    packed = pack_hooks(hooks) if delete_namespaces or (hooks and uses_lookup) else None
+    if isinstance(packed, Fault):
+        return _as_not_started(fault_result(packed))
+    is_unnamed = operation.storedHooks in (None, HOOKS_PENDING)
+    changes = {"storedHooks": packed and digest_of(packed), "deleteHooksIn": tuple(delete_namespaces)}
+    operation = operation.model_copy(update=changes)
+    await writer.store(operation, packed)
+    if packed and uses_lookup and is_unnamed:
+        # Until the status names the stored hooks, a pass after a crash would render them again and see this pass's
+        # writes. Only the old operation says which old records have run, so they are stored together with the new one.
+        return MUST_STORE._replace(inventory=component.status.inventory, hooks=component.hooks, operation=operation)
+    return operation
 
 
 def migrate_hook_records(component: Component, desired: Desired) -> Component:

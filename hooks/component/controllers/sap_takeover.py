@@ -11,7 +11,7 @@ from cachetools import TTLCache
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
@@ -118,7 +118,7 @@ async def _forecast_message(
     if isinstance(component, UnreadableComponent):
         return f"Would stop: {component.text}"
     async with recorder.redactor.redact_exceptions(component):
-        message = await _describe_pass(component, ports, deadline)
+        message = await or_failure(_describe_pass(component, ports, deadline))
     if isinstance(message, KubeFailure):
         return message._replace(text=await recorder.redactor.redact(component, message.text))
     return message if message == NO_CHANGES else await recorder.redactor.redact(component, message)
@@ -149,7 +149,8 @@ async def _describe_changes(
         inputs = await fetch_inputs(component, target, ports, deadline)
         if not isinstance(inputs, Inputs):
             return _describe_fault(inputs)
-        desired = await render_desired(component, inputs, target, ports, deadline)
+        release = await ports.releases.load(component, deadline)
+        desired = await render_desired(component, inputs, release, target, ports, deadline)
         if not isinstance(desired, Desired):
             return _describe_fault(desired)
         objects, component = desired.objects, migrate_hook_records(component, desired)

@@ -2,7 +2,7 @@
 
 from hooks.common.advice import Remedy, Tool
 from hooks.common.kube_types.tool_keys import FLUX_KEPT_MANAGER
-from hooks.component.model.names import CLUSTER, CONFIRM, DELETE_POLICY, DROPPED, MOVED, RESTORED_PREFIX, ROLLBACK
+from hooks.component.model.names import CLUSTER, CONFIRM, DELETE_POLICY, DROPPED, MOVED, ROLLBACK
 
 _MERGE = "kubectl patch {object} --type=merge -p {patch}"
 _CONFIRMATION = {CONFIRM: "{tokens}"}
@@ -199,12 +199,6 @@ RESTORE_KEY = Remedy(
     "restore-random-key",
     "The random key is lost",
     "To keep the generated values, restore the Secret {secret} from a backup. If it exists, save and delete it first",
-)
-RESTORE_FINGERPRINT = Remedy(
-    "restore-fingerprint",
-    "A Component was restored",
-    "To keep the values after a restore, restore the Secret {secret} too, and set the annotation "
-    f"{CONFIRM} of the Component to {RESTORED_PREFIX}<status.keyFingerprint in the backup>",
 )
 
 # Live objects

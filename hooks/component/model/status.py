@@ -376,7 +376,7 @@ class Operation(ApiModel):
     processingDigest: str | None = None
     """Last version of the Component known to belong to this operation."""
     storedHooks: str | None = None
-    """Digest of the hook manifests stored in a Secret."""
+    """Digest of the hook manifests in the stored release."""
     deleteHooksIn: tuple[str, ...] = ()
     """Namespaces of the chart's delete hooks; an empty string for cluster-scoped hooks."""
     takeover: Takeover | None = None
@@ -411,6 +411,21 @@ class Operation(ApiModel):
 
     def with_stage(self, stage: OperationStage) -> Operation:
         return self.model_copy(update={"stage": stage})
+
+
+class StoredRelease(ApiModel):
+    """The manifests in the Secret component-release-NAME. The operator applies them only if they have these digests."""
+
+    render: str | None = None
+    """Short digest of the objects in target."""
+    target: str | None = None
+    """Digest of the manifests that are being applied, or were applied last."""
+    applied: str | None = None
+    """During an upgrade: digest of the manifests of the last finished operation."""
+    problem: str | None = None
+    """Why the manifests are not stored."""
+    repaired: tuple[str, ...] = ()
+    """The last objects that were created again while an upgrade could not start."""
 
 
 class RequestedTests(ApiModel):
@@ -538,6 +553,8 @@ class ComponentStatus(ApiModel):
     """When this revision began, unless it is the first."""
     operation: Operation | None = None
     """The last installation, upgrade, rollback or deletion."""
+    release: StoredRelease | None = None
+    """The stored manifests from which the running version is repaired."""
     history: tuple[Revision, ...] = ()
     """With spec.rollback: the revisions that became ready, most recently used last."""
     rollbackRequest: str | None = None
@@ -547,9 +564,9 @@ class ComponentStatus(ApiModel):
     releaseService: str | None = None
     """What charts see as .Release.Service; Helm by default. A Component taken over from SAP's operator keeps that operator's name."""  # noqa: E501 - one text, shown whole by kubectl explain
     keyFingerprint: str | None = None
-    """Identifies the random key and UID used to generate passwords. Not secret; needed for a restore."""
+    """Identifies the random key and UID used to generate passwords. Not secret."""
     createdAt: datetime | None = None
-    """After an undelete: when the first Component was created."""
+    """After an undelete or a restore: when the first Component was created."""
     beforeDeletion: str | None = None
     """The compressed inventory and operation, for an undelete."""
     conditions: tuple[ComponentCondition, ...] = ()

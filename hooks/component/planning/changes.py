@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.controllers.desired.passwords import with_string_data_encoded
 from hooks.component.engine.decide.protection import loses_data
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.described import find_switch, former_key, has_handed_over
@@ -104,7 +104,7 @@ def direct_change(before: Raw | None, after: Raw) -> ObjectChange | None:
     if before is None:
         return ObjectChange(Wave(False, 0), ChangeVerb.CREATE, Key.of(after), None, after)
     if is_secret(after):
-        after = {"type": before.get("type"), **with_string_data_encoded(after), "stringData": None}
+        after = {"type": before.get("type"), **_with_string_data_encoded(after), "stringData": None}
     elif Key.of(after)[:2] == NAMESPACE:
         after = {"spec": before.get("spec"), **after}
     if not changed_fields(before, after):
@@ -174,3 +174,10 @@ def _classify(before: Raw | None, after: Raw | None, created: bool) -> ChangeVer
 
 def _owner_value(obj: Raw, part: str) -> str:
     return str((obj["metadata"].get(part) or {}).get(OWNER_ID, ""))
+
+
+def _with_string_data_encoded(body: Raw) -> Raw:
+    texts, data = body.get("stringData"), body.get("data") or {}
+    if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
+        return body
+    return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}

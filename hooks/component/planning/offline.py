@@ -16,7 +16,6 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
 from hooks.component.controllers.desired.rendering import build_job, wants_tests
-from hooks.component.controllers.stores.helm_hooks import pack_hooks
 from hooks.component.engine.decide.operation import next_operation
 from hooks.component.engine.decide.order import is_within_waves
 from hooks.component.engine.read.component import Component, read_component
@@ -57,6 +56,7 @@ from hooks.component.sources.http import check_repository
 from hooks.component.sources.secrets import ReferencedData, check_provider, read_secrets
 from hooks.component.sources.source import source_status
 from hooks.component.sources.unpacker import Unpacker
+from hooks.component.stored.release import pack_hooks
 
 Files = Mapping[str, str | bytes]
 _OFFLINE_SOURCE = source_status(Artifact(url="offline", digest="offline", revision="offline"))

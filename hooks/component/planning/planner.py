@@ -24,7 +24,8 @@ from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.ports import PassSteps, Ports
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.controllers.stores.cascade import CascadeDetector
-from hooks.component.controllers.stores.helm_hooks import HookStore
+from hooks.component.controllers.stores.random_key import RandomKey
+from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.dependencies import ComponentName
@@ -40,11 +41,11 @@ from hooks.component.planning.changes import ObjectChange, direct_change
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import (
     GraphCache,
-    HookSecrets,
     OperatorObjects,
     PlannedKube,
     PlannedSteps,
     RefusedError,
+    ReleaseSecrets,
     skip_storing_revision,
 )
 from hooks.component.planning.run import PASS_TIMEOUT
@@ -105,7 +106,6 @@ class ComponentPlanner:
             kube=self._kube,
             steps=PassSteps(self._read_dependencies, *wrapped, skip_storing_revision, new_listener=lambda *_: None),
             sources=sources,
-            namespace=settings.namespace,
             clusters=clusters,
             search=search,
             labels=LabelWriter(unrecorded, self._kube, create_logger(StringIO(), "error", clock.now)),
@@ -113,8 +113,8 @@ class ComponentPlanner:
             options=lambda: managing,
             has_random_key=lambda: not self._client.has_fake_key,
             cascade=CascadeDetector(self._client),
-            hook_store=HookStore(HookSecrets(client)),
-            history=HistoryStore(client.real),
+            releases=ReleaseStore(ReleaseSecrets(client), RandomKey(client, settings.namespace)),
+            history=HistoryStore(ReleaseSecrets(client)),
             health=HealthChecker(workers, clock),
             absent_cache=LRUCache(1),
         )

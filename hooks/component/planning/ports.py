@@ -12,7 +12,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import ListGraph
-from hooks.component.controllers.desired.random_seed import KEY_BYTES
+from hooks.component.controllers.stores.random_key import KEY_BYTES
 from hooks.component.controllers.stores.revisions import next_secret_name
 from hooks.component.engine.decide.dependencies import ComponentName, DependencyGraph
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
@@ -152,8 +152,8 @@ class GraphCache:
         return self._graphs[scope]
 
 
-class HookSecrets(ShadowCluster):
-    """The client of the `HookStore`. It writes only to memory, and a Secret that the user may not read is missing."""
+class ReleaseSecrets(ShadowCluster):
+    """The client of the stores. It writes only to memory, and a Secret that the user may not read is missing."""
 
     def __init__(self, own: OperatorObjects) -> None:
         super().__init__(own.real, ShadowState(), own.redactor)

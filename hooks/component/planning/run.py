@@ -23,7 +23,6 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
 from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
@@ -37,6 +36,7 @@ from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObs
 from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
 from hooks.component.planning.sources import UnknownResultError
 from hooks.component.render.process import RenderResult
+from hooks.component.stored.manifests import StoredManifests
 
 MAX_PASSES = 100
 PASS_TIMEOUT = 300.0
@@ -346,7 +346,7 @@ class ComponentRun:
         if not self._first["status"] and not only_adopts:
             yield "the Component is new, so its generated passwords, keys and names will differ from those shown"
         elif self._context.own.has_fake_key:
-            secret = f"Secret {self._context.ports.namespace}/{KEY_SECRET}"
+            secret = f"Secret {self._context.ports.releases.key.namespace}/{KEY_SECRET}"
             yield f"you have no permission to read {secret}, so generated values may wrongly appear as changed"
 
 

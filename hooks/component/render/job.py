@@ -7,6 +7,8 @@ from hashlib import sha256
 from typing import Any, NamedTuple
 
 from hooks.component.render.fault import BadInput
+from hooks.component.render.generated.calls import GeneratedValues
+from hooks.component.render.generated.seeds import Seeds
 
 Query = tuple[str, ...]
 """A worker's request to the webhook server: a subject such as `object` or `version`, and its arguments."""
@@ -22,7 +24,6 @@ UNAVAILABLE = "Unavailable"
 TRACE_FILE = "place"
 IN_KUSTOMIZE = "kustomize"
 """Written to `TRACE_FILE` while kustomize runs."""
-Redrawn = tuple[tuple[str, str], ...]
 
 
 class RenderJob(NamedTuple):
@@ -79,16 +80,16 @@ class RenderJob(NamedTuple):
     test_hooks: bool = False
     renewal: int = 0
     """Unless it is 0, the random values that force a restart or a new run follow from this number."""
-    renewed: frozenset[str] = frozenset()
-    """The calls of random functions that give such values. The worker finds them."""
     single_values: tuple[tuple[str, str, bytes], ...] = ()
     """The origin, the `targetPath` and the content of the entries of `spec.valuesFrom` that have such a path."""
     chart_version: str = ""
     """Replaces the version of the chart, as long as only its build metadata differs."""
     chart_digest: str = ""
     """Replaces the build metadata of every version."""
-    redrawn: Redrawn = ()
-    """Results of random functions that are in use elsewhere, each with the text from which its substitute follows."""
+    calls: dict[str, Any] | None = None
+    """The stored calls of random functions, as `plain_table` returns them."""
+    found_values: tuple[tuple[str, str], ...] = ()
+    """Values of live objects that are to replace results, each after the position of its call."""
 
 
 def health_check_job(checks: Checks, component_namespace: str) -> RenderJob:
@@ -139,8 +140,9 @@ class RenderContext:
         self.crds: list[str] | None = None
         self.secrets: list[str] = []
         """For the redactor: the secret values that the server cannot find in the result."""
-        self.random_results: dict[str, str] = {}
-        """The result of each call of a random function that could be a trigger."""
+        self.seeds = Seeds({})
+        """Those of the render that is running. One job can have several."""
+        self.generated = GeneratedValues()
 
     def ask(self, *query: str) -> Any:
         """Returns the server's answer to a query."""

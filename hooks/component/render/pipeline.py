@@ -7,6 +7,7 @@ import marshal
 import posixpath
 import re
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from hashlib import sha256
 from typing import Any
 
@@ -20,6 +21,10 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, files_below
 from hooks.component.render.flux_substitution import substitute_as_flux
 from hooks.component.render.framing import MAX_REPLY_BYTES
+from hooks.component.render.generated.calls import read_table
+from hooks.component.render.generated.keeping import MAX_CALLS, Kept, Render, describe_values, keep_values
+from hooks.component.render.generated.matching import words_of
+from hooks.component.render.generated.seeds import Drawn, Seeds
 from hooks.component.render.helm.charts import chart_files, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
@@ -30,6 +35,7 @@ from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
 
 MAX_FAULT_LENGTH = 2000
+_LITERAL_LIST = re.compile(rb'\b(?:list|tuple)((?: +"[^"\n]*")+)')
 _USES_TIME = re.compile(rb"\b(now|tpl)\b")
 
 
@@ -45,7 +51,7 @@ def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = N
     try:
         objects = _render_objects(job, context, engine) if job.checks is None else _evaluate_checks(job.checks)
         details: dict[str, Any] = {"blank": context.blank, "unavailable": context.unavailable}
-        details |= {"inputs": context.inputs, "crds": context.crds, "random": list(context.random_results.values())}
+        details |= {"inputs": context.inputs, "crds": context.crds, "generated": context.generated}
         data = reply(objects=objects, values=context.values, **details)
     except BadInput as fault:
         text = text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…"
@@ -73,11 +79,19 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
         used_files.update(found := decrypt(context.ask(*query)))
         return found
 
-    def render(job: RenderJob) -> list[dict[str, Any]]:
+    def render(job: RenderJob, seeds: Seeds) -> list[dict[str, Any]]:
+        context.seeds = seeds
         if is_chart:
-            return render_chart(job, used_files, values, context, engine)
-        return _render_folder(job, values, context, engine, load)
+            objects = render_chart(job, used_files, values, context, engine)
+        else:
+            objects = _render_folder(job, values, context, engine, load)
+        return _apply_post_build(objects, job, is_chart, context)
 
+    def render_first(job: RenderJob) -> Kept:
+        seeds = Seeds(stored)
+        return Kept(render(job, seeds), seeds)
+
+    stored = read_table(job.calls or {})
     plain = decrypt(dict(job.values_files))
     values = combine_values(job, [(path, plain[path]) for path, _ in job.values_files])
     job = job._replace(files=decrypt(job.files))
@@ -86,23 +100,46 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
         used_files, context.values = chart_files(job), values_digest(values)
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = _continue_operation(job, context.inputs)
-        objects = render(final_job)
+        kept = render_first(final_job)
     else:
         job = job._replace(files={path: content for path, content in job.files.items() if path not in plain})
         # Only the render shows which other folders are used, so the time of the last operation is tried first.
         used_files, first_job = dict(job.files), _continue_operation(job, None)
-        objects = render(first_job)
+        kept = render_first(first_job)
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = _continue_operation(job, context.inputs)
         if final_job.revised != first_job.revised and any(map(_USES_TIME.search, used_files.values())):
-            objects = render(final_job)
-    if final_job.renewal:
-        results = dict(context.random_results)
-        objects = renew_triggers(objects, results, lambda calls: render(final_job._replace(renewed=calls)))
-    objects = _apply_post_build(objects, job, is_chart, context)
+            kept = render_first(final_job)
+    if 0 < len(kept.seeds.drawn) <= MAX_CALLS:
+        words = _value_words(values, job.variables, used_files)
+        kept = keep_values(kept, partial(render, final_job), stored, dict(job.found_values), words)
+    objects, drawn = _with_renewed_triggers(kept, partial(render, final_job), final_job.renewal)
+    context.generated = describe_values(kept, stored, drawn)
     check_objects_decrypted(objects, decrypts=job.keys is not None)
     check_values_decrypted(values, objects)
     return objects
+
+
+def _value_words(values: object, variables: Mapping[str, str], files: Mapping[str, bytes]) -> set[str]:
+    """Returns the words in all values, including the defaults of a chart, and in the lists that templates loop over."""
+    defaults = (text for path, text in files.items() if posixpath.basename(path) == "values.yaml")
+    without_comments = (re.sub(rb"#.*", b"", text).decode(errors="replace") for text in defaults)
+    lists = (found.decode(errors="replace") for text in files.values() for found in _LITERAL_LIST.findall(text))
+    return words_of(" ".join((json.dumps([values, variables]), *without_comments, *lists)))
+
+
+def _with_renewed_triggers(kept: Kept, render: Render, renewal: int) -> tuple[list[dict[str, Any]], dict[str, Drawn]]:
+    """Returns the final objects, and the calls of both renders."""
+    drawn = dict(kept.seeds.drawn)
+
+    def render_renewed(calls: frozenset[str]) -> list[dict[str, Any]]:
+        seeds = kept.seeds.again(calls, renewal)
+        objects = render(seeds)
+        drawn.update({position: one for position, one in seeds.drawn.items() if position not in drawn})
+        return objects
+
+    results = {at: one.texts[0] for at, one in drawn.items() if one.function.startswith(("rand", "uuid"))}
+    return renew_triggers(kept.objects, results, render_renewed) if renewal else kept.objects, drawn
 
 
 def _apply_post_build(

@@ -20,6 +20,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
 from hooks.component.render import remedies
 from hooks.component.render.framing import LENGTH_PREFIX, MAX_REPLY_BYTES, encode_frame
+from hooks.component.render.generated.calls import GeneratedValues, read_generated
 from hooks.component.render.job import TRACE_FILE, Query
 
 MAX_IDLE_BYTES = 200 * 2**20
@@ -66,8 +67,7 @@ class RenderResult(NamedTuple):
     """The names of the CRDs in the folders `crds`; None if the source is not a chart."""
     advice: tuple[Advice, ...] = ()
     """What to do about `fault`."""
-    random_values: frozenset[str] = frozenset()
-    """The results of functions such as `randAlphaNum`."""
+    generated: GeneratedValues = GeneratedValues()
 
 
 class WorkerStopped(NamedTuple):
@@ -255,6 +255,7 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             values = str(message.get("values", ""))
             crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
             advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
-            result = result._replace(random_values=frozenset(map(str, message.get("random", ()))))
+            if "generated" in message:
+                result = result._replace(generated=read_generated(message["generated"]))
             return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds, advice=advice)
     raise ValueError("no reply of a worker")

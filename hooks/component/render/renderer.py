@@ -12,6 +12,7 @@ from typing import NamedTuple
 from cachetools import LRUCache
 
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.render.generated.calls import Review, plain_table
 from hooks.component.render.job import Answer, Query, RenderJob
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 from hooks.component.render.process import RenderResult
@@ -37,6 +38,17 @@ class _CacheEntry(NamedTuple):
     answers: dict[Query, bytes]
     """The digest of each answer that can change within a version."""
     result: RenderResult
+    calls: object
+    """The stored calls of random functions that the job had."""
+
+    def result_for(self, job: RenderJob) -> RenderResult | None:
+        """The result also holds once its own table is stored, and then has nothing left to check."""
+        generated = self.result.generated
+        if job.calls == self.calls:
+            return self.result
+        if not self.result.fault and not generated.review.lost_by_helm and job.calls == plain_table(generated.calls):
+            return self.result._replace(generated=generated._replace(review=Review()))
+        return None
 
     def is_valid_for(self, version: tuple[object, ...], now: float) -> bool:
         return self.version == version and (self.result.expires is None or now < self.result.expires)
@@ -104,16 +116,18 @@ class Renderer:
 
     async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
         """Returns the objects of the Component with this UID. Later passes get the same ones: do not modify them."""
-        version, cached = (job.digest, job.revision, job.takeover, job.test_hooks), self._cache.get(uid)
+        version = job.digest, job.revision, job.takeover, job.test_hooks, job.found_values, job.created
+        cached = self._cache.get(uid)
         with closing(_AnswerCache(ask)) as answers:
-            if cached and cached.is_valid_for(version, job.now) and await answers.are_unchanged(cached.answers):
-                return cached.result
+            earlier = cached.result_for(job) if cached and cached.is_valid_for(version, job.now) else None
+            if cached and earlier and await answers.are_unchanged(cached.answers):
+                return earlier
             result = await self._run_until_answered(job, answers)
         if isinstance(result, RenderResult):
             self.renders += 1
             self.refusals += bool(result.fault)
             used = {query: answers.digests[query] for query in result.queries if query in answers.digests}
-            if _entry_size(cached := _CacheEntry(version, used, result)) <= self._cache.maxsize:
+            if _entry_size(cached := _CacheEntry(version, used, result, job.calls)) <= self._cache.maxsize:
                 self._cache[uid] = cached
         return result
 

@@ -14,7 +14,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.crd import crd as cloud_crd
 from hooks.common.advice import Tool
 from hooks.component.model import remedies
-from hooks.component.model.names import APPLY_ORDER, CONFIRM, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
+from hooks.component.model.names import APPLY_ORDER, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.render.remedies import ESCAPE_VARIABLE
 from hooks.fakes.kubernetes import kubeconfig
@@ -461,6 +461,7 @@ async def lost_key(problem: Problem) -> None:  # the operator's key for random f
     await problem.install(RANDOM_SECRET)
     problem.saved = (await problem.user.live("Secret", KEY_SECRET, NAMESPACE))["data"]
     await problem.user.delete("Secret", KEY_SECRET, NAMESPACE)
+    await problem.user.forget_release()
     await problem.set_manifests(RANDOM_SECRET, OLD)
 
 
@@ -470,6 +471,7 @@ async def restore_key(problem: Problem) -> None:
 
 
 async def existing_password(problem: Problem) -> None:
+    """The chart's function cannot have generated this value, so the operator does not keep it."""
     await problem.user.apply(secret("data", word="an-old-word"))
     await problem.deploy(RANDOM_SECRET)
 
@@ -485,18 +487,6 @@ async def password_of_flux(problem: Problem) -> None:
 async def pass_password(problem: Problem) -> None:
     await problem.user.apply(secret("values", values="word: an-old-word"))
     await problem.edit({"spec": {"valuesFrom": [{"name": "values"}]}})
-
-
-async def restored_component(problem: Problem) -> None:
-    await problem.install(RANDOM_SECRET, deletePolicy="Orphan")
-    problem.saved = (await problem.user.status())["keyFingerprint"]  # kept for `set_fingerprint`
-    await problem.user.delete("Component", "app")
-    await problem.until(problem.is_gone)
-    await problem.apply_again()
-
-
-async def set_fingerprint(problem: Problem) -> None:
-    await problem.edit({"metadata": {"annotations": {CONFIRM: f"restored:{problem.saved}"}}})
 
 
 # Rollbacks
@@ -720,7 +710,6 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.CONFIRM_NEW_VALUES, existing_password),
         Row(remedies.CONFIRM_NEW_VALUES, lost_key, solved=has_text("old")),
         Row(remedies.PASS_VALUES, existing_password, pass_password),
-        Row(remedies.RESTORE_FINGERPRINT, restored_component, set_fingerprint),
         Row(remedies.SKIP_HOOKS, failed_rollback_hook, solved=has_state("Pending/RolledBack")),
         Row(remedies.SKIP_HOOKS, failed_delete_hook, solved=Problem.is_gone),
         Row(remedies.UNDO_ROLLBACK, rolled_back, solved=has_text("new")),

@@ -121,7 +121,7 @@ def is_group_of_tools(group: str) -> bool:
 
 def is_record_name(name: str) -> bool:
     """Says whether a Secret with this name holds the records of Helm or of a Component."""
-    return name.startswith(("sh.helm.release.v1.", "component-hooks-", "component-history-"))
+    return name.startswith(("sh.helm.release.v1.", "component-release-", "component-history-"))
 
 
 def _is_record(obj: Object) -> bool:

@@ -22,7 +22,7 @@ from tools.charts import CHART, COMPONENT_RELEASE  # CHART is the folder of the 
 
 _, _, COMPONENT_CHART = COMPONENT_RELEASE  # Namespace, release name, chart folder
 NO_HTTP_SOURCES = merged(nested("options.httpSources", None), nested("options.artifactServers", None))
-"""The old release lacks these lists. Each stays unset in an upgrade, and the process has the same default as the chart."""
+"""The old release lacks these lists. Each stays unset in an upgrade, and the process has the chart's default."""
 CURRENT_LOGIN_URL = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 """The value that the upgrade guide tells users to set, because the old default names a host that Aruba has left."""
 

@@ -39,7 +39,7 @@ OTHER_OWNER = "somebody-else"
 _OPERATOR_PATHS = re.compile(
     r"^/(apis?|version)$|/core\.cs\.sap\.com/|/events|/kube-system$|/secrets/far$|/namespaces/default/leases"
     r"|/leases$|/leases/component-watch-"
-    rf"|/secrets/{KEY_SECRET}$|/secrets/component-history-"
+    rf"|/secrets/{KEY_SECRET}$|/secrets/component-(history|release)-"
 )
 """Requests for the operator's own data, such as the Secret `far` with the remote cluster's kubeconfig.
 

@@ -14,6 +14,7 @@ from hooks.common.log_fields import CONTEXT_FIELDS
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.model.status import Key
+from hooks.component.stored.release import SECRET_TYPE as RELEASE_TYPE
 from hooks.fakes.kubernetes.registry.store import Store, StoreEvent
 from tests.properties.component_campaign.inventory_observer import (
     OPERATOR_KINDS,
@@ -91,7 +92,7 @@ class DeletionObserver:
 
     def _object_changed(self, _table: str, change: StoreEvent) -> None:
         live, actor = change.new, CONTEXT_FIELDS.get()
-        if live.get("kind") in OPERATOR_KINDS or live.get("type") == SECRET_TYPE:
+        if live.get("kind") in OPERATOR_KINDS or live.get("type") in (SECRET_TYPE, RELEASE_TYPE):
             return
         key, uid = Key.of(live), live["metadata"]["uid"]
         if key.name.endswith(PASSWORD_SUFFIX) and self._passwords.setdefault(key, live["data"]) != live["data"]:

@@ -46,7 +46,7 @@ FAULTS = {
         finding="--cascade=orphan keeps",
     ),
     "an empty source is believed": PlantedFault(
-        "component.controllers.desired.render_guards:check_complete",
+        "component.controllers.desired.completeness:check_complete",
         wrong_result(lambda fault, _, rendered, *__: None if rendered.blank else fault),
         seed=80,
         finding=STILL_WANTED,
@@ -120,8 +120,8 @@ TRANSITION_FAULTS = {
         finding="the upgrade has not succeeded",
     ),
     "an edit of a template may change passwords": PlantedFault(
-        "component.controllers.desired.passwords:protect_passwords",
-        wrong_result(lambda _result, _component, desired, *_: desired),
+        "component.controllers.desired.passwords:PasswordGuard.protect",
+        wrong_result(lambda _result, _guard, desired, *_: desired),
         seed=1,
         finding="the password of",
     ),

@@ -10,6 +10,7 @@ import yaml
 from hooks.common.clock import Clock
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION, CONFIRM
+from hooks.component.stored import release_secret_name
 from tests.support.component.user import User, blueprint, component, operator_annotations, whole_message
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
@@ -68,6 +69,11 @@ class AppUser(User):
 
     async def list_secrets(self) -> list[Object]:
         return (await self.client.get("/api/v1/secrets")).json()["items"]
+
+    async def forget_release(self) -> None:
+        """Leaves the Component as an operator without stored releases has left it."""
+        await self.delete("Secret", release_secret_name("app"))
+        await self.set_status("Component", "app", release=None)
 
     async def status(self) -> Object:
         status: Object = (await self.live("Component", "app")).get("status") or {}

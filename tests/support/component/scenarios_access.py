@@ -24,6 +24,7 @@ OWN_WRITES = {
     ("create", "events of app", "default"),
     ("create", f"namespaces {NAMESPACE}", ""),
     ("create", f"secrets {KEY_SECRET}", NAMESPACE),
+    *((verb, "secrets component-release-app", "default") for verb in ("create", "update", "delete")),
 }
 """Verb, `AuditEntry.subject` and Namespace of each write that the operator may make without impersonation."""
 OWN_READS = {  # each `AuditEntry.subject` that it may read without impersonation
@@ -33,6 +34,7 @@ OWN_READS = {  # each `AuditEntry.subject` that it may read without impersonatio
     "leases",
     "namespaces kube-system",
     f"secrets {KEY_SECRET}",
+    "secrets component-release-app",
 }
 
 

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, Stale, checked
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.finalize import delete_component
@@ -74,6 +74,12 @@ class Finalization:
 
         return call
 
+    def _answer_or_raise(self, request, result=None):
+        async def call(*arguments, **options):
+            return checked(self.cluster.respond(request, result))
+
+        return call
+
     async def run(self):
         answer = self._answer
         ports = SimpleNamespace(
@@ -87,14 +93,16 @@ class Finalization:
             clusters=SimpleNamespace(
                 is_gone=answer("check cluster", self.is_cluster_gone), slot=lambda *_: nullcontext(self.has_slot)
             ),
-            hook_store=SimpleNamespace(
-                read=answer("read hooks", self.stored_hooks), set_owner=answer("own hooks"), clear=answer("clear hooks")
+            releases=SimpleNamespace(
+                get_secret=answer("get release"),
+                read_hooks=self._answer_or_raise("read hooks", self.stored_hooks),
+                delete=self._answer_or_raise("clear release"),
+                delete_legacy_hooks=self._answer_or_raise("clear legacy hooks"),
             ),
             history=SimpleNamespace(clear=answer("clear history")),
             wrap_readiness=lambda check: check,
         )
-        leases = SimpleNamespace(component=self.component, client=self.cluster, search=answer("list Leases", {}))
-        return await delete_component(self.component, ports, DEADLINE, leases)
+        return await delete_component(self.component, ports, DEADLINE)
 
     async def run_without_loss(self):
         """Checks that the pass deletes no object, clears no store and keeps the Component. Returns its result."""
@@ -121,13 +129,13 @@ async def test_a_temporary_failure_stops_the_pass_even_in_a_terminating_namespac
     assert isinstance(await deletion.run_without_loss(), KubeFailure)
 
 
-@pytest.mark.parametrize("call", ["clear hooks", "clear history", "list Leases"])
+@pytest.mark.parametrize("call", ["clear release", "clear legacy hooks", "clear history"])
 async def test_the_cleanup_of_a_store_is_repeated_unless_it_is_forbidden(call):
     status = with_hooks(type="Delete")
     assert await Finalization(status=status, failures={call: UNAVAILABLE}).run() == UNAVAILABLE
     forbidden = Finalization(status=status, failures={call: FORBIDDEN})
     assert await forbidden.run() is DELETED
-    assert forbidden.cluster.requests[-3:] == ["clear hooks", "clear history", "list Leases"]
+    assert forbidden.cluster.requests[-1] == "clear history"
 
 
 # What comes before the first deletion
@@ -406,13 +414,6 @@ async def test_a_blocked_deletion_records_that_its_pre_delete_hooks_are_over():
     deletion.stored_hooks = [hook("post-delete")]
     result = await deletion.run_without_loss()
     assert result.operation.stage == "Objects"
-
-
-async def test_the_stored_hooks_get_their_owner_before_they_are_read():
-    deletion = Finalization(CONFIG, status=with_hooks())
-    await deletion.run()
-    requests = deletion.cluster.requests
-    assert requests.index("own hooks") < requests.index("read hooks")
 
 
 async def test_a_new_obstacle_does_not_interrupt_the_pre_delete_hooks():

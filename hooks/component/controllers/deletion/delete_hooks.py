@@ -2,11 +2,12 @@
 
 from collections.abc import Iterable
 
+from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.helm_hooks import hooks_secret_name
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent
 from hooks.component.engine.decide.protection import delete_policies
@@ -18,6 +19,7 @@ from hooks.component.engine.read.validation import read_defaults
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.resources import COMPONENT, NAMESPACES
 from hooks.component.model.status import Operation, OperationStage, OperationType
+from hooks.component.stored.release import legacy_hooks_secret_name, release_secret_name
 
 
 def has_hooks_to_run(component: Component) -> bool:
@@ -49,16 +51,24 @@ async def _load_hooks(
         return terminating
     if terminating:
         return _skip_hooks(component, event, terminating, ports)
-    stored = await ports.hook_store.read(component, operation.storedHooks or "", rollout.deadline)
+    stored = await or_failure(_read_stored_hooks(component, operation, ports, rollout.deadline))
     if isinstance(stored, KubeFailure):
         return refused(f"cannot read the {event} hooks: {stored.text}") if stored.permanent else stored
     if stored is None and await namespace_is_terminating(component, ports, rollout.deadline):
         return _skip_hooks(component, event, component.namespace, ports)
     if stored is None:
-        secret = hooks_secret_name(component.uid)
+        secret = (
+            release_secret_name(component.name) if component.status.release else legacy_hooks_secret_name(component.uid)
+        )
         return refused(f"the Secret {secret} with the {event} hooks is missing or changed: restore it")
-    component.redactor.learn(stored)
     return await _validate_hooks(component, stored, event, rollout)
+
+
+async def _read_stored_hooks(
+    component: Component, operation: Operation, ports: Ports, deadline: Deadline
+) -> list[Raw] | None:
+    release = Release(await ports.releases.get_secret(component, deadline))
+    return await ports.releases.read_hooks(component, release, operation.storedHooks, deadline)
 
 
 async def _validate_hooks(

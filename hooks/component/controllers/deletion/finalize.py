@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
@@ -13,12 +13,11 @@ from hooks.component.controllers.deletion.terminating_namespace import namespace
 from hooks.component.controllers.handover import check_handed_over
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
-from hooks.component.controllers.stores.leases import LeaseStore
-from hooks.component.controllers.stores.leftovers import delete_leftovers
 from hooks.component.engine.act.deletion_checks import find_data, find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import is_settled
 from hooks.component.engine.decide.operation import NO_OPERATION
+from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.decide.reverts import is_paused
 from hooks.component.engine.decide.steps import Plan
@@ -48,7 +47,7 @@ from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
 
 
-async def delete_component(component: Component, ports: Ports, deadline: Deadline, leases: LeaseStore) -> Result:
+async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
     """Deletes the objects of the inventory, after the Components that depend on them. The source is not needed."""
     inventory, operation = component.status.inventory, component.status.operation
     records, propagation = (*inventory, *component.hooks), Propagation.DELETE
@@ -66,16 +65,22 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
     result = await delete_inventory(component, propagation, ports, deadline)
     if result is not DELETED:
         return await _with_undelete_advice(result, component, ports, deadline)
-    failure = await ports.hook_store.clear(component, deadline) if operation and operation.storedHooks else None
+    failure = await or_failure(_delete_release(component, ports, deadline))
     if failure is None or failure.permanent:
         failure = await ports.history.clear(component, deadline)
-    if failure is None or failure.permanent:
-        failure = await delete_leftovers(leases, deadline)
     if failure and not failure.permanent:
         return failure
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
         await ports.cascade.delete_lease(component, deadline)
     return DELETED
+
+
+async def _delete_release(component: Component, ports: Ports, deadline: Deadline) -> None:
+    status = component.status
+    is_orphaned = bool(status.inventory) and all(item.deletePolicy is DeletePolicy.ORPHAN for item in status.inventory)
+    await ports.releases.delete(component, deadline, keeps_values=is_orphaned or delete_policies(component).orphan)
+    if status.operation and status.operation.storedHooks and status.release is None:
+        await ports.releases.delete_legacy_hooks(component, deadline)
 
 
 async def _with_undelete_advice(result: Result, component: Component, ports: Ports, deadline: Deadline) -> Result:
@@ -110,8 +115,6 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
         return deletion_blocked(Message(f"the Component still has the finalizers {finalizers} of other controllers"))
     if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
         return DELETED
-    if operation and operation.storedHooks:
-        await ports.hook_store.set_owner(component, deadline)
     target = await ports.steps.resolve_cluster(component, deadline)
     if isinstance(target, KubeFailure):
         return target

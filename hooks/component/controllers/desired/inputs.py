@@ -10,7 +10,6 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.legacy_status import is_only_resumed
 from hooks.component.engine.read.sap_status import effective_digest, keep_sap_source_digest
 from hooks.component.model.faults import Fault, invalid, missing
-from hooks.component.render.job import Redrawn
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.secrets import ReferencedData, read_secrets
 from hooks.component.sources.source import FetchedSource
@@ -23,8 +22,6 @@ class Inputs(NamedTuple):
     """The digest of the Component and of everything that it refers to."""
     only_resumed: bool = False
     """Only `spec.suspend` has changed, so the last operation continues although it has no digest to prove that."""
-    redrawn: Redrawn = ()
-    """See `RenderJob.redrawn`. It is set only for a second render."""
 
 
 async def fetch_inputs(

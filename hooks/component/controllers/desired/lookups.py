@@ -8,7 +8,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.json_depth import KEPT_DEPTH, is_too_deep, truncate_depth
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY
 from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
 from hooks.component.clusters.target import TargetCluster
@@ -18,14 +18,17 @@ from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK, WAKE_LABELS
 from hooks.component.model.redaction import Redactor
+from hooks.component.model.status import Key
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import select_files, select_path
 from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, Answer, Query, group_down_error
+from hooks.component.stored.release import SECRET_TYPE as RELEASE_TYPE
 from hooks.kube.dynamic import ClusterClient
 from hooks.kube.kubeconfig import KubeconfigError
 
 MAX_LIST_ITEMS = 2000
-ReadSeed = Callable[[], Awaitable[bytes | KubeFailure]]
+ReadSeed = Callable[[], Awaitable[bytes]]
+ReadMissing = Callable[[Key], Awaitable[Raw | None]]
 IsHidden = Callable[[Raw], bool]
 
 
@@ -40,13 +43,15 @@ class QueryResolver(NamedTuple):
     owner: OwnerId
     release: tuple[str, str] | None
     """The Namespace and the name of the release, if the source is a chart."""
+    read_missing: ReadMissing
+    """Returns the stored manifest of a Secret that the Component has written, and that no longer exists."""
     is_hidden: IsHidden | None = None
     """Selects objects that the templates do not find."""
 
     async def answer(self, query: Query) -> Answer | KubeFailure:
         """Answers a query. A permanent failure is an answer too, so that the error names the calling template."""
         try:
-            value = await self._resolve(query)
+            value = await or_failure(self._resolve(query))
         except (BadInput, KubeconfigError) as fault:
             return None, str(fault)
         if isinstance(value, KubeFailure):
@@ -74,7 +79,11 @@ class QueryResolver(NamedTuple):
                 if isinstance(served, KubeFailure):
                     return served
                 return api_resources(served.all_versions(), served.unavailable)
-        return self._as_seen(await self._query_cluster(*query))
+        found = await self._query_cluster(*query)
+        match found, query:
+            case None, ("object", "v1", "Secret", namespace, name, ""):
+                found = await self.read_missing(Key("", "Secret", namespace, name))
+        return self._as_seen(found)
 
     def _as_seen(self, live: Any) -> Any:
         """Returns a result as templates see it. Charts recognize their own objects by the metadata that Helm adds."""
@@ -82,7 +91,7 @@ class QueryResolver(NamedTuple):
             return list(filter(None, map(self._as_seen, live)))
         if not isinstance(live, dict):
             return live
-        if self.is_hidden and self.is_hidden(live):
+        if live.get("type") == RELEASE_TYPE or (self.is_hidden and self.is_hidden(live)):
             return None
         meta, annotations = live["metadata"], annotations_of(live)
         if self.release is None or not is_owned_by(live, self.owner) or HOOK in annotations:

@@ -1,305 +1,255 @@
-"""Keeps an upgrade from changing a generated password, or from giving it to another account, with the same seed.
+"""Keeps an upgrade from changing a generated value, or from giving it to another user, without a confirmation.
 
-A random value follows from the position of its call. So a new key, another entry in a loop, or a call that a `lookup`
-makes unnecessary shifts the later values.
+The render has already passed each stored seed on to the call with the same place (`render.generated`). This guard
+covers the rest. If a live object has a value that no seed stands for, as after Helm, the call keeps that value. If a
+value would still change, or if it is unclear whose it is, the upgrade asks.
 """
 
 from __future__ import annotations
 
 import re
-from base64 import b64decode, b64encode
-from collections.abc import Awaitable, Callable, Container, Iterable, Mapping
-from contextlib import suppress
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from datetime import timedelta
+from textwrap import dedent
 from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import checked
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
-from hooks.component.controllers.desired.random_seed import RandomSeed
+from hooks.component.controllers.desired.random_seed import NEW_KEY
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.managed_fields import HELM_MANAGERS
 from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.ownership import OwnerId, is_foreign, is_of_other_cluster
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model import kinds, remedies
+from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain
-from hooks.component.model.names import OWNER_ID, SAP_OPERATOR_NAME
-from hooks.component.model.status import Key
-from hooks.component.render.job import Redrawn, value_fingerprint
-from hooks.component.sources.secrets import CONFIG_MAP, SECRET
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.status import Key, OperationType
+from hooks.component.render.generated.calls import (
+    CERT_FUNCTIONS,
+    KEY_FUNCTION,
+    OTHER,
+    OWN,
+    SALTED_FUNCTIONS,
+    Place,
+    Unverified,
+)
+from hooks.component.render.generated.fields import field_texts
+from hooks.component.render.generated.places import MAX_LINE_PART
 from hooks.kube.dynamic import ClusterClient
 
-MIN_PASSWORD_LENGTH = 4
-"""A shorter random value, such as a small number, may equal a fixed one by chance."""
-LABEL_LENGTH = 16
-"""How many characters before a generated value identify its place in a text."""
-_WORD = re.compile(rb"[A-Za-z0-9]{%d,}" % MIN_PASSWORD_LENGTH)
-_FOLLOWS_ARGUMENTS = re.compile(rb"(?s)-----BEGIN.*?-----END|LS0tLS1CRUdJTi[\w+/]*|\$2[aby]\$\d\d\$[\w./]{53}")
-"""A key or certificate, also in base64, or a bcrypt hash. They use the seed, but must follow their arguments."""
-PASSWORD_HOLDERS = {(resource.group, resource.kind): resource for resource in (SECRET, CONFIG_MAP)}
-MIN_UNIQUE_LENGTH = 8
-"""A random value of this length does not stand in a second place by chance."""
+RenderWith = Callable[[Mapping[str, str]], Awaitable[Desired | Fault]]
+"""Renders with these live values in place of the results of calls."""
+_PRIVATE_KEY = re.compile(r"[ \t]*-----BEGIN [A-Z ]*PRIVATE KEY-----.*?-----END [A-Z ]*PRIVATE KEY-----", re.DOTALL)
 _HOOK_MANAGERS = (SAP_OPERATOR_NAME, *HELM_MANAGERS)
 _CREATE_DURATION = timedelta(seconds=2)
 """The API server dates the entry in `managedFields` before admission, and the object after it."""
-RenderReseeded = Callable[[], Awaitable[Mapping[Key, Dependent] | KubeFailure]]
-"""Renders with another seed. If the templates fail, there are no objects, and every value counts as generated."""
-Place = tuple[Key, str]
-"""An object, and a key of its data."""
+_WORD = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{6,}")
 
 
-class Reuse(NamedTuple):
-    """A generated value that `place` would get, although the live key `source` has it."""
+class _Difference(NamedTuple):
+    """A place where the live object has another value than the render."""
 
-    place: Place
-    source: Place
-    value: bytes
-    is_looked_up: bool
-    """The source keeps the value through a `lookup`, so its own call no longer runs, or no longer counts."""
+    call: Unverified
+    holder: Dependent
+    live: Raw
+    value: str
+    """The live value, if it is known."""
 
-
-async def protect_passwords(
-    component: Component,
-    desired: Desired,
-    replaceable: Container[Key],
-    render_reseeded: RenderReseeded,
-    render_redrawn: Callable[[Redrawn], Awaitable[Desired | Fault | KubeFailure]],
-    client: ClusterClient,
-    deadline: Deadline,
-) -> Desired | Fault | KubeFailure:
-    """Draws another value where a lookup has kept the first one. Any other change or reuse needs a confirmation.
-
-    The values in the objects `replaceable` may change without one.
-    """
-    reuses = await _find_reused(component, desired, render_reseeded, client, deadline)
-    if isinstance(reuses, KubeFailure):
-        return reuses
-    results = _results(desired)
-    avoidable = [reuse for reuse in reuses if reuse.is_looked_up and reuse.value in results]
-    if avoidable:
-        redrawn = await render_redrawn(tuple((reuse.value.decode(), _describe(reuse.place)) for reuse in avoidable))
-        if not isinstance(redrawn, Desired):
-            return redrawn
-        desired = redrawn._replace(restored_hooks=desired.restored_hooks)
-        renewed_places = {reuse.place for reuse in avoidable}
-        reuses = [reuse for reuse in reuses if reuse.place not in renewed_places]
-    replaced = await _find_replaced(component, desired, render_reseeded, client, deadline)
-    if isinstance(replaced, KubeFailure):
-        return replaced
-    replaced = {place: version for place, version in replaced.items() if place[0] not in replaceable}
-    change = "generate another value for" if replaced else "use a generated value again, for"
-    changes = {_describe(place): version for place, version in replaced.items()} or {
-        f"{_describe(place)} (as in {_describe(source)})": desired.objects[place[0]].digest
-        for place, source, *_ in reuses
-    }
-    confirmation = Confirmation("new-passwords", sorted(changes.items()))
-    if not changes or confirmation.is_given(component):
-        return desired
-    reason = "a call of a random function is new, has moved, or is in a changed text of tpl"
-    recorded = {item.key for item in component.status.inventory}
-    if not recorded or any(key not in recorded for key, _ in replaced):
-        reason = "the existing value comes from Helm, a backup or other templates"
-    cause = f"the upgrade would {change} {list_first(list(changes))}, because {reason}"
-    return _ask_for_values(component, cause, confirmation)
+    @property
+    def text(self) -> str:
+        return f"{self.call.place.path.rpartition('/')[2]} in {self.holder.key}"
 
 
-async def with_restored_hooks(desired: Desired, client: ClusterClient, deadline: Deadline) -> Desired | KubeFailure:
-    """Marks the Helm hooks whose Secrets exist, although neither the operator nor Helm has written them here.
+class PasswordGuard(NamedTuple):
+    component: Component
+    owner: OwnerId
+    client: ClusterClient
+    deadline: Deadline
+    has_table: bool
+    """The stored release knows all values in the objects that the Component has written."""
+    skips_written: bool
+    """The objects that the Component has written have no generated values that must stay."""
+    may_replace: bool
+    """The live values may be replaced without a question, because the user has confirmed another key."""
 
-    A hook that does not run now counts only if an operator once wrote its Secret. A user may have made it instead.
-    """
-    running = desired.running_hooks
-    keys = filter(_is_secret, dict.fromkeys((*running, *(hook.key for hook in desired.secret_hooks))))
-    found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
-    if isinstance(found, KubeFailure):
-        return found
+    async def protect(self, desired: Desired, render: RenderWith) -> Desired | Fault:
+        """Returns the render with the live values that it can keep, or the question about the others."""
+        live = await self._read_live(desired)
+        differences = list(self._find_differences(desired, live))
+        if differences and self._is_confirmed(desired, differences):
+            return desired
+        found = {item.call.call: item.value for item in differences if item.call.may_keep and item.value}
+        while found and isinstance(keeping := await render(found), Desired):
+            remaining = list(self._find_differences(keeping, live))
+            if not (unhelpful := found.keys() & {item.call.call for item in remaining}):
+                desired, differences = keeping, remaining
+                break
+            found = {call: value for call, value in found.items() if call not in unhelpful}
+        return self._ask(desired, differences) or desired
 
-    def is_restored(live: Raw) -> bool:
-        """A restore may bring back `managedFields`. Their entries are then older than the Secret."""
-        meta = live["metadata"]
-        if Key.of(live) not in running and OWNER_ID not in dict_at(meta, "annotations"):
-            return False
-        created = parse_time(meta.get("creationTimestamp"))
-        entries = (entry for entry in meta.get("managedFields") or () if entry.get("manager") in _HOOK_MANAGERS)
-        times = filter(None, (parse_time(entry.get("time")) for entry in entries))
-        return created is None or all(time + _CREATE_DURATION < created for time in times)
+    @property
+    def _written(self) -> set[Key]:
+        return {item.key for item in (*self.component.status.inventory, *self.component.hooks) if not item.is_unwritten}
 
-    return desired._replace(restored_hooks=frozenset(Key.of(live) for live in found if live and is_restored(live)))
+    def _places_to_check(self, desired: Desired) -> Iterator[tuple[Unverified, Dependent]]:
+        """An object that the Component has not written yet may have any value, whatever the table says."""
+        generated, written = desired.rendered.generated, self._written
+        for item in generated.review.unverified:
+            for holder in _holders(desired, item.place):
+                if holder.key in written and not self.skips_written:
+                    yield item._replace(may_keep=item.may_keep and not self.has_table), holder
+        if written.issuperset(desired.objects) and not desired.data_hooks:
+            return
+        for position in generated.placed:
+            call = generated.calls[position]
+            for place in call.places:
+                unwritten = (holder for holder in _holders(desired, place) if holder.key not in written)
+                yield from ((Unverified(position, call.function, place, may_keep=True), holder) for holder in unwritten)
 
+    async def _read_live(self, desired: Desired) -> dict[Key, Raw]:
+        """Objects of other owners are no concern until they are recorded, because nothing is written before that."""
+        holders = {holder.key: holder for _, holder in self._places_to_check(desired)}
+        if not holders:
+            return {}
+        resources = checked(await self.client.resources(self.deadline))
+        served = ((key, resources.find_any_version(*key[:2], holder.version)) for key, holder in holders.items())
+        reads = (self.client.get(kind, key.namespace, key.name, self.deadline) for key, kind in served if kind)
+        found = {Key.of(obj): obj for obj in checked(await gather_or_fail(reads)) if obj}
+        recorded = {item.key for item in self.component.status.inventory}
 
-async def check_helm_passwords(
-    component: Component, desired: Desired, seed: RandomSeed, client: ClusterClient, deadline: Deadline
-) -> Fault | KubeFailure | None:
-    """Refuses to write the operator's own value in place of a password of Helm whose Secret or key is gone."""
-    takeover = desired.operation.takeover
-    if not (takeover and takeover.values):
-        return None
-    if isinstance(seed_bytes := await seed.read(), KubeFailure):
-        return seed_bytes
-    sources, lost = {kept.replaces: kept for kept in takeover.values}, set()
-    for (key, name), text in _secret_texts(desired.objects).items():
-        if not (kept := sources.get(value_fingerprint(seed_bytes, text))):
-            continue
-        found = await gather_or_fail(client.get(SECRET, item.namespace, item.name, deadline) for item in (kept, key))
-        if isinstance(found, KubeFailure):
-            return found
-        source, live = (_contents(obj or {}) for obj in found)
-        if kept.key not in source and live.get(name) != text:
-            lost.add(f"{kept.key} in Secret {kept.namespace}/{kept.name}")
-    confirmation = Confirmation("helm-passwords", [component.uid, sorted(lost)])
-    if not lost or confirmation.is_given(component):
-        return None
-    cause = (
-        f"Helm had generated {list_first(sorted(lost))}, which no longer exists. The operator cannot generate the same "
-        "value, but Helm's saved records, a backup or a renamed Secret may have it"
-    )
-    return _ask_for_values(component, cause, confirmation)
+        def is_own(key: Key, obj: Raw) -> bool:
+            return key in recorded or not is_foreign(obj, self.owner) or is_of_other_cluster(obj, self.owner)
 
+        return {key: obj for key, obj in found.items() if is_own(key, obj) and not _is_leftover(desired, key, obj)}
 
-def _ask_for_values(component: Component, cause: str, confirmation: Confirmation) -> Fault:
-    keep = component.advisor.for_component(remedies.PASS_VALUES)
-    return refused(explain(cause, keep, confirmation.advise(component, remedies.CONFIRM_NEW_VALUES)))
-
-
-def _results(desired: Desired) -> list[bytes]:
-    return sorted(text.encode() for text in desired.rendered.random_values if len(text) >= MIN_PASSWORD_LENGTH)
-
-
-def _describe(place: Place) -> str:
-    return f"{place[1]} in {place[0]}"
-
-
-async def _find_replaced(
-    component: Component, desired: Desired, render_reseeded: RenderReseeded, client: ClusterClient, deadline: Deadline
-) -> dict[Place, str] | KubeFailure:
-    """Finds the keys of Secrets and ConfigMaps that would get another generated value, each with its version.
-
-    That includes objects that the Component is about to write for the first time, because they may exist already.
-    """
-    holders, results = desired.password_holders, _results(desired)
-    # If the manifests show every result, all else that depends on the seed, such as a checksum, only follows them.
-    reseeded: Mapping[Key, Dependent] | KubeFailure | None = holders if _are_all_shown(results, holders) else None
-    results = [*results, *map(b64encode, results)]
-    changes: dict[Place, str] = {}
-    digests = {item.key: item.digest for item in component.status.inventory}
-    # A restored Component has no inventory, and has forgotten which of its passwords Helm had generated.
-    checked = holders if _is_restored(component) else {*desired.objects, *desired.restored_hooks, *digests}
-    for key, holder in holders.items():
-        resource = PASSWORD_HOLDERS.get(key[:2])
-        if not (results and resource and key in checked) or holder.digest == digests.get(key) or holder.create_only:
-            continue
-        live = await client.get(resource, key.namespace, key.name, deadline)
-        if isinstance(live, KubeFailure):
-            return live
-        wanted = _contents(with_live_values(holder, live).body) if live else {}
-        for name, old in _contents(live or {}).items():
-            if (new := wanted.get(name, old)) == old:
+    def _find_differences(self, desired: Desired, live: Mapping[Key, Raw]) -> Iterator[_Difference]:
+        for item, holder in self._places_to_check(desired):
+            obj = live.get(holder.key)
+            if obj is None or holder.create_only or holder.unmanaged or self._is_applied(holder, obj):
                 continue
-            if isinstance(reseeded := await render_reseeded() if reseeded is None else reseeded, KubeFailure):
-                return reseeded
-            other = _contents(reseeded[key].body).get(name, b"") if key in reseeded else b""
-            if any(_replaces_value(old, new, value) for value in (*results, *_derived_words(new, other))):
-                changes[key, name] = f"{dig(live, 'metadata', 'uid')} {holder.digest}"
-    return changes
+            old, new = (field_texts(one).get(item.place.path) for one in (obj, with_live_values(holder, obj).body))
+            if old and new is not None and old != new and (lost := _lost_values(item, old, new)):
+                yield _Difference(item, holder, obj, lost[0] if len(lost) == 1 else "")
+
+    def _is_applied(self, holder: Dependent, live: Raw) -> bool:
+        """Another value in such an object is a later edit. If the Component has not written it, Helm may have."""
+        return applied_digest(live) == holder.digest and holder.key in self._written
+
+    def _ask(self, desired: Desired, differences: list[_Difference]) -> Fault | None:
+        review, component = desired.rendered.generated.review, self.component
+        losses = [item for item in differences if _is_loss(item, desired) and not self.may_replace]
+        if not (losses or review.changed or review.replaced or review.lost_by_helm) or self._is_confirmed(
+            desired, losses
+        ):
+            return None
+        if losses:
+            reason = (
+                "the operator has no seed for the existing value, which comes from Helm, a backup or other templates"
+            )
+            cause = (
+                f"the upgrade would generate another value for {_names(item.text for item in losses)}, because {reason}"
+            )
+        elif review.changed:
+            reason = "the arguments of its random function have changed"
+            cause = f"the upgrade would generate another value for {_names(map(str, review.changed))}, because {reason}"
+        elif review.replaced:
+            old, new = (_names(map(str, places)) for places in zip(*review.replaced, strict=True))
+            cause = (
+                f"the upgrade would drop the generated value of {old}, and generate a new one for {new}. "
+                "If that is the same user under a new name, it would lose its password"
+            )
+        else:
+            cause = (
+                f"Helm had generated {_names(review.lost_by_helm)}, which no longer exists. The operator cannot "
+                "generate the same value, but Helm's saved records, a backup or a renamed Secret may have it"
+            )
+        confirm = self._confirmations(desired, losses)[0].advise(component, remedies.CONFIRM_NEW_VALUES)
+        return refused(explain(cause, component.advisor.for_component(remedies.PASS_VALUES), confirm))
+
+    def _is_confirmed(self, desired: Desired, differences: list[_Difference]) -> bool:
+        return any(confirmation.is_given(self.component) for confirmation in self._confirmations(desired, differences))
+
+    def _confirmations(self, desired: Desired, differences: list[_Difference]) -> list[Confirmation]:
+        """Returns the confirmation to ask for, and then those that older releases have asked for in the same state."""
+        review = desired.rendered.generated.review
+        changes = {item.text: f"{item.live['metadata']['uid']} {item.holder.digest}" for item in differences}
+        for place in (*review.changed, *(new for _, new in review.replaced)):
+            changes |= {str(place): holder.digest for holder in _holders(desired, place)}
+        changes |= dict.fromkeys(review.lost_by_helm, self.component.uid)
+        confirmations = [Confirmation("new-passwords", sorted(changes.items()))]
+        if differences:
+            versions = {(item.live["metadata"]["uid"], applied_digest(item.live) or "") for item in differences}
+            confirmations.append(Confirmation(NEW_KEY, sorted(versions)))
+        if review.lost_by_helm:
+            confirmations.append(Confirmation("helm-passwords", [self.component.uid, list(review.lost_by_helm)]))
+        return confirmations
 
 
-async def _find_reused(
-    component: Component, desired: Desired, render_reseeded: RenderReseeded, client: ClusterClient, deadline: Deadline
-) -> list[Reuse] | KubeFailure:
-    """Finds the keys of Secrets that would get the generated value of another key.
-
-    A chart may put one value in several places. Then all of them change with the seed. A renamed Secret keeps its keys.
-    """
-    objects, results = desired.objects, _results(desired)
-    digests = {item.key: item.digest for item in component.status.inventory if _is_secret(item.key)}
-    wanted = _secret_texts(objects)
-    edited = {place: text for place, text in wanted.items() if objects[place[0]].digest != digests.get(place[0])}
-    # The whole text counts too, because a template may have transformed the result.
-    written = [
-        (place, value) for place, text in edited.items() for value in dict.fromkeys((*results, text)) if value in text
+def _holders(desired: Desired, place: Place) -> list[Dependent]:
+    """Returns the objects that have a place. Of the Helm hooks, only Secrets and ConfigMaps keep values."""
+    hooks = (hook for hook in desired.data_hooks if hook.key not in desired.objects)
+    same_name = (obj for obj in (*desired.objects.values(), *hooks) if obj.key.kind == place.kind)
+    return [
+        obj
+        for obj in same_name
+        if obj.key.name == place.name and obj.key.namespace in (place.namespace or desired.namespace, "")
     ]
-    written = [(place, value) for place, value in written if results and len(value) >= MIN_UNIQUE_LENGTH]
-    keys = [key for key in (objects if _is_restored(component) else digests) if written and _is_secret(key)]
-    found = await gather_or_fail(client.get(SECRET, key.namespace, key.name, deadline) for key in keys)
-    if isinstance(found, KubeFailure):
-        return found
-    live = {(Key.of(obj), name): text for obj in found if obj for name, text in _contents(obj).items()}
-    reuses = []
-    probe: Mapping[Key, Dependent] | KubeFailure | None = None
-    for place, value in written:
-        sources = [source for source, text in live.items() if value in text]
-        if not sources or place in sources:
-            continue
-        if remaining := [source for source in sources if value in wanted.get(source, b"")]:
-            if isinstance(probe := await render_reseeded() if probe is None else probe, KubeFailure):
-                return probe
-            reseeded = _secret_texts(probe)
-            is_kept = all(value in reseeded.get(source, b"") for source in remaining)
-            if value not in reseeded.get(place, b"") and (is_kept or not reseeded):
-                reuses.append(Reuse(place, remaining[0], value, is_looked_up=is_kept))
-        elif value in results and all(name != place[1] for _, name in sources):
-            reuses.append(Reuse(place, sources[0], value, is_looked_up=False))
-    return reuses
 
 
-def _is_restored(component: Component) -> bool:
-    """Whether the fingerprint, which the caller has checked, is all that the Component knows of its past."""
-    return not (component.status.inventory or component.status.operation)
+def _is_leftover(desired: Desired, key: Key, live: Raw) -> bool:
+    """Whether an earlier installation in this cluster has left a Helm hook. As with Helm, an install hook replaces it.
 
-
-def _is_secret(key: Key) -> bool:
-    return key[:2] == kinds.SECRET
-
-
-def _secret_texts(objects: Mapping[Key, Dependent]) -> dict[Place, bytes]:
-    secrets = ((key, obj.body) for key, obj in objects.items() if _is_secret(key))
-    return {(key, name): text for key, obj in secrets for name, text in _contents(obj).items()}
-
-
-def _are_all_shown(values: Iterable[bytes], desired: Mapping[Key, Dependent]) -> bool:
-    holders = (holder.body for key, holder in desired.items() if key[:2] in PASSWORD_HOLDERS)
-    texts = [text for body in holders for text in _contents(body).values()]
-    return all(any(value in text for text in texts) for value in values)
-
-
-def _derived_words(text: bytes, reseeded: bytes) -> set[bytes]:
-    """Returns the words that change with the seed, such as a random value in lower case or its hash."""
-    return set(_WORD.findall(_FOLLOWS_ARGUMENTS.sub(b"", text))) - set(_WORD.findall(reseeded))
-
-
-def _replaces_value(old: bytes, new: bytes, generated: bytes) -> bool:
-    """Whether the generated value in `new` takes the place of another value in `old`.
-
-    It does if it follows a label, such as `password=`, that had another value. The label may have changed too, so a new
-    value also replaces a word of its length that is gone.
+    A restore may bring back `managedFields`. Their entries are then older than the object.
     """
-    before, found, _ = new.partition(generated)
-    label = before.rpartition(b"\n")[2][-LABEL_LENGTH:]
-    if not found or set(old.splitlines()) <= set(new.splitlines()):
+    if key in desired.objects or desired.operation.type is not OperationType.INSTALL:
         return False
-    if label in old:
-        return label + generated not in old
-    lost_words = set(_WORD.findall(old)) - set(_WORD.findall(new))
-    return generated not in old and any(len(word) == len(generated) for word in lost_words)
+    meta = live["metadata"]
+    created = parse_time(meta.get("creationTimestamp"))
+    entries = (entry for entry in meta.get("managedFields") or () if entry.get("manager") in _HOOK_MANAGERS)
+    times = filter(None, (parse_time(entry.get("time")) for entry in entries))
+    return created is not None and any(time + _CREATE_DURATION >= created for time in times)
 
 
-def _contents(obj: Raw) -> dict[str, bytes]:
-    """Returns the decoded data of a Secret or ConfigMap. Invalid base64 is left out: the API server refuses it."""
-    is_secret, contents = obj.get("kind") == "Secret", {}
-    for name, value in dict_at(with_string_data_encoded(obj) if is_secret else obj, "data").items():
-        with suppress(ValueError):
-            contents[name] = b64decode(str(value or "")) if is_secret else str(value or "").encode()
-    return contents
+def _lost_values(item: Unverified, old: str, new: str) -> list[str]:
+    """Returns what the live text has at the place, if the new text no longer has it there."""
+    if item.function in (KEY_FUNCTION, *CERT_FUNCTIONS):  # a certificate must follow its hosts and its renewals
+        before, after = ([f"{dedent(key)}\n" for key in _PRIVATE_KEY.findall(text)] for text in (old, new))
+        return [key for key in before if key not in after]
+    start, _, end = item.place.line.partition(OWN)
+    before_value = "^" * (len(start) < MAX_LINE_PART) + _pattern(start)
+    patterns = [f"{before_value}(.+?){_pattern(end)}{'$' * (len(end) < MAX_LINE_PART)}"]
+    patterns += [f"{before_value}([A-Za-z0-9+/=_-]+)"] * bool(start)  # the text after the value has changed too
+    for pattern in patterns:
+        if before := _captures(pattern, old):
+            return [value for value in before if value not in _captures(pattern, new)]
+    # The text before the value has changed too, or the line is new. A lost word of the same length tells them apart.
+    lengths = {len(value) for value in _captures(patterns[0], new)}
+    return [word for word in dict.fromkeys(_WORD.findall(old)) if len(word) in lengths and word not in new]
 
 
-def with_string_data_encoded(body: Raw) -> Raw:
-    texts, data = body.get("stringData"), body.get("data") or {}
-    if body["kind"] != "Secret" or not isinstance(texts, dict) or not isinstance(data, dict):
-        return body
-    return body | {"data": data | {name: b64encode(str(text).encode()).decode() for name, text in texts.items()}}
+def _pattern(text: str) -> str:
+    return ".+?".join(map(re.escape, re.split(f"[{OWN}{OTHER}]", text)))
+
+
+def _captures(pattern: str, text: str) -> list[str]:
+    matches = (re.search(pattern, line.strip()) for line in text.split("\n"))
+    return list(dict.fromkeys(found[1] for found in matches if found))
+
+
+def _is_loss(difference: _Difference, desired: Desired) -> bool:
+    """Another salt loses nothing, and neither does a Helm hook that does not run."""
+    key = difference.holder.key
+    return difference.call.function not in SALTED_FUNCTIONS and (key in desired.objects or key in desired.running_hooks)
+
+
+def _names(texts: Iterable[str]) -> str:
+    return list_first(list(dict.fromkeys(texts)))

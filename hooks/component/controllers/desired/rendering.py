@@ -3,21 +3,25 @@
 import asyncio
 import posixpath
 import re
-from collections.abc import Mapping, Sequence
+from base64 import b64encode
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.results import KubeFailure, checked
+from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.text import normalize_text
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import IsHidden, QueryResolver, ReadSeed
 from hooks.component.controllers.desired.own_objects import mark_irreplaceable, render_beside_own_objects
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.jobs import PURGE_PHASES
 from hooks.component.engine.decide.operation import current_operation, expected_inputs, last_operation, next_operation
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
 from hooks.component.engine.observe.ownership import OwnerId
@@ -35,7 +39,6 @@ from hooks.component.engine.read.helm_hooks import (
 from hooks.component.engine.read.legacy_status import is_legacy_hook
 from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.sap_status import inherit_digests
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, check_pruning, read_defaults
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
@@ -43,16 +46,24 @@ from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.names import TEST_AT
 from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
-from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, OperationType, Takeover
+from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, Phase, Takeover
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
+from hooks.component.render.generated.calls import Review, plain_table
 from hooks.component.render.job import RenderJob
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.registry import find_source_type
-from hooks.component.sources.secrets import SECRET, ReferencedData
+from hooks.component.sources.secrets import ReferencedData
+from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.release import PrivateState
 
 MAX_INLINE_OBJECTS = 500
 """More objects than this are validated in a thread, so that other passes are not blocked."""
+_PUBLIC_KINDS = frozenset(
+    """APIService ClusterRole ClusterRoleBinding CustomResourceDefinition IngressClass MutatingWebhookConfiguration
+    Namespace PriorityClass Role RoleBinding ValidatingWebhookConfiguration""".split()
+)
+"""Charts often have objects of these kinds outside their Namespace, and they contain no secrets."""
 
 
 class Desired(NamedTuple):
@@ -67,51 +78,48 @@ class Desired(NamedTuple):
     """The kind and the name of each hook in the chart."""
     hooks_from_store: bool
     """The Helm hooks come from the hook store, not from this render."""
+    namespace: str
+    """The default Namespace of the objects."""
+    private: PrivateState
+    """What the stored release must have before these objects are applied."""
+    stays_in_namespace: bool
+    """Nothing that could be secret goes to another Namespace or cluster than the Component's own."""
     seed_fingerprint: str | None = None
     """The fingerprint of the random seed, if the templates use it."""
     tests: tuple[Dependent, ...] = ()
     """The chart's tests, if the spec or a request asks for them."""
-    secret_hooks: tuple[Dependent, ...] = ()
-    """In a Component's first operation, all Secrets that are Helm hooks, also those that do not run now."""
-    restored_hooks: frozenset[Key] = frozenset()
-    """The Helm hooks whose live Secrets are no leftovers of an earlier installation in this cluster."""
+    data_hooks: tuple[Dependent, ...] = ()
+    """If generated values must be checked: the Helm hooks that are Secrets or ConfigMaps, running or not."""
 
     @property
     def running_hooks(self) -> dict[Key, Dependent]:
         events = (self.operation.hook_event(moment) for moment in ("pre", "post"))
         return {hook.key: hook for event in events for hook in self.hooks.get(event, ())}
 
-    @property
-    def password_holders(self) -> dict[Key, Dependent]:
-        """The objects that must keep their passwords. As with Helm, an install hook may replace a leftover."""
-        upgrading = self.operation.type is OperationType.UPGRADE
-        hooks = {key: hook for key, hook in self.running_hooks.items() if upgrading or key in self.restored_hooks}
-        return hooks | self.objects
 
-    @property
-    def seed_holders(self) -> dict[Key, Dependent]:
-        """The objects that must agree with a new seed. A restored hook Secret would lose its password later."""
-        return {hook.key: hook for hook in self.secret_hooks if hook.key in self.restored_hooks} | self.password_holders
+class RenderRequest(NamedTuple):
+    """What a render needs besides the Component."""
+
+    inputs: Inputs
+    release: Release
+    read_seed: ReadSeed
+    found_values: Mapping[str, str]
+    """See `RenderJob.found_values`."""
 
 
 async def render_and_validate(
-    component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline, read_seed: ReadSeed
-) -> Desired | Fault | KubeFailure:
+    component: Component, request: RenderRequest, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Desired | Fault:
     assert component.spec is not None, "the caller has checked the spec"
-    if isinstance(owner := await read_owner(component, ports.kube, deadline), KubeFailure):
-        return owner
+    owner = checked(await read_owner(component, ports.kube, deadline))
     status = _status_without_inventory(component.raw["status"])
-    render = partial(_render_source, component, owner, inputs, target, ports, deadline, read_seed)
-    rendered = await render_beside_own_objects(component, status, owner, render)
-    if isinstance(rendered, KubeFailure):
-        return rendered
+    render = partial(_render_source, component, owner, request, target, ports, deadline)
+    rendered = checked(await render_beside_own_objects(component, status, owner, render))
     if rendered.fault:
         return invalid(Message(rendered.fault, rendered.advice))
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
     parts = split_hooks(rendered.objects, chart=rendered.crds is not None)
-    stored = await _read_stored_hooks(component, operation, ports, deadline)
-    if isinstance(stored, KubeFailure):
-        return stored
+    stored = await _read_stored_hooks(component, operation, request.release, ports, deadline)
     events: tuple[str, ...] = (operation.hook_event("pre"), operation.hook_event("post"), *DELETE_EVENTS)
     if stored is not None and operation.stage is OperationStage.DONE:
         events = ()
@@ -119,18 +127,32 @@ async def render_and_validate(
         events = DELETE_EVENTS
     hooks = [] if component.spec.skipHooks else parts.hooks if stored is None else stored
     defaults = read_defaults(
-        component.spec, component.namespace, inputs.digest, component.annotations, component.advisor
+        component.spec, component.namespace, request.inputs.digest, component.annotations, component.advisor
     )
     if isinstance(defaults, Fault):
         return defaults
     validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
-    if isinstance(validated, Fault | KubeFailure):
+    if isinstance(validated, Fault):
         return validated
-    objects = await mark_irreplaceable(component, rendered, validated[0], render)
-    if isinstance(objects, KubeFailure):
-        return objects
-    desired = Desired(rendered, operation, objects, validated[1], _kinds_and_names(parts.hooks), stored is not None)
+    desired = Desired(
+        rendered,
+        operation,
+        checked(await mark_irreplaceable(component, rendered, validated[0], render)),
+        validated[1],
+        _kinds_and_names(parts.hooks),
+        hooks_from_store=stored is not None,
+        namespace=defaults.namespace,
+        private=PrivateState(rendered.generated.calls),
+        stays_in_namespace=_stays_in_namespace(component, validated[0], parts.hooks, defaults.namespace),
+    )
     return await _with_other_hooks(component, desired, parts, defaults, target, deadline)
+
+
+def _stays_in_namespace(component: Component, keys: Iterable[Key], hooks: Sequence[Raw], default: str) -> bool:
+    places = {(key.kind, key.namespace) for key in keys}
+    places |= {(hook["kind"], hook["metadata"].get("namespace") or default) for hook in hooks}
+    is_local = component.spec is not None and component.spec.kubeConfig is None
+    return is_local and all(namespace == component.namespace or kind in _PUBLIC_KINDS for kind, namespace in places)
 
 
 async def _with_other_hooks(
@@ -140,21 +162,22 @@ async def _with_other_hooks(
     defaults: DependentDefaults,
     target: TargetCluster,
     deadline: Deadline,
-) -> Desired | Fault | KubeFailure:
-    """Adds the tests and `secret_hooks`. An invalid Secret is left out, because it matters only when it must run."""
+) -> Desired | Fault:
+    """Adds the tests and `data_hooks`. An invalid one is left out, because it matters only when it must run."""
     assert component.spec is not None, "the caller has checked the spec"
     has_tests = wants_tests(component.raw) and not component.spec.skipHooks
-    is_first = last_operation(component.status) is None
-    secrets = [hook for hook in parts.hooks if hook["kind"] == SECRET.kind] if is_first else []
-    if not (has_tests or secrets):
+    is_checked = desired.rendered.generated.placed and desired.operation.stage is not OperationStage.DONE
+    is_checked = is_checked or desired.rendered.generated.review != Review()
+    holders = [hook for hook in parts.hooks if hook["kind"] in ("Secret", "ConfigMap")] if is_checked else []
+    if not (has_tests or holders):
         return desired
-    if isinstance(resources := await target.client.resources(deadline), KubeFailure):
-        return resources
+    resources = checked(await target.client.resources(deadline))
     if isinstance(tests := read_hooks(parts, (TEST,) if has_tests else (), defaults, resources), Fault):
         return tests
-    results = (read_hooks(parts._replace(hooks=[hook]), events_of(hook), defaults, resources) for hook in secrets)
+    results = (read_hooks(parts._replace(hooks=[hook]), events_of(hook), defaults, resources) for hook in holders)
     groups = (group for result in results if not isinstance(result, Fault) for group in result.values())
-    return desired._replace(tests=tests.get(TEST, ()), secret_hooks=tuple(hook for group in groups for hook in group))
+    data_hooks = {hook.key: hook for group in groups for hook in group}
+    return desired._replace(tests=tests.get(TEST, ()), data_hooks=tuple(data_hooks.values()))
 
 
 def wants_tests(component: Raw) -> bool:
@@ -163,8 +186,13 @@ def wants_tests(component: Raw) -> bool:
 
 
 async def validate_stored(
-    component: Component, operation: Operation, stored: StoredManifests, target: TargetCluster, deadline: Deadline
-) -> Desired | Fault | KubeFailure:
+    component: Component,
+    operation: Operation,
+    stored: StoredManifests,
+    private: PrivateState,
+    target: TargetCluster,
+    deadline: Deadline,
+) -> Desired | Fault:
     """Validates the manifests of an earlier revision for a rollback. The policies are those of the current spec."""
     assert component.spec is not None, "the caller has checked the spec"
     rendered = RenderResult(stored.objects, crds=stored.crds)
@@ -179,9 +207,18 @@ async def validate_stored(
     events = () if done else (operation.hook_event("pre"), operation.hook_event("post"))
     enabled = parts._replace(hooks=[]) if component.spec.skipHooks else parts
     validated = await _validate(component, enabled, (*events, *DELETE_EVENTS), rendered, defaults, target, deadline)
-    if isinstance(validated, Fault | KubeFailure):
+    if isinstance(validated, Fault):
         return validated
-    return Desired(rendered, operation, *validated, _kinds_and_names(parts.hooks), hooks_from_store=False)
+    return Desired(
+        rendered,
+        operation,
+        *validated,
+        _kinds_and_names(parts.hooks),
+        hooks_from_store=False,
+        namespace=stored.namespace,
+        private=private,
+        stays_in_namespace=_stays_in_namespace(component, validated[0], parts.hooks, stored.namespace),
+    )
 
 
 def _kinds_and_names(hooks: Sequence[Raw]) -> frozenset[tuple[str, str]]:
@@ -189,45 +226,55 @@ def _kinds_and_names(hooks: Sequence[Raw]) -> frozenset[tuple[str, str]]:
 
 
 async def _read_stored_hooks(
-    component: Component, operation: Operation, ports: Ports, deadline: Deadline
-) -> list[Raw] | KubeFailure | None:
+    component: Component, operation: Operation, release: Release, ports: Ports, deadline: Deadline
+) -> list[Raw] | None:
     """Returns the Helm hooks as they were rendered when the operation began, or when a failed hook was last retried."""
     own_hooks = (item for item in component.hooks if item.hook and item.hook.operation == operation.revision)
     retrying = any(item.failedIn not in (None, operation.version) for item in own_hooks)
     if not operation.storedHooks or retrying or (component.spec and component.spec.skipHooks):
         return None
-    stored = await ports.hook_store.read(component, operation.storedHooks, deadline)
-    if isinstance(stored, list):
-        component.redactor.learn(stored)
-    return stored
+    return await ports.releases.read_hooks(component, release, operation.storedHooks, deadline)
 
 
-async def probe_seed() -> bytes:
-    """Returns the seed for a render whose only purpose is to show which values are generated."""
-    return b"another seed"
+async def _read_missing_secret(
+    component: Component, owner: OwnerId, release: Release, ports: Ports, deadline: Deadline, key: Key
+) -> Raw | None:
+    """Returns a deleted Secret as it was last applied, so that a lookup keeps a password that was changed by hand."""
+    stored = component.status.release
+    item = next((item for item in component.status.inventory if item.key == key), None)
+    if not (stored and item and item.is_needed and item.lastAppliedAt and item.phase not in PURGE_PHASES):
+        return None
+    digest = stored.applied if item.phase is Phase.SCHEDULED_FOR_APPLICATION and stored.applied else stored.target
+    manifests = await ports.releases.read_manifests(component, release, digest, deadline)
+    if manifests is None or (body := manifests.bodies(()).get(key)) is None:
+        return None
+    texts = {name: b64encode(str(text).encode()).decode() for name, text in dict_at(body, "stringData").items()}
+    secret = {name: value for name, value in body.items() if name != "stringData"}
+    return merge_values({"type": "Opaque"} | secret, {"data": texts, "metadata": owner.metadata})
 
 
 async def _render_source(
     component: Component,
     owner: OwnerId,
-    inputs: Inputs,
+    request: RenderRequest,
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
-    read_seed: ReadSeed,
     is_hidden: IsHidden | None,
 ) -> RenderResult | KubeFailure:
     """Renders the source in a worker."""
-    source, secrets = inputs.source, inputs.secrets
+    source, secrets = request.inputs.source, request.inputs.secrets
     raw, now = component.raw, ports.clock.now()
     # The other renders must not displace the real one from the cache.
-    cache_key = component.uid + "/other" * (read_seed is probe_seed) + "/hidden" * (is_hidden is not None)
-    cache_key += "/redrawn" * bool(inputs.redrawn)
+    cache_key = component.uid + "/hidden" * (is_hidden is not None) + "/found" * bool(request.found_values)
+    read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
     try:
-        job = build_job(raw, source.files, secrets, now)._replace(redrawn=inputs.redrawn)
+        job = build_job(raw, source.files, secrets, now)
+        calls, found = plain_table(request.release.private.calls), tuple(sorted(request.found_values.items()))
+        job = job._replace(calls=calls, found_values=found)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
-        access = target, ports, deadline, read_seed, component.redactor
-        resolver = QueryResolver(raw, source.files, *access, owner, release, is_hidden)
+        access = target, ports, deadline, request.read_seed, component.redactor
+        resolver = QueryResolver(raw, source.files, *access, owner, release, read_missing, is_hidden)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
             result = await ports.steps.render(cache_key, job, resolver.answer)
     except BadInput as fault:
@@ -252,14 +299,12 @@ async def _validate(
     defaults: DependentDefaults,
     target: TargetCluster,
     deadline: Deadline,
-) -> tuple[dict[Key, Dependent], HooksByEvent] | Fault | KubeFailure:
+) -> tuple[dict[Key, Dependent], HooksByEvent] | Fault:
     """Returns the dependents by key, and the hooks of these events."""
     assert component.spec is not None, "the caller has checked the spec"
     fault, inventory = invalid(), component.status.inventory
     for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
-        resources = await target.client.resources(deadline, fresh)
-        if isinstance(resources, KubeFailure):
-            return resources
+        resources = checked(await target.client.resources(deadline, fresh))
         if fresh and not isinstance(kinds := await read_kinds(resources, target.client, deadline), KubeFailure):
             defaults = defaults._replace(kinds=kinds)
         read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)

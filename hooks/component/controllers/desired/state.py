@@ -2,223 +2,187 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Mapping
 from functools import partial
-from typing import Protocol
+from types import MappingProxyType
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import checked
 from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.completeness import check_complete
 from hooks.component.controllers.desired.inputs import Inputs
-from hooks.component.controllers.desired.lookups import ReadSeed
-from hooks.component.controllers.desired.passwords import check_helm_passwords, protect_passwords, with_restored_hooks
+from hooks.component.controllers.desired.passwords import PasswordGuard
 from hooks.component.controllers.desired.random_seed import RandomSeed
-from hooks.component.controllers.desired.render_guards import (
-    check_complete,
-    check_overwrites,
-    find_unknown_seed_objects,
-)
-from hooks.component.controllers.desired.rendering import Desired, probe_seed, render_and_validate
-from hooks.component.controllers.handover import check_unannounced_rename, read_predecessor
+from hooks.component.controllers.desired.rendering import Desired, RenderRequest, render_and_validate
+from hooks.component.controllers.handover import read_predecessor
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.takeover.helm_release import (
-    find_helm_passwords,
-    is_installed,
-    takeover_operation,
-)
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.controllers.takeover.helm_release import is_installed, takeover_operation
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.decide.operation import continue_release, last_operation
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.faults import Fault
-from hooks.component.model.status import Key, Operation
+from hooks.component.model.status import Operation
 from hooks.component.render.files import files_below, resolve_path
-from hooks.component.render.job import Redrawn
 from hooks.component.render.process import RenderResult
-
-
-class Render(Protocol):
-    async def __call__(
-        self, continued: Operation | None, seed: ReadSeed, redrawn: Redrawn = ()
-    ) -> Desired | Fault | KubeFailure: ...
+from hooks.component.stored.release import PrivateState
 
 
 async def render_desired(
-    component: Component, inputs: Inputs, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Desired | Fault | KubeFailure:
+    component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Desired | Fault:
     """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords."""
-    # Templates see the status with the version that they are rendered for, also in the first pass.
-    stored_status, seed = component.raw["status"], RandomSeed(component, ports, deadline)
-    attempt = Attempt(inputs.digest, inputs.source.status)
-    status = stored_status | attempt_fields(stored_status, attempt, ports.clock.now())
-
-    async def render(
-        continued: Operation | None, seed: ReadSeed, redrawn: Redrawn = ()
-    ) -> Desired | Fault | KubeFailure:
-        """Renders once. `continued` is an operation that continues even if the values or files have changed."""
-        digest_field = {"processingDigest": inputs.digest}
-        extra = {"operation": continued.model_dump(mode="json") | digest_field} if continued else {}
-        for_templates = component._replace(raw=component.raw | {"status": status | extra})
-        return await render_and_validate(for_templates, inputs._replace(redrawn=redrawn), target, ports, deadline, seed)
-
-    last = last_operation(component.status)
-    if last is None:
-        render_seeded = partial(render, seed=seed.read)
-        revision = status["revision"]
-        desired = await _render_first_operation(component, revision, render_seeded, inputs, target, ports, deadline)
-    else:
-        desired = await render(last if inputs.only_resumed else None, seed.read)
-    desired, seed = await _render_as_successor(component, desired, render, seed, ports, deadline)
+    renders = _Renders(component, inputs, release, target, ports, deadline)
+    desired = await renders.render_operation()
+    if isinstance(desired, Desired):
+        desired = await renders.render_as_successor(desired)
+    if isinstance(desired, Desired):
+        desired = await renders.render_with_trusted_values(desired)
     if isinstance(desired, Fault):
-        return desired._replace(advice=(*desired.advice, *seed.advice.advice))
-    if isinstance(desired, KubeFailure):
-        return desired
+        return desired._replace(advice=(*desired.advice, *renders.seed.advice.advice))
     if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
         return fault
-    if not uses_seed(desired.rendered):  # a later render may need the fingerprint of a backup
-        return desired._replace(seed_fingerprint=seed.expected_fingerprint)
-    if last is None or last.revision != desired.operation.revision:
-        desired = await with_restored_hooks(desired, target.client, deadline)
-    if not isinstance(desired, Desired):
-        return desired
-    guarded = await _guard_generated_values(component, desired, render, seed, target, ports, deadline)
-    if isinstance(guarded, Fault) and not component.status.inventory:  # a hand-over would keep the values
-        return await check_unannounced_rename(component, desired.objects, target, ports, deadline) or guarded
-    return guarded
+    if desired.rendered.generated.placed:
+        desired = await renders.guard_values(desired)
+    return desired._replace(seed_fingerprint=renders.seed.fingerprint) if isinstance(desired, Desired) else desired
 
 
-async def _render_as_successor(
-    component: Component,
-    desired: Desired | Fault | KubeFailure,
-    render: Render,
-    seed: RandomSeed,
-    ports: Ports,
-    deadline: Deadline,
-) -> tuple[Desired | Fault | KubeFailure, RandomSeed]:
-    """Renders again if the Component is the new name of another, so that it continues that release and its seed."""
-    if component.status.inventory or not isinstance(desired, Desired):
-        return desired, seed
-    is_chart = desired.rendered.crds is not None
-    if not is_chart and not uses_seed(desired.rendered):
-        return desired, seed
-    predecessor = await read_predecessor(component, desired.objects, ports, deadline)
-    if not isinstance(predecessor, Component):
-        return predecessor or desired, seed
-    inherited = RandomSeed(component, ports, deadline, predecessor)
-    return await render(continue_release(predecessor.status, desired.operation), inherited.read), inherited
+class _Renders:
+    """The renders of one pass. Each step renders again only if it finds that the last render had the wrong state."""
 
+    def __init__(
+        self,
+        component: Component,
+        inputs: Inputs,
+        release: Release,
+        target: TargetCluster,
+        ports: Ports,
+        deadline: Deadline,
+    ) -> None:
+        self._component = component
+        self._inputs = inputs
+        self._release = release
+        self._target = target
+        self._ports = ports
+        self._deadline = deadline
+        # Templates see the status with the version that they are rendered for, also in the first pass.
+        stored_status, attempt = component.raw["status"], Attempt(inputs.digest, inputs.source.status)
+        self._status = stored_status | attempt_fields(stored_status, attempt, ports.clock.now())
+        self._continued: Operation | None = None
+        self._holder = component
+        """The Component whose release has the values."""
+        self.seed = self._new_seed()
 
-async def _guard_generated_values(
-    component: Component,
-    rendered: Desired,
-    render: Render,
-    seed: RandomSeed,
-    target: TargetCluster,
-    ports: Ports,
-    deadline: Deadline,
-) -> Desired | Fault | KubeFailure:
-    """Checks the live values against an unknown seed or the recorded one, and records the seed's fingerprint."""
-    desired: Desired | Fault | KubeFailure = rendered
-    lacks_fingerprint = seed.expected_fingerprint is None and ports.has_random_key()
-    if lacks_fingerprint and find_unknown_seed_objects(component, rendered.seed_holders):
-        desired = await _preserve_passwords(component, rendered, render, seed, target, deadline)
-    elif seed.fingerprint == seed.expected_fingerprint or seed.is_replaced_by_backup:
-        if refusal := await check_helm_passwords(component, rendered, seed, target.client, deadline):
-            return refusal
-        reseed, redraw = (
-            partial(_render_reseeded, render, rendered.operation),
-            partial(render, rendered.operation, seed.read),
+    def _new_seed(self) -> RandomSeed:
+        predecessor = None if self._holder is self._component else self._holder
+        has_seeds = bool(self._release.private.calls)
+        return RandomSeed(self._component, self._ports, self._deadline, predecessor, has_stored_seeds=has_seeds)
+
+    async def _render(
+        self, continued: Operation | None, found_values: Mapping[str, str] = MappingProxyType({})
+    ) -> Desired | Fault:
+        """Renders once. `continued` is an operation that continues even if the values or files have changed."""
+        component, self._continued = self._component, continued
+        digest_field = {"processingDigest": self._inputs.digest}
+        extra = {"operation": continued.model_dump(mode="json") | digest_field} if continued else {}
+        for_templates = component._replace(raw=component.raw | {"status": self._status | extra})
+        request = RenderRequest(self._inputs, self._release, self.seed.read, found_values)
+        return await render_and_validate(for_templates, request, self._target, self._ports, self._deadline)
+
+    async def render_operation(self) -> Desired | Fault:
+        if last := last_operation(self._component.status):
+            return await self._render(last if self._inputs.only_resumed else None)
+        return await self._render_first_operation()
+
+    async def _render_first_operation(self) -> Desired | Fault:
+        """Renders for an install, or for an upgrade if the chart is already installed."""
+        component, revision, deadline = self._component, self._status["revision"], self._deadline
+        assert component.spec is not None, "the caller has checked the spec"
+        files = files_below(self._inputs.source.files, resolve_path("", (component.spec.path or "").strip("/")) or "")
+        if "Chart.yaml" not in files:
+            return await self._render(None)
+        name = component.spec.name or component.name
+        release = checked(
+            await ReplacedReader(component, self._target, self._ports, deadline).find_release(name, files)
         )
-        replaceable = _keys_with_own_values(component, rendered) if seed.is_replaced_by_backup else ()
-        desired = await protect_passwords(component, rendered, replaceable, reseed, redraw, target.client, deadline)
-    return desired._replace(seed_fingerprint=seed.fingerprint) if isinstance(desired, Desired) else desired
-
-
-def _keys_with_own_values(component: Component, desired: Desired) -> set[Key]:
-    """Returns the objects whose generated values come from the recorded seed. A backup's seed is meant to replace them.
-
-    There are none if Helm has generated some of the values, because no seed can generate those again.
-    """
-    takeover = desired.operation.takeover
-    written = {item.key for item in component.status.inventory if not item.is_unwritten}
-    return set() if takeover and takeover.values else written
-
-
-async def _render_first_operation(
-    component: Component,
-    revision: int,
-    render: Callable[[Operation | None], Awaitable[Desired | Fault | KubeFailure]],
-    inputs: Inputs,
-    target: TargetCluster,
-    ports: Ports,
-    deadline: Deadline,
-) -> Desired | Fault | KubeFailure:
-    """Renders for an install, or for an upgrade if the chart is already installed."""
-    spec = component.spec
-    assert spec is not None, "the caller has checked the spec"
-    files = files_below(inputs.source.files, resolve_path("", (spec.path or "").strip("/")) or "")
-    if "Chart.yaml" not in files:
-        return await render(None)
-    name = spec.name or component.name
-    release = await ReplacedReader(component, target, ports, deadline).find_release(name, files)
-    if isinstance(release, KubeFailure):
-        return release
-    if release and release.installed:
-        desired = await render(takeover_operation(release, revision, unchanged=True)) if release.values else None
-        unchanged = isinstance(desired, Desired) and desired.rendered.values == release.values
-        if desired is not None and (unchanged or isinstance(desired, KubeFailure)):
+        if release and release.installed:
+            desired = (
+                await self._render(takeover_operation(release, revision, unchanged=True)) if release.values else None
+            )
+            if isinstance(desired, Desired) and desired.rendered.values == release.values:
+                return desired
+            return await self._render(takeover_operation(release, revision, unchanged=False))
+        desired = await self._render(None)
+        if release or not isinstance(desired, Desired):
             return desired
-        return await render(takeover_operation(release, revision, unchanged=False))
-    desired = await render(None)
-    if release or not isinstance(desired, Desired):
-        return desired
-    if isinstance(owner := await read_owner(component, ports.kube, deadline), KubeFailure):
-        return owner
-    installed = await is_installed(desired.objects.values(), name, owner, target.client, deadline)
-    if isinstance(installed, KubeFailure):
-        return installed
-    return await render(takeover_operation(None, revision, unchanged=False)) if installed else desired
+        owner = checked(await read_owner(component, self._ports.kube, deadline))
+        installed = checked(await is_installed(desired.objects.values(), name, owner, self._target.client, deadline))
+        return await self._render(takeover_operation(None, revision, unchanged=False)) if installed else desired
 
+    async def render_as_successor(self, desired: Desired) -> Desired | Fault:
+        """Renders again if the Component is the new name of another, so that it continues that release and its values.
 
-async def _preserve_passwords(
-    component: Component,
-    desired: Desired,
-    render: Render,
-    seed: RandomSeed,
-    target: TargetCluster,
-    deadline: Deadline,
-) -> Desired | Fault | KubeFailure:
-    """Keeps the passwords that Helm has generated, and refuses to replace any other generated value."""
-    operation = desired.operation
-    reseeded = await _render_reseeded(render, operation)
-    if isinstance(reseeded, KubeFailure):
-        return reseeded
-    if operation.takeover and not operation.takeover.values:
-        seed_bytes = await seed.read()
-        if isinstance(seed_bytes, KubeFailure):
-            return seed_bytes
-        holders = desired.password_holders.values()
-        values = await find_helm_passwords(holders, reseeded, seed_bytes, target.client, deadline)
-        if isinstance(values, KubeFailure):
-            return values
-        takeover = operation.takeover.model_copy(update={"values": values})
-        rerendered = await render(operation.model_copy(update={"takeover": takeover}), seed.read) if values else desired
-        if not isinstance(rerendered, Desired):
-            return rerendered
-        desired = rerendered._replace(restored_hooks=desired.restored_hooks)
-    at_risk = find_unknown_seed_objects(component, desired.seed_holders)
-    return await check_overwrites(component, at_risk, reseeded, target.client, deadline) or desired
+        The new Component stores its own release only in the pass after it has recorded the objects.
+        """
+        component, is_chart = self._component, desired.rendered.crds is not None
+        has_begun = self._release.record is not None or any(item.lastAppliedAt for item in component.status.inventory)
+        if (component.status.inventory and (has_begun or not uses_seed(desired.rendered))) or not (
+            is_chart or uses_seed(desired.rendered)
+        ):
+            return desired
+        predecessor = checked(await read_predecessor(component, desired.objects, self._ports, self._deadline))
+        if predecessor is None:
+            return desired
+        inherited = await self._ports.releases.load(predecessor, self._deadline)
+        self._release = self._release._replace(private=inherited.private, is_verified=True)
+        if not desired.stays_in_namespace:
+            verified = await self._ports.releases.verify(predecessor, inherited, self._deadline)
+            self._release = self._release._replace(private=verified.private)
+        self._holder = predecessor
+        self.seed = self._new_seed()
+        is_first = not component.status.inventory
+        return await self._render(continue_release(predecessor.status, desired.operation) if is_first else None)
 
+    async def render_with_trusted_values(self, desired: Desired) -> Desired | Fault:
+        """Renders again if the stored values must not be used.
 
-async def _render_reseeded(render: Render, operation: Operation) -> dict[Key, Dependent] | KubeFailure:
-    """Renders with another seed. The fields that differ are the generated ones."""
-    probe = await render(operation, probe_seed)
-    if isinstance(probe, Desired):
-        return {hook.key: hook for hook in probe.secret_hooks} | probe.running_hooks | probe.objects
-    return {} if isinstance(probe, Fault) else probe
+        Whoever can write the Secret must not choose the passwords of other Namespaces. And the fingerprint of a backup
+        is meant to replace what the Component has generated before it got that annotation.
+        """
+        release = self._release
+        if not (release.is_verified or desired.stays_in_namespace) and self._ports.has_random_key():
+            release = await self._ports.releases.verify(self._component, release, self._deadline)
+        if self.seed.is_replaced_by_backup:
+            existing = {position: call for position, call in release.private.calls.items() if call.value}
+            release = release._replace(private=PrivateState(existing))
+        if release.private == self._release.private:
+            return desired
+        self._release = release
+        self.seed = self._new_seed()
+        return await self._render(self._continued)
+
+    async def guard_values(self, desired: Desired) -> Desired | Fault:
+        """A plan without the key cannot know the values that are not stored, and would see a change in each."""
+        component, seed = self._component, self.seed
+        if not (self._ports.has_random_key() or self._release.private.calls):
+            return desired
+        status, has_table = component.status, self._release.record is not None
+        # SAP's operator has generated new values in each of its passes.
+        follows_sap = bool(status.releaseService and not status.keyFingerprint)
+        had_no_values = has_table and not (status.keyFingerprint or self._release.private.calls)
+        guard = PasswordGuard(
+            component,
+            checked(await read_owner(component, self._ports.kube, self._deadline)),
+            self._target.client,
+            self._deadline,
+            has_table=has_table and bool(self._release.private.calls),
+            skips_written=had_no_values or seed.is_replaced_by_backup,
+            may_replace=seed.is_new_key or follows_sap,
+        )
+        return await guard.protect(desired, partial(self._render, self._continued))
 
 
 def uses_seed(rendered: RenderResult) -> bool:

@@ -9,10 +9,10 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.summary import describe_changes, describe_chart, digest_values
 from hooks.component.engine.decide.history import combined_digest, find_revision, surplus_revisions
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import Operation, OperationStage, Revision, State
+from hooks.component.stored.manifests import StoredManifests
 
 _MAX_TEXT_LENGTH = 200
 _MAX_CHANGES_LENGTH = 500

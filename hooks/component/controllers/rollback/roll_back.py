@@ -2,13 +2,14 @@
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired, validate_stored
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.history import (
     find_revision,
     is_superseded,
@@ -18,13 +19,13 @@ from hooks.component.engine.decide.history import (
     with_skipped_hooks,
 )
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result, failed, fault_result
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.status import HookResult, Operation, Reason, Rollback, State
+from hooks.component.stored.manifests import StoredManifests
 
 FetchResult = Inputs | Fault | KubeFailure
 
@@ -35,14 +36,14 @@ def wants_rollback(component: Component) -> bool:
 
 
 async def roll_back(
-    component: Component, inputs: FetchResult, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, inputs: FetchResult, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Result | None:
     """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
     operation, request = component.status.operation, pending_rollback(component)
     assert operation is not None, "`wants_rollback` has checked that"
     new_render: Desired | Fault | KubeFailure | None = None if isinstance(inputs, Inputs) else inputs
     if isinstance(inputs, Inputs) and operation.processingDigest != inputs.digest:
-        new_render = await render_desired(component, inputs, target, ports, deadline)
+        new_render = await or_failure(render_desired(component, inputs, release, target, ports, deadline))
     if request:
         return await _start_rollback(component, operation, request, new_render, ports, deadline)
     operation = with_skipped_hooks(operation, component)
@@ -51,7 +52,7 @@ async def roll_back(
             return None
         operation = operation.model_copy(update={"processingDigest": component.status.processingDigest})
     assert operation.rollback is not None, "without a request, `wants_rollback` has checked that"
-    outcome = await _apply_revision(component, operation, operation.rollback, target, ports, deadline)
+    outcome = await _apply_revision(component, operation, operation.rollback, release, target, ports, deadline)
     if isinstance(outcome, KubeFailure):
         return outcome
     outcome = _with_rollback_status(outcome, operation.rollback, component)
@@ -104,20 +105,24 @@ async def _apply_revision(
     component: Component,
     operation: Operation,
     rollback: Rollback,
+    release: Release,
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
 ) -> Result:
     entry = find_revision(component.status.history, rollback.to)
-    stored: StoredManifests | Fault | KubeFailure = refused(f"revision {rollback.to} is no longer in status.history")
+    stored: StoredManifests | Fault | KubeFailure = refused(
+        f"revision {rollback.to} is no longer in status.history, as after a restore. The source is not applied, "
+        "because it was rolled back: revert or correct it"
+    )
     if entry:
         stored = await ports.history.read(component, entry, deadline)
     if not isinstance(stored, StoredManifests):
         return fault_result(stored)
-    desired = await validate_stored(component, operation, stored, target, deadline)
+    desired = await validate_stored(component, operation, stored, release.private, target, deadline)
     if not isinstance(desired, Desired):
         return fault_result(desired)
-    return await roll_out(component, desired, target, ports, deadline)
+    return await roll_out(component, desired, release, target, ports, deadline)
 
 
 def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:

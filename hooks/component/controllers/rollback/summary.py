@@ -9,9 +9,9 @@ from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.engine.read.digest import digest
-from hooks.component.engine.read.stored_revision import StoredManifests
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.render.files import entry_folder, files_below
+from hooks.component.stored.manifests import StoredManifests
 
 _MAX_CHART_FILE_BYTES = 64 * 2**10
 _MAX_VALUE_DEPTH = 10

@@ -9,7 +9,6 @@ also has an entry in its `managedFields` that owns the finalizer `orphan` in adv
 when that finalizer is removed, so an entry that is still there proves an ordinary deletion.
 """
 
-import re
 from datetime import timedelta
 from enum import Enum, auto
 
@@ -26,7 +25,6 @@ from hooks.component.model.status import State
 from hooks.kube.dynamic import ClusterClient
 
 _MANAGER = f"{PREFIX}cascade"
-_LEASE_NAME = re.compile(r"component-([0-9a-f-]{36})")
 _TIMESTAMP_PRECISION = timedelta(seconds=1)
 
 
@@ -111,9 +109,3 @@ def _lease_manifest(component: Component) -> Raw:
 
 def _lease_name(component: Component) -> str:
     return f"component-{component.uid}"
-
-
-def uid_in_lease_name(lease: Raw) -> str | None:
-    """Returns the UID of the Component whose own Lease has this name."""
-    match = _LEASE_NAME.fullmatch(lease["metadata"]["name"])
-    return match[1] if match else None

@@ -14,19 +14,26 @@ from itertools import count
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale, failure_of
+from hooks.common.kube_types.results import KubeFailure, Stale, checked, failure_of
+from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.stored_revision import DATA_KEY, StoredManifests, unpack_manifests, verified_content
 from hooks.component.model.faults import Fault, refused
-from hooks.component.model.kinds import CRD
 from hooks.component.model.names import SAP_OPERATOR_NAME
-from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.status import Revision
 from hooks.component.sources.secrets import SECRET
+from hooks.component.stored.manifests import (
+    DATA_KEY,
+    MAX_PACKED_BYTES,
+    StoredManifests,
+    pack_manifests,
+    unpack_manifests,
+    verified_content,
+)
 from hooks.kube.dynamic import ClusterClient
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/revision"
-MAX_PACKED_BYTES = 1000 * 2**10
+_NUMBERS = range(1, 21)
+"""A history has at most ten Secrets and a few surplus ones, each with the first number that was free."""
 _VALUES_KEY = "value-digests"
 """Tells which values the next revision changes. It is a separate key, which older operators ignore."""
 
@@ -63,7 +70,7 @@ class HistoryStore:
         self, component: Component, manifests: StoredManifests, values: dict[str, str], deadline: Deadline
     ) -> tuple[str, str] | Fault | KubeFailure:
         """Stores the manifests. Returns the name of the Secret and the digest of its content."""
-        packed = await asyncio.to_thread(_pack, manifests, component.redactor)
+        packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
         if len(packed) > MAX_PACKED_BYTES:
             return refused(
                 f"its manifests take {len(packed) >> 10} KiB when compressed, but the limit is "
@@ -106,18 +113,11 @@ class HistoryStore:
                 return failure
         return None
 
-
-def _pack(manifests: StoredManifests, redactor: Redactor) -> bytes:
-    """Compresses the manifests together with the secret values in them. CRDs are large, and are not searched.
-
-    During a rollback, an API error can quote a password whose Secret has changed since, and it must still be redacted.
-    """
-    packed = zlib.compress(json.dumps(manifests._asdict()).encode())
-    searchable = [obj for obj in manifests.objects if not is_secret(obj) and obj["kind"] != CRD[1]]
-    # The search is skipped for manifests that are too large, because each pass would repeat it.
-    if len(packed) <= MAX_PACKED_BYTES and (secrets := redactor.secrets_in(searchable)):
-        return zlib.compress(json.dumps(manifests._asdict() | {"secrets": secrets}).encode())
-    return packed
+    async def delete_earlier(self, component: Component, uid: str, deadline: Deadline) -> None:
+        """Deletes the history of the Component that this one was before a restore. No status vouches for it."""
+        if component.spec and component.spec.rollback:
+            names = (history_secret_name(uid, number) for number in _NUMBERS)
+            checked(await gather_or_fail(self.remove(component, name, deadline) for name in names))
 
 
 def _unpack_values(secret: Raw) -> dict[str, str] | None:

@@ -8,7 +8,6 @@ import json
 import zlib
 from base64 import b64decode
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
@@ -20,7 +19,7 @@ from hooks.common.times import parse_time
 from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
 from hooks.component.engine.decide.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.concurrency import gather_or_fail
-from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, owner_of
+from hooks.component.engine.observe.ownership import OwnerId, is_deleting, owner_of
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.manifest import Manifest, read_manifest
@@ -28,8 +27,8 @@ from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.resources import WORKLOADS
-from hooks.component.model.status import KeptValue, Key, Operation, OperationStage, OperationType, Takeover
-from hooks.component.render.job import value_fingerprint, values_digest
+from hooks.component.model.status import Key, Operation, OperationStage, OperationType, Takeover
+from hooks.component.render.job import values_digest
 from hooks.component.sources.secrets import SECRET
 from hooks.kube.dynamic import ClusterClient
 
@@ -161,35 +160,6 @@ async def is_installed(
     return bool(own & running if running else own) or any(
         annotations_of(obj).get(RELEASE_NAME) == name for obj in present
     )
-
-
-async def find_helm_passwords(
-    dependents: Iterable[Dependent],
-    reseeded: Mapping[Key, Dependent],
-    seed: bytes,
-    client: ClusterClient,
-    deadline: Deadline,
-) -> tuple[KeptValue, ...] | KubeFailure:
-    """Finds the keys of Helm's Secrets that would get new random values. `reseeded` was rendered with another seed."""
-    secrets = [obj for obj in dependents if obj.key[:2] == (SECRET.group, SECRET.kind) and obj.key in reseeded]
-    found = await _read_live(secrets, client, deadline)
-    if isinstance(found, KubeFailure):
-        return found
-    values = []
-    for secret in secrets:
-        live, other_data = found.get(secret.key), reseeded[secret.key].body.get("data") or {}
-        for key, text in (secret.body.get("data") or {}).items() if live and _belongs_to_helm(live) else ():
-            if text != other_data.get(key) and ((live or {}).get("data") or {}).get(key, text) != text:
-                with suppress(ValueError, TypeError):  # the API server will name the value that is not base64
-                    digest = value_fingerprint(seed, b64decode(text))
-                    holder = secret.key
-                    values.append(KeptValue(replaces=digest, namespace=holder.namespace, name=holder.name, key=key))
-    return tuple(values)
-
-
-def _belongs_to_helm(live: Raw) -> bool:
-    """Says whether Helm manages the object. An old owner label can remain, but adoption removes Helm's annotation."""
-    return not has_owner(live) or RELEASE_NAME in annotations_of(live)
 
 
 async def _read_live(

@@ -19,6 +19,7 @@ from hooks.component.engine.decide.handover import NO_OFFERS, Offers
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
 from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.decide.repair import plan_repair
 from hooks.component.engine.decide.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.shared_crds import is_shared_with
@@ -107,6 +108,11 @@ class Rollout(NamedTuple):
             return plan._replace(steps=()) if dry else plan
 
         return await self._converge(component, component.status.inventory, dependents, planner)
+
+    async def create_missing(self, component: Component, dependents: Mapping[Key, Dependent]) -> Plan | KubeFailure:
+        """Creates those of these recorded dependents that do not exist. It changes no other object."""
+        records = [item for item in component.status.inventory if item.key in dependents]
+        return await self._converge(component, records, dependents, plan_repair)
 
     async def pause_deletion(self, component: Component) -> Plan | KubeFailure:
         """Pauses the deletions of a Component's data. The plan is done if there is no data."""

@@ -75,7 +75,10 @@ async def read_owner(component: Component, kube: OwnCluster, deadline: Deadline)
     cluster_id = await kube.cluster_id(deadline)
     if isinstance(cluster_id, KubeFailure):
         return cluster_id
-    return owner_id(cluster_id, component.namespace, component.name)
+    owner = owner_id(cluster_id, component.namespace, component.name)
+    if not component.former_cluster:
+        return owner
+    return owner._replace(former_label=owner_id(component.former_cluster, component.namespace, component.name).label)
 
 
 async def read_owner_and_kinds(

@@ -29,6 +29,8 @@ class OwnerId(NamedTuple):
     """The readable form for the annotation: `<uid of kube-system>/<namespace>/<name>`."""
     label: str
     """The hashed form, because a label value has at most 63 characters."""
+    former_label: str = ""
+    """That of the same Component in the cluster from which it was restored."""
 
     @property
     def cluster(self) -> str:
@@ -106,6 +108,8 @@ def describe_owner(live: Raw, viewer: OwnerId) -> str:
 def refuses_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> bool:
     """Says whether the Component may not adopt an existing object that is new to its inventory."""
     if is_owned_by(live, owner) or policy is AdoptionPolicy.ALWAYS:
+        return False
+    if owner.former_label and _owner_value(live, "labels") == owner.former_label:
         return False
     return has_owner(live) or policy is AdoptionPolicy.NEVER
 

@@ -46,6 +46,8 @@ class Component(NamedTuple):
     """The installation's setting `prune`."""
     is_chart: bool = False
     """The source is a Helm chart. This is known only after the render."""
+    former_cluster: str = ""
+    """The ID of the cluster from which the Component was restored. It may adopt the objects that it had there."""
 
     def with_inventory(self, inventory: tuple[Item, ...]) -> Component:
         return self._replace(status=self.status.model_copy(update={"inventory": inventory}))

@@ -30,6 +30,7 @@ from hooks.component.model.status import (
     Revision,
     SourceStatus,
     State,
+    StoredRelease,
     Waits,
 )
 
@@ -98,6 +99,12 @@ class Outcome(NamedTuple):
     history: tuple[Revision, ...] | None = None
     handled_rollback: str | None = None
     """The new history, and the request for a rollback that is handled now; None if they are unchanged."""
+    release: StoredRelease | None = None
+    """The new `status.release`; None if it is unchanged."""
+    restored: Mapping[str, object] | None = None
+    """Fields of the status that come from the stored release of an earlier Component."""
+    cannot_start: bool = False
+    """The operation has stopped before its objects, so that it does not repair them."""
     resets_timeout: bool = False
     tests: RequestedTests | None = None
     """The new state of the requested tests; None if it is unchanged."""
@@ -171,9 +178,7 @@ def check_cluster_change(component: Component, location: ClusterLocation) -> Out
         return None
     if refusal := check_move(component, location):
         return failed(refusal)
-    last = component.status.operation  # its hook Secret is in the local cluster, and must not be forgotten
-    stored = last and last.storedHooks
-    return CLUSTER_CHANGED._replace(operation=NO_OPERATION.model_copy(update={"storedHooks": stored}))
+    return CLUSTER_CHANGED._replace(operation=NO_OPERATION)
 
 
 def deletion_pending(message: Message | str, after: float) -> Outcome:

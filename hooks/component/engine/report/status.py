@@ -100,7 +100,9 @@ def _record_fields(component: Component | UnreadableComponent, outcome: Outcome)
     """Returns inventory, history and operation if they have changed. Otherwise they stay as they are stored."""
     if not isinstance(component, Component):
         return {}
-    changes: Raw = {}
+    changes: Raw = dict(outcome.restored or {})
+    if outcome.release is not None:
+        changes["release"] = _dump(outcome.release) or None
     if outcome.history is not None:
         changes["history"] = [_dump(entry) for entry in outcome.history] or None
     if outcome.left_resources is not None:

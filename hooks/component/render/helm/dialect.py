@@ -8,6 +8,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
+from functools import partial
 from hashlib import sha256
 from pathlib import Path
 from typing import Any
@@ -137,8 +138,7 @@ class Dialect:
             if name not in seeded_random.FUNCTIONS:
                 return _call_checked(self._functions[name], arguments)
             place, caller, *values = arguments
-            function = self._random.bind(name, place, caller, values)
-            return self._random.keep_helm_value(_call_checked(function, tuple(values)))
+            return self._random.call(name, place, caller, values, partial(_call_checked, arguments=tuple(values)))
         except MemoryError:
             raise BadInput(f"{name}: the result is too large") from None
         except Exception as fault:  # noqa: BLE001 - a template can pass anything, and the engine waits for a response

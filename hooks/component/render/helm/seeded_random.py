@@ -1,20 +1,24 @@
 """Helm's random functions, with the same result in each render of a Component.
 
 Otherwise an object with a generated password would change in each pass, and never become ready. Each result follows
-from a secret of the Component and from the call. Do not change how: all generated passwords and keys would change.
-The exception are the values that force a restart (`render.renewal`).
+from a seed. A new call derives it from a secret of the Component and from its position, and `render.generated` keeps it
+from then on. Do not change that derivation: Components of older releases have no stored seeds.
 """
 
 import hmac
 import json
+import re
 import string
 from base64 import b64decode, b64encode
 from collections import Counter
 from collections.abc import Callable
-from functools import partial, wraps
+from functools import partial
+from hashlib import sha256
 from typing import Any
 from uuid import UUID
 
+from hooks.component.render.generated.calls import CERT_FUNCTIONS, KEY_FUNCTION
+from hooks.component.render.generated.seeds import Drawn
 from hooks.component.render.helm.random_stream import RandomStream
 from hooks.component.render.job import RenderContext, RenderJob, value_fingerprint
 
@@ -40,16 +44,17 @@ def _shuffle(stream: RandomStream, text: str) -> str:
     return "".join(sorted(text, key=lambda _: stream.read(8)))
 
 
-def _bcrypt(stream: RandomStream, password: str) -> str:
+def _bcrypt(cost: int, stream: RandomStream, password: str) -> str:
     from bcrypt import hashpw  # noqa: PLC0415 - few charts need it, and a worker must start quickly
 
-    return hashpw(password.encode(), b"$2a$10$" + b64encode(stream.read(16))[:22].translate(_BCRYPT)).decode()
+    salt = b64encode(stream.read(16))[:22].translate(_BCRYPT)
+    return hashpw(password.encode(), b"$2a$%02d$%b" % (cost, salt)).decode()
 
 
-def _htpasswd(stream: RandomStream, user: str, password: str) -> str:
+def _htpasswd(cost: int, stream: RandomStream, user: str, password: str) -> str:
     if ":" in user:
         raise ValueError("the user name must not contain a colon")
-    return f"{user}:{_bcrypt(stream, password)}"
+    return f"{user}:{_bcrypt(cost, stream, password)}"
 
 
 _SIMPLE_FUNCTIONS: dict[str, Callable[..., Any]] = {
@@ -61,63 +66,99 @@ _SIMPLE_FUNCTIONS: dict[str, Callable[..., Any]] = {
     "randBytes": _random_bytes,
     "uuidv4": lambda stream: str(UUID(bytes=stream.read(16), version=4)),
     "shuffle": _shuffle,
-    "bcrypt": _bcrypt,
-    "htpasswd": _htpasswd,
+    "bcrypt": partial(_bcrypt, 10),
+    "htpasswd": partial(_htpasswd, 10),
 }
-_CERT_FUNCTIONS = tuple(f"gen{kind}{key}" for kind in ("CA", "SelfSignedCert", "SignedCert") for key in ("", "WithKey"))
-FUNCTIONS = (*_SIMPLE_FUNCTIONS, *_CERT_FUNCTIONS, "genPrivateKey", "encryptAES")
+_TRIAL_HASHES: dict[str, Callable[..., Any]] = {"bcrypt": partial(_bcrypt, 4), "htpasswd": partial(_htpasswd, 4)}
+FUNCTIONS = (*_SIMPLE_FUNCTIONS, *CERT_FUNCTIONS, KEY_FUNCTION, "encryptAES")
+_ALPHABETS = {
+    "randAlphaNum": "A-Za-z0-9",
+    "randAlpha": "A-Za-z",
+    "randNumeric": "0-9",
+    "randAscii": " -~",
+    "randBytes": "A-Za-z0-9+/=",
+    "uuidv4": "0-9a-f-",
+}
+_BCRYPT_HASH = re.compile(r"\$2[aby]\$(0\d|1[0-2])\$[./A-Za-z0-9]{53}")
+"""A higher cost would take too long to check."""
+_PRIVATE_KEY = re.compile(r"(-----BEGIN [A-Z ]*PRIVATE KEY-----\n)[A-Za-z0-9+/=\n]+-----END [A-Z ]*PRIVATE KEY-----\n")
 
 
 class RandomFunctions:
-    """The random functions of one render."""
+    """The random functions of one chart or folder in one render."""
 
     def __init__(self, job: RenderJob, context: RenderContext) -> None:
         self._job = job
         self._context = context
         self._calls: Counter[str] = Counter()
 
-    def bind(self, name: str, place: str, caller: str, arguments: list[Any]) -> Callable[..., Any]:
-        """Returns the function for one call. Each call in a loop gets another result.
+    def call(self, name: str, place: str, caller: str, arguments: list[Any], invoke: Callable[..., Any]) -> Any:
+        """Returns the result of one call. `invoke` calls a function with these arguments.
 
-        The key of a certificate depends only on the place and the common name. So it stays when the certificate or its
-        CA is renewed, and clients that still trust the old CA accept the new certificates.
+        Each call in a loop gets another result. The key of a certificate depends only on the place and the common name.
+        So it stays when the certificate or its CA is renewed, and clients that still trust the old CA accept the new
+        certificates.
         """
-        if name in _CERT_FUNCTIONS:
-            call = json.dumps([name, place, arguments[:1]])
+        seeds, is_certificate = self._context.seeds, name in CERT_FUNCTIONS
+        if is_certificate:
+            site = call = json.dumps([name, place, arguments[:1]])
         else:
-            call = json.dumps([name, place, caller, arguments])
+            site, call = json.dumps([name, place, caller]), json.dumps([name, place, caller, arguments])
             self._calls[call] += 1
-        call = f"{call} {self._calls[call]}"
-        message = f"{call} renewal {self._job.renewal}" if call in self._job.renewed else call
-        stream = self._stream(message)
-        if name.startswith(("rand", "uuid")):
-            return self._recording(call, _SIMPLE_FUNCTIONS[name], stream)
+        position = seeds.next_position(site, is_shared=is_certificate)
+        suffix = seeds.renewal_suffix(position)
+        position += suffix
+        derived = self._derive(f"{call} {self._calls[call]}{suffix}")
+        seed = seeds.seed_for(position, derived)
+        result = invoke(self._bind(name, RandomStream(seed)))
+        drawn = Drawn(name, seed, derived, sha256(call.encode()).hexdigest()[:4], ())
+        if isinstance(result, str) and not seeds.is_trial:
+            drawn = self._with_existing_value(drawn, result, arguments, seeds.value_for(position))
+            result = drawn.value or result
+        texts = (result["Key"], result["Cert"]) if is_certificate else (str(result),)
+        seeds.drawn[position] = drawn._replace(texts=texts)
+        return result
+
+    def _derive(self, message: str) -> bytes:
+        return hmac.digest(self._context.ask("seed"), message.encode(), "sha256")
+
+    def _bind(self, name: str, stream: RandomStream) -> Callable[..., Any]:
+        """A trial only shows where results land, so it gets cheap hashes and keys."""
+        is_trial = self._context.seeds.is_trial
+        if is_trial and name in _TRIAL_HASHES:
+            return partial(_TRIAL_HASHES[name], stream)
         if name in _SIMPLE_FUNCTIONS:
             return partial(_SIMPLE_FUNCTIONS[name], stream)
         from hooks.component.render.helm.certificates import CertificateIssuer  # noqa: PLC0415 - as above
 
         return CertificateIssuer(stream, self._job, self._context).functions()[name]
 
-    def _stream(self, message: str) -> RandomStream:
-        return RandomStream(hmac.digest(self._context.ask("seed"), message.encode(), "sha256"))
+    def _with_existing_value(self, drawn: Drawn, result: str, arguments: list[Any], stored: str) -> Drawn:
+        """Replaces the result by what Helm had generated, as long as its Secret has it, or else by the stored value."""
+        sources = self._job.takeover[1] if self._job.takeover else {}
+        source = sources.get(value_fingerprint(self._context.ask("seed"), result.encode())) if sources else None
+        if source:
+            namespace, name, key = source
+            data = (self._context.ask("object", "v1", "Secret", namespace, name, "") or {}).get("data") or {}
+            found = b64decode(data.get(key, "")).decode(errors="replace")
+            if len(found) == len(result):  # otherwise the chart now puts something else there
+                return drawn._replace(value=found, is_from_helm=True)
+            if key not in data and not stored:
+                return drawn._replace(lost_source=f"{key} in Secret {namespace}/{name}")
+        is_kept = stored and stored != result and _could_be_result(drawn.function, arguments, result, stored)
+        return drawn._replace(value=stored) if is_kept else drawn
 
-    def _recording(self, call: str, function: Callable[..., Any], stream: RandomStream) -> Callable[..., Any]:
-        @wraps(partial(function, stream))
-        def record(*arguments: Any) -> Any:
-            result = function(stream, *arguments)
-            if purpose := dict(self._job.redrawn).get(str(result)):
-                result = function(self._stream(f"{call} for {purpose}"), *arguments)
-            self._context.random_results[call] = str(result)
-            return result
 
-        return record
+def _could_be_result(name: str, arguments: list[Any], result: str, value: str) -> bool:
+    """Whether the call could have returned the value. Anything else could add to the manifests."""
+    if name in _ALPHABETS:
+        return len(value) == len(result) and re.fullmatch(f"[{_ALPHABETS[name]}]*", value) is not None
+    if name == KEY_FUNCTION:
+        return (found := _PRIVATE_KEY.fullmatch(value)) is not None and result.startswith(found[1])
+    if name not in ("bcrypt", "htpasswd"):
+        return False
+    from bcrypt import checkpw  # noqa: PLC0415 - as above
 
-    def keep_helm_value(self, value: Any) -> Any:
-        """Returns what Helm had generated in place of this value, as long as its Secret has it."""
-        sources = self._job.takeover[1] if self._job.takeover and isinstance(value, str) else {}
-        if not sources or not (source := sources.get(value_fingerprint(self._context.ask("seed"), value.encode()))):
-            return value
-        namespace, name, key = source
-        secret = self._context.ask("object", "v1", "Secret", namespace, name, "") or {}
-        found = b64decode((secret.get("data") or {}).get(key, "")).decode(errors="replace")
-        return found if len(found) == len(value) else value  # otherwise the chart now puts something else there
+    user, hashed = value[:-60], value[-60:]
+    is_hash = user == result[:-60] and _BCRYPT_HASH.fullmatch(hashed) is not None
+    return is_hash and checkpw(str(arguments[-1]).encode(), hashed.encode())

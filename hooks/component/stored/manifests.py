@@ -1,4 +1,4 @@
-"""Reads the Secret in which the manifests of a revision are stored, for the operator and for the commands."""
+"""The format of rendered manifests, in the release and in the Secrets of the history."""
 
 import json
 import zlib
@@ -11,10 +11,12 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.faults import Fault, refused
-from hooks.component.model.redaction import Redactor
+from hooks.component.model.kinds import CRD
+from hooks.component.model.redaction import Redactor, is_secret
 from hooks.component.model.status import Key, Revision
 
 DATA_KEY = "manifests"
+MAX_PACKED_BYTES = 1000 * 2**10
 
 
 class StoredManifests(NamedTuple):
@@ -40,6 +42,19 @@ def verified_content(secret: Raw | None, entry: Revision) -> bytes | Fault:
     packed = b64decode(((secret or {}).get("data") or {}).get(DATA_KEY) or "")
     if sha256(packed).hexdigest() != entry.digest:
         return refused(f"the Secret {entry.secret} of revision {entry.revision} is missing or changed: restore it")
+    return packed
+
+
+def pack_manifests(manifests: StoredManifests, redactor: Redactor) -> bytes:
+    """Compresses the manifests together with the secret values in them. CRDs are large, and are not searched.
+
+    During a rollback, an API error can quote a password whose Secret has changed since, and it must still be redacted.
+    """
+    packed = zlib.compress(json.dumps(manifests._asdict()).encode())
+    searchable = [obj for obj in manifests.objects if not is_secret(obj) and obj["kind"] != CRD[1]]
+    # The search is skipped for manifests that are too large, because each pass would repeat it.
+    if len(packed) <= MAX_PACKED_BYTES and (secrets := redactor.secrets_in(searchable)):
+        return zlib.compress(json.dumps(manifests._asdict() | {"secrets": secrets}).encode())
     return packed
 
 

@@ -1,0 +1,49 @@
+"""Blocks pruning and overwriting when a valid render may be incomplete."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping, Sequence
+
+from hooks.common.text import list_first
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import Confirmation
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model import remedies
+from hooks.component.model.faults import Fault, refused
+from hooks.component.model.kinds import CRD
+from hooks.component.model.messages import explain
+from hooks.component.model.status import Item, Key
+from hooks.component.render.process import RenderResult
+
+
+def check_complete(
+    component: Component,
+    rendered: RenderResult,
+    desired: Mapping[Key, Dependent],
+    hook_names: Container[tuple[str, str]],
+) -> Fault | None:
+    """Refuses a source without manifests, and changes that may be caused by an unavailable API group."""
+    needed = [item for item in component.status.inventory if item.is_needed]
+    dropped = [item for item in needed if item.key not in desired and (item.kind, item.name) not in hook_names]
+    # A chart without templates still has its folder crds.
+    if rendered.blank and any(not desired or item.key[:2] != CRD for item in dropped):
+        written = sorted((item.key, str(item.lastAppliedAt)) for item in dropped)
+        confirmation = Confirmation("empty", [component.uid, component.status.lastAppliedRevision, written])
+        if not confirmation.is_given(component):
+            path = component.spec.path if component.spec else None
+            subject = f'spec.path "{path}" of the source' if path else "the source"
+            cause = f"{subject} has no manifest, so {_format_keys(dropped)} would be removed"
+            confirm = confirmation.advise(component, remedies.CONFIRM_DELETION, objects="the objects")
+            return refused(explain(cause, component.advisor.for_component(remedies.RESTORE_FILES), confirm))
+    changed = [item for item in needed if item.key in desired and desired[item.key].digest != item.digest]
+    if rendered.unavailable and (dropped or changed):
+        return refused(
+            "the templates use the list of available APIs, which is incomplete while "
+            f"{list_first(rendered.unavailable)} is down. Applying them now would remove or change "
+            f"{_format_keys([*dropped, *changed])}: repair or delete the APIService"
+        )
+    return None
+
+
+def _format_keys(items: Sequence[Item]) -> str:
+    return list_first([str(item.key) for item in items])

@@ -1,0 +1,112 @@
+"""Rebuilds the status of a Component that finds the release of an earlier one with its name, as after a restore.
+
+With the same seeds, times and numbers, its source renders the same manifests, so nothing restarts. The stored manifests
+are never applied here, because no status vouches for them.
+"""
+
+from collections.abc import Mapping, Sequence
+
+from hooks.common.advice import Message
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import checked, failure_of
+from hooks.common.times import format_time
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.operation import last_operation
+from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.observe.kinds import read_owner_and_kinds
+from hooks.component.engine.observe.live import read_live_objects
+from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_owned_by, owner_id
+from hooks.component.engine.read.annotations import applied_digest
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.engine.report.outcome import RESTARTING, Outcome
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.names import ROLLBACK
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.resources import WORKLOAD_KINDS
+from hooks.component.model.status import Item, Key, OperationStage, Phase
+from hooks.component.stored.release import ReleaseRecord, read_items
+
+
+def with_former_cluster(component: Component, release: Release, target: TargetCluster) -> Component:
+    """Lets the Component adopt what it had in the cluster of the backup. That cluster may still manage a remote one."""
+    record, location = release.record, target.location
+    if record is None or location.server != LOCAL:
+        return component
+    former = record.former_cluster if record.cluster == location.cluster_id else record.cluster
+    return component._replace(former_cluster=former)
+
+
+def needs_restore(component: Component, release: Release) -> bool:
+    status = component.status
+    has_past = status.createdAt or status.inventory or last_operation(status)
+    return release.record is not None and release.record.uid != component.uid and not has_past
+
+
+async def restore_status(
+    component: Component, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Takes over the restored objects. The operation continues only if the application exists."""
+    record, items = release.record, read_items(release.secret)
+    assert record is not None, "`needs_restore` has checked that"
+    owner, resources = checked(await read_owner_and_kinds(component, target.client, ports.kube, deadline))
+    former = owner_id(record.cluster, component.namespace, component.name)
+    live: dict[Key, Raw] = {}
+    for one in {owner.label: owner, former.label: former}.values():
+        found = checked(await read_live_objects(items, {}, one, resources, target.client, deadline))
+        live |= {key: obj for key, obj in found.items() if is_owned_by(obj, one) and not is_deleting(obj)}
+    is_installed = _is_installed(items, live)
+    inventory = [item for item in items if is_installed and _has_run(item, record) and item.key not in live]
+    # In the same cluster, the objects were left behind on purpose, so they must not be pruned.
+    if component.former_cluster == record.cluster:
+        await _take_objects(live, owner, resources, target, deadline)
+        inventory += [_restored_item(item, live[item.key], ports) for item in items if item.key in live]
+    await ports.history.delete_earlier(component, record.uid, deadline)
+    fields = {
+        "createdAt": format_time(record.created or ports.clock.now()),
+        "revision": record.revision if is_installed else None,
+        "releaseService": record.service,
+        "keyFingerprint": record.fingerprint,
+        "processingDigest": None,
+    }
+    return RESTARTING._replace(
+        message=Message("Continuing the stored release of an earlier Component with this name"),
+        inventory=tuple(inventory),
+        operation=record.operation if is_installed else None,
+        handled_rollback=component.annotations.get(ROLLBACK, ""),
+        restored=fields,
+    )
+
+
+def _is_installed(items: Sequence[Item], live: Mapping[Key, Raw]) -> bool:
+    """Secrets and data alone are no installation, because a backup may have only those and a deletion keeps them."""
+    lasting = [item for item in items if item.phase is not Phase.COMPLETED]
+    workloads = [item for item in lasting if item.key[:2] in WORKLOAD_KINDS]
+    others = [item for item in lasting if item.deletePolicy is DeletePolicy.DELETE and not may_hold_data(item.key)]
+    return any(item.key in live for item in workloads or others or lasting)
+
+
+def _has_run(item: Item, record: ReleaseRecord) -> bool:
+    return item.phase is Phase.COMPLETED and record.operation.stage is OperationStage.DONE
+
+
+async def _take_objects(
+    live: Mapping[Key, Raw], owner: OwnerId, resources: ApiResources, target: TargetCluster, deadline: Deadline
+) -> None:
+    """Changes only the owner's label and annotation."""
+    others = ((resources.find(*key[:2]), obj) for key, obj in live.items() if not is_owned_by(obj, owner))
+    patch = {"metadata": owner.metadata}
+    for result in await run_concurrently(
+        target.client.patch(kind, obj, patch, deadline) for kind, obj in others if kind
+    ):
+        checked(failure_of(result))
+
+
+def _restored_item(item: Item, live: Raw, ports: Ports) -> Item:
+    """If the source no longer has the object, its data is pruned only after a confirmation."""
+    changes = {"digest": str(applied_digest(live) or item.digest), "lastAppliedAt": ports.clock.now(), "vanished": True}
+    return item.model_copy(update=changes | {"phase": Phase.CREATING})

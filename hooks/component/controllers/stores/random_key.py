@@ -1,0 +1,47 @@
+"""Reads and creates the operator's random key. The seeds of random functions follow from it, and it seals releases."""
+
+from base64 import b64decode, b64encode
+from secrets import token_bytes
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale, checked
+from hooks.component.model.resources import NAMESPACES
+from hooks.component.names import KEY_SECRET
+from hooks.component.sources.secrets import SECRET
+from hooks.kube.dynamic import ClusterClient
+
+KEY_BYTES = 32
+
+
+class RandomKey(NamedTuple):
+    client: ClusterClient
+    namespace: str
+
+    def __str__(self) -> str:
+        return f"{self.namespace}/{KEY_SECRET}"
+
+    async def read(self, deadline: Deadline) -> bytes | None:
+        """Returns None if the Secret does not exist. The key of a damaged Secret may be too short."""
+        secret = checked(await self.client.get(SECRET, self.namespace, KEY_SECRET, deadline))
+        return None if secret is None else _key_of(secret)
+
+    async def create(self, deadline: Deadline) -> bytes:
+        """Creates the key. The first replica that needs it wins."""
+        content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}
+        secret = _manifest(SECRET, name=KEY_SECRET, namespace=self.namespace) | content
+        result = await self.client.create(SECRET, secret, deadline)
+        if isinstance(result, KubeFailure):  # webhooks outside the cluster have no Namespace yet
+            await self.client.create(NAMESPACES, _manifest(NAMESPACES, name=self.namespace), deadline)
+            result = await self.client.create(SECRET, secret, deadline)
+        return _key_of(checked(KubeFailure(result.text) if isinstance(result, Stale) else result))
+
+
+def _key_of(secret: Raw) -> bytes:
+    return b64decode((secret.get("data") or {}).get("key", ""))
+
+
+def _manifest(resource: ApiResource, **metadata: str) -> Raw:
+    return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata}

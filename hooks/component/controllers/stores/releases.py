@@ -1,0 +1,159 @@
+"""Reads and writes the Secret with a Component's release, whose format is in `hooks.component.stored.release`.
+
+A pass reads it before its inputs, and writes it before the first object, with the resourceVersion that it has read. So
+of two replicas that have rendered different things, only one applies anything.
+
+The Secret has no owner reference, because after a restore a stale one would make Kubernetes delete it.
+"""
+
+import asyncio
+from base64 import b64encode
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked, failure_of, or_failure
+from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
+from hooks.component.engine.decide.operation import NO_OPERATION
+from hooks.component.engine.read.component import Component
+from hooks.component.sources.secrets import SECRET
+from hooks.component.stored.manifests import StoredManifests, unpack_manifests
+from hooks.component.stored.release import (
+    RECORD_KEY,
+    SEALED_KEY,
+    SECRET_TYPE,
+    VALUES_KEY,
+    PrivateState,
+    ReleaseRecord,
+    legacy_hooks_secret_name,
+    read_by_digest,
+    read_part,
+    read_private,
+    read_record,
+    release_secret_name,
+    unpack_hooks,
+)
+from hooks.component.stored.sealing import seal, unseal
+from hooks.kube.dynamic import ClusterClient
+
+LEGACY_HOOKS_TYPE = SECRET_TYPE.replace("/release", "/hooks")
+SEALED_PREFIX = b"sealed:"
+"""Precedes manifests that are encrypted. Compressed data cannot begin with it."""
+
+
+class Release(NamedTuple):
+    """The stored release, as one pass has read it. All parts are empty if the Secret is missing or damaged."""
+
+    secret: Raw | None = None
+    record: ReleaseRecord | None = None
+    private: PrivateState = PrivateState()
+    is_verified: bool = True
+    """`private` comes from the sealed copy, or is empty."""
+
+
+class ReleaseStore(NamedTuple):
+    client: ClusterClient
+    key: RandomKey
+
+    async def load(self, component: Component, deadline: Deadline) -> Release:
+        """A Secret that the operator may not read counts as missing. The attempt to write it then reports the cause."""
+        found = await or_failure(self.get_secret(component, deadline))
+        secret = None if isinstance(found, KubeFailure) and found.permanent else checked(found)
+        if (record := read_record(secret)) is None:
+            return Release(secret)
+        if plain := read_private(read_part(secret, VALUES_KEY)):
+            return Release(secret, record, plain, is_verified=False)
+        return await self.verify(component, Release(secret, record), deadline)
+
+    async def get_secret(self, component: Component, deadline: Deadline) -> Raw | None:
+        return checked(
+            await self.client.get(SECRET, component.namespace, release_secret_name(component.name), deadline)
+        )
+
+    async def verify(self, component: Component, release: Release, deadline: Deadline) -> Release:
+        """Returns the release with the values of the sealed copy, or without values if that cannot be opened."""
+        sealed = read_part(release.secret, SEALED_KEY)
+        private = read_private(await self._unseal(component, sealed, deadline)) if sealed else None
+        return release._replace(private=private or PrivateState(), is_verified=True)
+
+    async def read_manifests(
+        self, component: Component, release: Release, digest: str | None, deadline: Deadline
+    ) -> StoredManifests | None:
+        """Returns the manifests with a digest from the status, or None if they are missing or were changed."""
+        packed = read_by_digest(release.secret, digest)
+        if packed and packed.startswith(SEALED_PREFIX):
+            packed = await self._unseal(component, packed.removeprefix(SEALED_PREFIX), deadline)
+        return await asyncio.to_thread(unpack_manifests, packed, component.redactor) if packed else None
+
+    async def read_hooks(
+        self, component: Component, release: Release, digest: str | None, deadline: Deadline
+    ) -> list[Raw] | None:
+        """Returns the Helm hooks with a digest from the status, or None if they are missing or were changed."""
+        packed = read_by_digest(release.secret, digest)
+        packed = packed or (await self.read_legacy_hooks(component, digest or "", deadline)).get(digest or "")
+        hooks = unpack_hooks(packed) if packed else None
+        component.redactor.learn(hooks)
+        return hooks
+
+    async def read_legacy_hooks(self, component: Component, digest: str, deadline: Deadline) -> dict[str, bytes]:
+        """Returns the packed hooks by their digest, if the Secret of an older release has them."""
+        packed = read_by_digest(await self._get_legacy(component, deadline), digest)
+        return {digest: packed} if packed else {}
+
+    async def seal(self, component: Component, content: bytes, deadline: Deadline) -> bytes:
+        key = await self.key.read(deadline)
+        key = await self.key.create(deadline) if key is None else key
+        if len(key) < KEY_BYTES:
+            text = f"the Secret {self.key} needs {KEY_BYTES} random bytes in its key `key`"
+            raise RequestFailed(KubeFailure(text, permanent=True))
+        return seal(key, _owner(component), content)
+
+    async def write(
+        self, component: Component, release: Release, parts: Mapping[str, bytes], deadline: Deadline
+    ) -> Raw:
+        """Replaces the content of the Secret, unless it has changed since `release` was read. Returns the Secret."""
+        name, data = release_secret_name(component.name), {key: b64encode(part).decode() for key, part in parts.items()}
+        if release.secret is None:
+            metadata = {"name": name, "namespace": component.namespace}
+            secret = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": metadata, "type": SECRET_TYPE}
+            result = await self.client.create(SECRET, secret | {"data": data}, deadline)
+        elif release.secret.get("type") != SECRET_TYPE:
+            result = KubeFailure("a Secret of another type has this name", permanent=True)
+        elif release.secret.get("data") == data:
+            return release.secret
+        else:
+            result = await self.client.replace(SECRET, release.secret | {"data": data}, deadline)
+        if isinstance(result, Stale):
+            raise RequestFailed(KubeFailure(f"the Secret {name} was changed during this reconciliation"))
+        return checked(result)
+
+    async def delete(self, component: Component, deadline: Deadline, *, keeps_values: bool) -> None:
+        """With `keeps_values`, the generated values stay for the next Component of this name."""
+        secret = await self.get_secret(component, deadline)
+        if secret is None or secret.get("type") != SECRET_TYPE:
+            return
+        record, values = read_record(secret), {key: read_part(secret, key) for key in (VALUES_KEY, SEALED_KEY)}
+        if keeps_values and record and any(values.values()):
+            ended = record.model_copy(update={"operation": NO_OPERATION})
+            parts = {RECORD_KEY: ended.pack()} | {key: part for key, part in values.items() if part}
+            await self.write(component, Release(secret), parts, deadline)
+        else:
+            checked(failure_of(await self.client.delete(SECRET, secret, deadline)))
+
+    async def delete_legacy_hooks(self, component: Component, deadline: Deadline) -> None:
+        if found := await self._get_legacy(component, deadline):
+            checked(failure_of(await self.client.delete(SECRET, found, deadline)))
+
+    async def _get_legacy(self, component: Component, deadline: Deadline) -> Raw | None:
+        name = legacy_hooks_secret_name(component.uid)
+        found = checked(await self.client.get(SECRET, component.namespace, name, deadline))
+        return found if found and found.get("type") == LEGACY_HOOKS_TYPE else None
+
+    async def _unseal(self, component: Component, sealed: bytes, deadline: Deadline) -> bytes | None:
+        key = await self.key.read(deadline)
+        return unseal(key, _owner(component), sealed) if key else None
+
+
+def _owner(component: Component) -> str:
+    return f"{component.namespace}/{component.name}"

@@ -1,0 +1,203 @@
+"""Stores what a pass is about to apply: its manifests, its Helm hooks, the seeds of its values, and its operation.
+
+If Kubernetes refuses the Secret, the Component continues without it and says so. Only Helm hooks that must be stored
+make it stop. A pass that changes none of this writes nothing.
+"""
+
+import asyncio
+from collections.abc import Iterable
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import RequestFailed, checked, or_failure
+from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
+from hooks.component.engine.decide.records import build_record
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.digest import digest, short_digest
+from hooks.component.engine.read.helm_hooks import split_hooks
+from hooks.component.model.policies import ReconcilePolicy
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Operation, OperationStage, Phase, StoredRelease
+from hooks.component.stored.manifests import StoredManifests, pack_manifests
+from hooks.component.stored.release import (
+    MAX_SECRET_BYTES,
+    OBJECTS_KEY,
+    RECORD_KEY,
+    SEALED_KEY,
+    VALUES_KEY,
+    PrivateState,
+    ReleaseRecord,
+    digest_of,
+    pack_json,
+    read_by_digest,
+    read_part,
+    read_record,
+    release_secret_name,
+)
+
+_NO_REPAIR = "so nothing is repaired while an upgrade cannot start"
+
+
+class ReleaseWriter:
+    """Stores the release of one pass. `status` is what the Component's status must say about it afterwards."""
+
+    def __init__(
+        self, component: Component, desired: Desired, release: Release, ports: Ports, deadline: Deadline
+    ) -> None:
+        self._component = component
+        self._desired = desired
+        self._release = release
+        self._ports = ports
+        self._deadline = deadline
+        self._hooks: bytes | None = None
+        self._stored_operation: Operation | None = None
+        self.status = component.status.release or StoredRelease()
+
+    async def store(self, operation: Operation, hooks: bytes | None = None) -> None:
+        """`hooks` are packed Helm hooks that must be stored. Raises `RequestFailed` if the pass must not continue."""
+        self._hooks, self._stored_operation = hooks or self._hooks, operation
+        try:
+            await self._store(operation)
+        except RequestFailed as error:
+            name, failure = release_secret_name(self._component.name), error.failure
+            if not failure.permanent:
+                raise
+            if hooks:
+                text = f"cannot store the hooks in the Secret {name}: {failure.text}"
+                raise RequestFailed(failure._replace(text=text)) from None
+            problem = f"The Secret {name} cannot be written, {_NO_REPAIR}: {failure.text}"
+            self.status = self.status.model_copy(update={"problem": problem})
+
+    async def store_finished(self, operation: Operation) -> None:
+        """Notes that the operation has finished. If that fails, the next pass does it."""
+        if self._stored_operation != operation:
+            await or_failure(self.store(operation))
+
+    async def _store(self, operation: Operation) -> None:
+        component, release, last = self._component, self._release, self._component.status.operation
+        # If the reply of the finishing pass was lost, going back would make two passes undo each other's writes.
+        finished = operation.with_stage(OperationStage.DONE)
+        if release.record and release.record.operation == _lasting_operation(finished):
+            operation = finished
+        is_first_write = release.record is None or component.status.release is None
+        parts = {RECORD_KEY: await self._pack_record(operation)} | await self._pack_private()
+        # The hooks of the last operation stay until the status names the new ones.
+        digests = [operation.storedHooks, last.storedHooks if last and operation.storedHooks else None]
+        for hooks_digest in filter(None, digests):
+            is_new = self._hooks is not None and digest_of(self._hooks) == hooks_digest
+            if packed := self._hooks if is_new else read_by_digest(release.secret, hooks_digest):
+                parts[hooks_digest] = packed
+        if operation.storedHooks and operation.storedHooks not in parts:  # an older release has stored them
+            parts |= await self._ports.releases.read_legacy_hooks(component, operation.storedHooks, self._deadline)
+        status = await self._add_manifests(parts, operation)
+        secret = await self._ports.releases.write(component, release, parts, self._deadline)
+        if release.record is None and self.status.target:
+            text = f"The Secret {release_secret_name(component.name)} was missing or damaged, and was written again"
+            self._ports.kube.record_event(component.raw, COMPONENT.kind, True, "ReleaseLost", text)
+        self._release, self.status = Release(secret, read_record(secret), self._desired.private), status
+        if is_first_write and last and last.storedHooks:
+            await self._ports.releases.delete_legacy_hooks(component, self._deadline)
+
+    async def _pack_record(self, operation: Operation) -> bytes:
+        component, desired, old = self._component, self._desired, self._release.record
+        cluster = checked(await self._ports.kube.cluster_id(self._deadline))
+        lasting = _lasting_operation(operation)
+        # Many revisions change nothing that is rendered, and are not worth a write.
+        is_same = old is not None and (old.uid, old.operation) == (component.uid, lasting)
+        follows_positions = desired.rendered.generated.follows_positions
+        record = ReleaseRecord(
+            uid=component.uid,
+            cluster=cluster,
+            former_cluster=component.former_cluster,
+            revision=old.revision if old and is_same else max(component.status.revision or 1, operation.revision),
+            created=component.created,
+            service=component.status.releaseService,
+            fingerprint=desired.seed_fingerprint or component.status.keyFingerprint,
+            operation=lasting,
+            follows_positions=old.follows_positions if old and operation.rollback else follows_positions,
+        )
+        return record.pack()
+
+    async def _pack_private(self) -> dict[str, bytes]:
+        desired, release = self._desired, self._release
+        if desired.private == PrivateState():
+            return {}
+        stored = {key: part for key in (VALUES_KEY, SEALED_KEY) if (part := read_part(release.secret, key))}
+        is_unchanged = desired.private == release.private and (VALUES_KEY in stored) == desired.stays_in_namespace
+        if is_unchanged and release.record and release.record.uid == self._component.uid:
+            return stored
+        packed = desired.private.pack()
+        sealed = {SEALED_KEY: await self._ports.releases.seal(self._component, packed, self._deadline)}
+        return sealed | ({VALUES_KEY: packed} if desired.stays_in_namespace else {})
+
+    async def _add_manifests(self, parts: dict[str, bytes], operation: Operation) -> StoredRelease:
+        """Adds the manifests as far as they fit, first those of the running version. Returns their digests."""
+        secret, before, last = self._release.secret, self.status, self._component.status.operation
+        render = _identify(self._desired.objects.values(), self._desired.stays_in_namespace)
+        is_same = before.render == render and self._release.record is not None
+        target = read_by_digest(secret, before.target) if is_same else None
+        if target is None and not (is_same and before.target is None):  # otherwise it was too large last time
+            target = await self._pack_manifests()
+        parts[OBJECTS_KEY] = read_part(secret, OBJECTS_KEY) if is_same else _pack_records(self._desired)
+        begins = last is not None and last.stage is OperationStage.DONE and before == self._component.status.release
+        running = before.target if begins else before.applied
+        applied = None if operation.stage is OperationStage.DONE else read_by_digest(secret, running)
+        stored = []
+        for part in (applied, target):
+            fits = part is not None and _size(parts | {digest_of(part): part}) <= MAX_SECRET_BYTES
+            parts |= {digest_of(part): part} if part and fits else {}
+            stored.append(digest_of(part) if part and fits else None)
+        # Next to the running version there may be no room yet. The manifests are then packed again at the end.
+        is_final = stored[1] is not None or stored[0] is None
+        problem = f"The manifests take more than {MAX_SECRET_BYTES >> 10} KiB when compressed, {_NO_REPAIR}"
+        return StoredRelease(
+            render=render if is_final else None,
+            applied=stored[0],
+            target=stored[1],
+            problem=problem if is_final and stored[1] is None else None,
+        )
+
+    async def _pack_manifests(self) -> bytes:
+        component, rendered = self._component, self._desired.rendered
+        objects = split_hooks(rendered.objects, chart=rendered.crds is not None).objects
+        manifests = StoredManifests(objects, rendered.crds, self._desired.namespace)
+        packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
+        if self._desired.stays_in_namespace:
+            return packed
+        return SEALED_PREFIX + await self._ports.releases.seal(component, packed, self._deadline)
+
+
+def _lasting_operation(operation: Operation) -> Operation:
+    """Leaves out what only the status can vouch for, and the progress, which would cost a write for each step."""
+    stage = operation.stage if operation.stage is OperationStage.DONE else OperationStage.PRE_HOOKS
+    rollback = operation.rollback
+    if rollback and rollback.is_automatic:
+        rollback = rollback.model_copy(update={"failure": ""})
+    forgotten = {"processingDigest": None, "storedHooks": None, "deleteHooksIn": (), "retries": 0}
+    return operation.model_copy(update=forgotten | {"stage": stage, "rollback": rollback})
+
+
+def _identify(dependents: Iterable[Dependent], stays_in_namespace: bool) -> str:
+    """Returns a digest of the manifests. It costs little, because most objects have a digest of their own."""
+
+    def content(obj: Dependent) -> str:
+        follows_manifest = obj.reconcile is ReconcilePolicy.ON_OBJECT_CHANGE and not obj.stands_for
+        return obj.digest if follows_manifest else digest(obj.body)
+
+    return short_digest(sorted(map(content, dependents)), stays_in_namespace)
+
+
+def _pack_records(desired: Desired) -> bytes:
+    """Only an object that is deleted after its run keeps its digest, which a restore cannot read from the object."""
+    records = []
+    for obj in (obj for obj in desired.objects.values() if not obj.unmanaged):
+        runs_once = obj.tracks_result or obj.purge_order is not None
+        changes = {"phase": Phase.COMPLETED} if runs_once else {"digest": "", "phase": Phase.READY}
+        records.append(build_record(obj).model_copy(update=changes).model_dump(mode="json", exclude_defaults=True))
+    return pack_json(records)
+
+
+def _size(parts: dict[str, bytes]) -> int:
+    return sum(map(len, parts.values()))

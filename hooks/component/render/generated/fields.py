@@ -1,0 +1,48 @@
+"""Flattens an object into texts by path, so that two versions of it can be compared field by field."""
+
+from base64 import b64decode
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+from hooks.common.kube_types.objects import Raw, dict_at
+
+_ITEM_NAMES = ("name", "username", "user", "key")
+"""The members that identify an item of a list, so that its path does not depend on the order."""
+
+
+def field_texts(obj: Raw) -> dict[str, str]:
+    """Returns the text of each field. The data of a Secret is decoded, and includes `stringData`."""
+    if obj.get("kind") == "Secret":
+        obj = obj | {"data": _secret_data(obj), "stringData": {}}
+    return dict(_walk(obj, ""))
+
+
+def _secret_data(secret: Raw) -> dict[str, str]:
+    data = {}
+    for name, encoded in dict_at(secret, "data").items():
+        with suppress(ValueError):  # the API server will name the value that is not base64
+            data[name] = b64decode(str(encoded or "")).decode(errors="backslashreplace")
+    return data | {name: str(text) for name, text in dict_at(secret, "stringData").items()}
+
+
+def _walk(value: Any, path: str) -> Iterator[tuple[str, str]]:
+    if isinstance(value, list):
+        value = dict(zip(_item_names(value), value, strict=True))
+    if not isinstance(value, dict):
+        yield path, str(value)
+        return
+    for name, member in value.items():
+        yield from _walk(member, f"{path}/{name}")
+
+
+def _item_names(items: list[Any]) -> list[str]:
+    names = [_item_name(item) for item in items]
+    counts = Counter(names)
+    return [name if name and counts[name] == 1 else str(index) for index, name in enumerate(names)]
+
+
+def _item_name(item: Any) -> str:
+    found = (item.get(member) for member in _ITEM_NAMES) if isinstance(item, dict) else ()
+    return next((name for name in found if isinstance(name, str)), "")

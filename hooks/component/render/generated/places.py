@@ -1,0 +1,202 @@
+"""Finds out where the results of random functions land in the manifests.
+
+It renders with throw-away seeds, because with the real ones a value from a `lookup` would look like a result. Most
+results can then be searched for. The others are transformed or unused: their seeds are changed, first all together, and
+then half by half as long as that changes a line. So no list of transformations is needed.
+"""
+
+import json
+import re
+from collections import Counter, defaultdict
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from hashlib import sha256
+from typing import NamedTuple
+
+from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.component.render.fault import BadInput
+from hooks.component.render.generated.calls import OTHER, OWN, Place, site_of
+from hooks.component.render.generated.fields import field_texts
+
+MIN_SEARCHED_LENGTH = 8
+"""A shorter result could stand in a text by chance."""
+MAX_CALLS_IN_A_VALUE = 16
+"""A helper that is called more often builds its values character by character. Its calls are not told apart."""
+MAX_RENDERS = 16
+MAX_LINE_PART = 80
+"""How many characters of a line are kept on each side of a result."""
+_VALUE_CHARACTERS = re.compile(r"[A-Za-z0-9+/_-]*")
+_GENERATED_SUFFIX = re.compile(r"-[bcdfghkmt2456789]{10}$")
+"""The hash that kustomize appends to the name of a generated Secret or ConfigMap."""
+_TRIGGER = re.compile(r"^/spec/.*(annotations|podAnnotations|template/metadata/labels)/")
+_LIST_ITEM = re.compile(r"\s*- ")
+
+
+class Trial(NamedTuple):
+    """A render with throw-away seeds."""
+
+    objects: list[Raw]
+    results: Mapping[str, Sequence[str]]
+    """The texts that each call has returned, by its position."""
+
+
+RenderTrial = Callable[[frozenset[str]], Trial]
+"""Renders with throw-away seeds. The given calls get other ones than in the first trial."""
+_Line = tuple[int, str, int]
+"""The index of an object, a path in it, and the number of a line."""
+_Span = tuple[int, int]
+
+
+class Located(NamedTuple):
+    places: Mapping[str, tuple[Place, ...]]
+    """For each call. A call has none if its result is unused, or only restarts Pods or runs a Job."""
+    imprecise: frozenset[str]
+    """The calls that were not told apart from others. They have the places of their whole group."""
+    texts: Mapping[tuple[str, str, str, str], str]
+    """The text of each field. Real values in them come from the inputs or from lookups."""
+
+
+def locate(trial: Trial, render: RenderTrial) -> Located:
+    """Returns the places of the calls in a first trial. `render` makes further ones."""
+    objects = [_lasting_fields(obj) for obj in trial.objects]
+    spans: dict[_Line, dict[str, _Span]] = defaultdict(dict)
+    for call, line, span in _search(objects, trial.results):
+        spans[line].setdefault(call, span)
+    verbatim = frozenset(call for found in spans.values() for call in found)
+    imprecise: set[str] = set()
+    hidden = [call for call in trial.results if call not in verbatim]
+    try:
+        groups = list(_bisect(hidden, objects, render))
+    except BadInput:  # the templates refuse other values, so any line of a Secret may have one of these results
+        groups = [(hidden, {line: span for line, span in _secret_lines(trial.objects, objects) if line not in spans})]
+        imprecise.update(hidden)
+    for group, changed in groups:
+        imprecise.update(group if len(group) > 1 else ())
+        for line, span in changed.items():
+            spans[line].update(dict.fromkeys(group, span))
+    names = [_object_name(obj, index, spans) for index, obj in enumerate(trial.objects)]
+    places: dict[str, dict[Place, None]] = {call: {} for call in trial.results}
+    for (index, path, number), found in sorted(spans.items()):
+        lines = objects[index][path].split("\n")
+        block = _describe_block(lines, number, {at for at in range(len(lines)) if (index, path, at) in spans})
+        for call in found:
+            places[call][Place(*names[index], path, _mask(lines[number], found, call), block)] = None
+    texts = {(*name, path): text for name, obj in zip(names, objects, strict=True) for path, text in obj.items()}
+    return Located({call: tuple(found) for call, found in places.items()}, frozenset(imprecise), texts)
+
+
+def _lasting_fields(obj: Raw) -> dict[str, str]:
+    """Leaves out CRDs, which are large, and the fields in which a random value is only a trigger (`render.renewal`)."""
+    if obj.get("kind") == "CustomResourceDefinition":
+        return {}
+    runs_once = obj.get("kind") in ("Job", "Pod")
+    return {
+        path: _GENERATED_SUFFIX.sub("", text) if path.lower().endswith("name") else text
+        for path, text in field_texts(obj).items()
+        if not (_TRIGGER.match(path) or (runs_once and path.startswith("/metadata/")))
+    }
+
+
+def _search(
+    objects: Sequence[Mapping[str, str]], results: Mapping[str, Sequence[str]]
+) -> Iterator[tuple[str, _Line, _Span]]:
+    """Yields each line that has a result. A key or certificate is found by its first line of data."""
+    fields = [(index, path, text) for index, obj in enumerate(objects) for path, text in obj.items()]
+    fields = [field for field in fields if len(field[2]) >= MIN_SEARCHED_LENGTH]
+    for call, texts in results.items():
+        for part in (max(text.split("\n"), key=len) for text in texts):
+            for index, path, text in fields if len(part) >= MIN_SEARCHED_LENGTH else ():
+                for number, line in enumerate(text.split("\n")) if part in text else ():
+                    if (start := line.find(part)) >= 0:
+                        yield call, (index, path, number), (start, start + len(part))
+
+
+def _secret_lines(manifests: Sequence[Raw], objects: Sequence[Mapping[str, str]]) -> Iterator[tuple[_Line, _Span]]:
+    for index in (index for index, manifest in enumerate(manifests) if manifest.get("kind") == "Secret"):
+        for path, text in (field for field in objects[index].items() if field[0].startswith("/data/")):
+            yield from (((index, path, at), (0, len(line))) for at, line in enumerate(text.split("\n")) if line)
+
+
+def _bisect(
+    hidden: Sequence[str], objects: Sequence[Mapping[str, str]], render: RenderTrial
+) -> Iterator[tuple[Sequence[str], dict[_Line, _Span]]]:
+    """Yields groups of calls with the lines that they change. A group has one call unless that would take too long."""
+    sizes = Counter(map(site_of, hidden))
+    units: dict[str, list[str]] = defaultdict(list)
+    for call in hidden:
+        units[site_of(call) if sizes[site_of(call)] > MAX_CALLS_IN_A_VALUE else call].append(call)
+    groups = [list(units.values())] if units else []
+    for group in groups:
+        calls = [call for unit in group for call in unit]
+        changed = _find_changed_lines(objects, render, calls)
+        if changed and len(group) > 1 and len(groups) + 2 <= MAX_RENDERS:
+            groups += group[: len(group) // 2], group[len(group) // 2 :]
+        elif changed:
+            yield calls, changed
+
+
+def _find_changed_lines(
+    objects: Sequence[Mapping[str, str]], render: RenderTrial, calls: Sequence[str]
+) -> dict[_Line, _Span]:
+    others = [_lasting_fields(obj) for obj in render(frozenset(calls)).objects]
+    if len(others) != len(objects):
+        raise BadInput("the number of objects depends on a random value")
+    changed = {}
+    for index, (obj, other) in enumerate(zip(objects, others, strict=True)):
+        for path, text in obj.items() if obj != other else ():
+            for number, (line, new) in enumerate(zip(text.split("\n"), other.get(path, "").split("\n"), strict=False)):
+                if line != new:
+                    changed[index, path, number] = _differing_span(line, new)
+    return changed
+
+
+def _differing_span(line: str, other: str) -> _Span:
+    """Returns the part that differs, as whole words, because two random values may begin or end alike."""
+    start, end = _common_length(line, other), len(line) - _common_length(line[::-1], other[::-1])
+    before, after = _VALUE_CHARACTERS.match(line[:start][::-1]), _VALUE_CHARACTERS.match(line, max(start, end))
+    assert before is not None, "the pattern matches an empty text"
+    assert after is not None, "the pattern matches an empty text"
+    return start - before.end(), after.end()
+
+
+def _common_length(text: str, other: str) -> int:
+    differing = (at for at, (left, right) in enumerate(zip(text, other, strict=False)) if left != right)
+    return next(differing, min(len(text), len(other)))
+
+
+def _mask(line: str, spans: Mapping[str, _Span], call: str) -> str:
+    marks = list(line)
+    for other, (start, end) in (*spans.items(), (call, spans[call])):
+        marks[start:end] = (OWN if other == call else OTHER) * (end - start)
+    before, _, after = re.sub(f"([{OWN}{OTHER}])\\1+", r"\1", "".join(marks)).strip().partition(OWN)
+    return f"{before[-MAX_LINE_PART:]}{OWN}{after[:MAX_LINE_PART]}"
+
+
+def _object_name(obj: Raw, index: int, spans: Mapping[_Line, Mapping[str, _Span]]) -> tuple[str, str, str]:
+    meta = dict_at(obj, "metadata")
+    name = _GENERATED_SUFFIX.sub("", str(meta.get("name")))
+    if generated := spans.get((index, "/metadata/name", 0)):
+        name = _mask(name, generated, min(generated)).replace(OWN, "*").replace(OTHER, "*")
+    return str(obj.get("kind")), str(meta.get("namespace") or ""), name
+
+
+def _describe_block(lines: Sequence[str], number: int, generated: Container[int]) -> str:
+    """Returns a digest of the rest of this line's YAML list item, or else of its heading and the line above."""
+    if len(lines) == 1:
+        return ""
+    depth = _depth(lines[number])
+    start = next((at for at in range(number, -1, -1) if _begins_block(lines[at], depth)), None)
+    numbers = [at for at in (start, number - 1) if at is not None and at >= 0]
+    if start is not None and _LIST_ITEM.match(lines[start]) and _depth(lines[start]) == depth:
+        end = next((at for at in range(number + 1, len(lines)) if _begins_block(lines[at], depth)), len(lines))
+        numbers = list(range(start, end))
+    block = [lines[at].strip() for at in numbers if lines[at].strip() and at not in generated]
+    return sha256(json.dumps(block).encode()).hexdigest()[:12]
+
+
+def _depth(line: str) -> int:
+    return len(line) - len(line.lstrip(" \t-"))
+
+
+def _begins_block(line: str, depth: int) -> bool:
+    is_item = _LIST_ITEM.match(line) is not None and _depth(line) == depth
+    return bool(line.strip()) and (is_item or _depth(line) < depth or line.startswith("["))

@@ -1,0 +1,139 @@
+"""The format of the Secret with a Component's release. It is named without a UID, so it outlasts a restore.
+
+| Key | Content |
+|---|---|
+| `release` | `ReleaseRecord` |
+| `objects` | the records of the objects, for a restore |
+| `values`, `sealed-values` | `PrivateState`. The plain copy exists only if all objects are in this Namespace |
+| a digest | compressed manifests: of the running version, of the version being applied, or of the Helm hooks |
+
+Anybody who can write Secrets can change all of this. So manifests count only if the status has their digest, and plain
+values only for objects in the Secret's own Namespace.
+"""
+
+import json
+import zlib
+from base64 import b64decode
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from datetime import datetime
+from hashlib import sha256
+from typing import Any, NamedTuple
+
+from pydantic import BaseModel
+
+from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.component.model.faults import Fault, invalid
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.status import Item, Operation
+from hooks.component.render.generated.calls import NO_CALLS, CallTable, plain_table, read_table
+
+SECRET_TYPE = f"{SAP_OPERATOR_NAME}/release"
+RECORD_KEY, OBJECTS_KEY, VALUES_KEY, SEALED_KEY = "release", "objects", "values", "sealed-values"
+MAX_SECRET_BYTES = 1000 * 2**10
+MAX_HOOK_BYTES = 500 * 2**10
+MAX_UNPACKED_BYTES = 16 * 2**20
+"""Limits the parts that no digest in the status covers."""
+_MAX_NAME_LENGTH = 253
+
+
+class ReleaseRecord(BaseModel):
+    """What a Component without a status needs to continue the release."""
+
+    uid: str
+    cluster: str
+    """The ID of the cluster that has the Component."""
+    former_cluster: str = ""
+    """That of the cluster from which it was restored."""
+    revision: int = 1
+    created: datetime | None = None
+    service: str | None = None
+    """`status.releaseService`."""
+    fingerprint: str | None = None
+    """`status.keyFingerprint`."""
+    operation: Operation
+    follows_positions: bool = True
+    """An operator that does not know this Secret would generate the same values."""
+
+    def pack(self) -> bytes:
+        return self.model_dump_json(exclude_defaults=True).encode()
+
+
+class PrivateState(NamedTuple):
+    """What renders need besides their inputs. It is as secret as the rendered objects."""
+
+    calls: CallTable = NO_CALLS
+
+    def pack(self) -> bytes:
+        return pack_json({"calls": plain_table(self.calls)})
+
+
+def release_secret_name(component_name: str) -> str:
+    name = f"component-release-{component_name}"
+    if len(name) <= _MAX_NAME_LENGTH:
+        return name
+    return f"{name[: _MAX_NAME_LENGTH - 17].rstrip('.-')}-{sha256(name.encode()).hexdigest()[:16]}"
+
+
+def legacy_hooks_secret_name(component_uid: str) -> str:
+    """Returns the Secret in which older releases kept the Helm hooks. The first write of the release deletes it."""
+    return f"component-hooks-{component_uid}"
+
+
+def read_part(secret: Raw | None, key: str) -> bytes:
+    return b64decode(dict_at(secret or {}, "data").get(key) or "")
+
+
+def read_record(secret: Raw | None) -> ReleaseRecord | None:
+    """Returns None if the Secret is missing, is not a release, or is damaged."""
+    if secret is not None and secret.get("type") == SECRET_TYPE:
+        with suppress(ValueError):
+            return ReleaseRecord.model_validate_json(read_part(secret, RECORD_KEY))
+    return None
+
+
+def read_items(secret: Raw | None) -> list[Item]:
+    with suppress(ValueError, TypeError):
+        return [Item.model_validate(item) for item in _unpack_json(read_part(secret, OBJECTS_KEY))]
+    return []
+
+
+def read_private(packed: bytes | None) -> PrivateState | None:
+    with suppress(ValueError, TypeError, KeyError):
+        return PrivateState(read_table(_unpack_json(packed or b"")["calls"]))
+    return None
+
+
+def read_by_digest(secret: Raw | None, digest: str | None) -> bytes | None:
+    """Returns the part with this digest, or None if it is missing or was changed."""
+    part = read_part(secret, digest) if digest else b""
+    return part if part and digest_of(part) == digest else None
+
+
+def digest_of(part: bytes) -> str:
+    return sha256(part).hexdigest()
+
+
+def pack_hooks(hooks: Sequence[Raw]) -> bytes | Fault:
+    packed = zlib.compress(json.dumps(hooks).encode())
+    if len(packed) > MAX_HOOK_BYTES:
+        return invalid(
+            f"the hooks take {len(packed) >> 10} KiB when compressed, but the limit is {MAX_HOOK_BYTES >> 10} KiB: "
+            "disable some hooks in the values, or set spec.skipHooks"
+        )
+    return packed
+
+
+def unpack_hooks(packed: bytes) -> list[Raw]:
+    return list(json.loads(zlib.decompress(packed)))
+
+
+def pack_json(value: Mapping[str, Any] | Sequence[Any]) -> bytes:
+    return zlib.compress(json.dumps(value, sort_keys=True).encode())
+
+
+def _unpack_json(packed: bytes) -> Any:
+    try:
+        return json.loads(zlib.decompressobj().decompress(packed, MAX_UNPACKED_BYTES))
+    except (zlib.error, RecursionError) as error:
+        raise ValueError("the data is damaged") from error

@@ -1,0 +1,225 @@
+"""A generated value stays with the place where it is used. Where that is unclear, the upgrade asks."""
+
+from __future__ import annotations
+
+import re
+from base64 import b64decode
+
+import pytest
+
+from tests.support.component.app import AppUser, confirm_as_advised
+from tests.support.component.user import config_map
+from tests.support.rendering import chart
+
+WORD = "randAlpha 9"
+
+
+def secret_with(*lines: str, name: str = "db") -> str:
+    return f"---\napiVersion: v1\nkind: Secret\nmetadata: {{name: {name}}}\n" + "\n".join(lines) + "\n"
+
+
+def keys(*names: str, value: str = WORD, name: str = "db") -> str:
+    """A Secret with a call of its own for each key."""
+    return secret_with("stringData:", *(f"  {key}: {{{{ {value} | quote }}}}" for key in names), name=name)
+
+
+def loop(*names: str, value: str = WORD) -> str:
+    items = " ".join(f'"{name}"' for name in names)
+    return secret_with(
+        "stringData:", f"{{{{- range list {items} }}}}", f"  {{{{ . }}}}: {{{{ {value} | quote }}}}", "{{- end }}"
+    )
+
+
+def looked_up(*names: str, value: str = WORD) -> str:
+    """Each user keeps the password that a lookup finds, so only a new user calls the random function."""
+    found = '{{ $data := (lookup "v1" "Secret" "default" "db").data | default dict }}'
+    entry = "  {{ . }}: {{ if hasKey $data . }}{{ get $data . }}{{ else }}{{ " + value + " | b64enc }}{{ end }}"
+    items = " ".join(f'"{name}"' for name in names)
+    return secret_with(found, "data:", f"{{{{- range list {items} }}}}", entry, "{{- end }}")
+
+
+def text(*lines: str) -> str:
+    return secret_with("stringData:", "  word: |", *(f"    {line}" for line in lines))
+
+
+async def data(user: AppUser, name: str = "db") -> dict[str, str]:
+    return {key: b64decode(value).decode() for key, value in (await user.live("Secret", name))["data"].items()}
+
+
+async def upgrade(user: AppUser, old: dict | str, new: dict | str) -> tuple[dict[str, str], dict[str, str]]:
+    """Returns the data of the Secret before and after. The operator restarts in between, so that no cache helps."""
+    old, new = (chart(db=one) if isinstance(one, str) else one for one in (old, new))
+    await user.install_files(old)
+    before = await data(user)
+    await user.restart_hooks()
+    await user.install_files(new, as_revision=2)
+    return before, await data(user)
+
+
+HASHED, KEY = f"{WORD} | sha256sum", 'genPrivateKey "ecdsa"'
+CERTIFICATE_KEY = '(genSelfSignedCert "db" nil nil 9).Key'
+IN_TPL = [
+    secret_with("stringData:", f'  word: {{{{ tpl "{{{{/* {n} */}}}}{{{{ {WORD} }}}}" . | quote }}}}') for n in (1, 2)
+]
+EDITS = {
+    "new call above": (keys("word"), keys("other", "word")),
+    "removed call above": (keys("other", "word"), keys("word")),
+    "new entry of a loop": (loop("word"), loop("other", "word")),
+    "removed entry of a loop": (loop("other", "word"), loop("word")),
+    "reordered loop": (loop("other", "word"), loop("word", "other")),
+    "reordered loop of hashes": (loop("other", "word", value=HASHED), loop("word", "other", value=HASHED)),
+    "new call above a short value": (keys("word", value="randAlpha 5"), keys("other", "word", value="randAlpha 5")),
+    "changed text of tpl": tuple(IN_TPL),
+    **{
+        f"renamed file with {title}": (chart(a=keys("word", value=value)), chart(b=keys("word", value=value)))
+        for title, value in {"a password": WORD, "a key": KEY, "a certificate": CERTIFICATE_KEY}.items()
+    },
+    "new user beside a lookup": (looked_up("word"), looked_up("word", "other")),
+    "new user beside a transformed lookup": (looked_up("word", value=HASHED), looked_up("word", "other", value=HASHED)),
+    "lookup is dropped": (looked_up("word"), keys("other", "word")),
+}
+
+
+@pytest.mark.parametrize("edit", EDITS)
+async def test_a_value_stays_with_its_key_and_no_other_key_gets_it(user, edit) -> None:
+    before, after = await upgrade(user, *EDITS[edit])
+    assert all(after[key] == before[key] for key in before.keys() & after.keys())
+    assert all(after[key] not in before.values() for key in after.keys() - before.keys())
+
+
+@pytest.mark.quick
+async def test_a_value_stays_while_the_text_around_it_changes(user) -> None:
+    old = text("url=postgres://shop:{{ randAlpha 9 }}@db", "id={{ uuidv4 }}")
+    new = text(
+        "first={{ randAlpha 9 }}",
+        "log=debug id={{ uuidv4 }} more={{ uuidv4 }}",
+        "url=postgres://shop:{{ randAlpha 9 }}@pool",
+    )
+    before, after = await upgrade(user, old, new)
+    password, token = re.search(r"shop:(\w+)@db\nid=(\S+)", before["word"]).groups()
+    assert f"id={token} more=" in after["word"]
+    assert f"shop:{password}@pool" in after["word"]
+    assert after["word"].count(password) == after["word"].count(token) == 1
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("- name: {{ . }}", "  password: {{ randAlpha 9 }}"),
+        ("- password: {{ randAlpha 9 }}", "  name: {{ . }}"),
+        ("[{{ . }}]", "password: {{ randAlpha 9 }}"),
+        ("user {{ . }}", "password: {{ randAlpha 9 }}"),
+    ],
+    ids=["list", "list with the name last", "sections", "plain lines"],
+)
+async def test_users_in_one_file_keep_their_passwords_when_they_are_reordered(user, lines) -> None:
+    def users(names: str) -> str:
+        return text(f"{{{{- range list {names} }}}}", *lines, "{{- end }}")
+
+    before, after = await upgrade(user, users('"ann" "bob"'), users('"new" "bob" "ann"'))
+    (ann, bob), (new, *others) = (re.findall(r"password: (\w+)", one["word"]) for one in (before, after))
+    assert others == [bob, ann]
+    assert new not in others
+
+
+async def test_a_second_line_with_the_same_label_needs_no_confirmation(user) -> None:
+    before, after = await upgrade(user, *(text(*["key={{ randAlpha 9 }}"] * count) for count in (1, 2)))
+    assert after["word"].startswith(before["word"])
+
+
+@pytest.mark.parametrize(("key", "name"), [("password", "login"), ("db-password", "db")])
+async def test_a_value_follows_a_renamed_secret_or_key(user, key, name) -> None:
+    await user.install_files(chart(db=keys("password")))
+    before = await data(user)
+    await user.install_files(chart(db=keys(key, name=name)), as_revision=2)
+    assert await data(user, name) == {key: before["password"]}
+
+
+async def test_a_revert_brings_back_the_password_of_a_removed_user(user) -> None:
+    before, _ = await upgrade(user, loop("other", "word"), loop("word"))
+    await user.install_files(chart(db=loop("word", "new", "other")), as_revision=3)
+    assert before.items() < (await data(user)).items()
+
+
+def secret_for_each_user(name: str) -> dict:
+    template = "{{- range .Values.users }}\n" + keys("password", name="{{ . }} ") + "{{- end }}"
+    return chart(db=template) | {"values.yaml": f"users: [{name}]"}
+
+
+def built_from_many_calls(*names: str) -> str:
+    helper = '{{- define "hex" }}{{ range until 20 }}{{ randInt 0 16 | printf "%x" }}{{ end }}{{ end }}\n'
+    return helper + keys(*names, value='include "hex" .')
+
+
+QUESTIONS = {
+    "longer password": (keys("word"), keys("word", value="randAlpha 10"), "the arguments of its random function"),
+    "replaced user of a loop": (loop("other", "word"), loop("other", "guest"), "drop the generated value of word in"),
+    "replaced only user of a loop": (loop("word"), loop("guest"), "generate a new one for guest in Secret db"),
+    "replaced only Secret of a loop": (secret_for_each_user("db"), secret_for_each_user("guest"), "drop the generated"),
+    "shifted helper with many calls": (
+        built_from_many_calls("word"),
+        built_from_many_calls("a", "word"),
+        "another value",
+    ),
+}
+
+
+@pytest.mark.parametrize("edit", QUESTIONS)
+async def test_an_ambiguous_upgrade_asks_and_then_reuses_no_value(user, edit) -> None:
+    *templates, cause = QUESTIONS[edit]
+    old, new = (chart(db=one) if isinstance(one, str) else one for one in templates)
+    await user.install_files(old)
+    before = await data(user)
+    await user.deploy_files(new)
+    message = await user.until_status("Error", cause)
+    assert await data(user) == before
+    await confirm_as_advised(user, message)
+    await user.until_status("Ready")
+    guest = await data(user, "guest") if "Secret of" in edit else await data(user)
+    assert not {guest.get("guest"), guest.get("password")} & set(before.values())
+
+
+async def test_a_config_map_is_protected_like_a_secret(user) -> None:
+    await user.install(config_map("a", text="id={{ randAlpha 9 }}"))
+    await user.deploy(config_map("a", text="log=debug id={{ randAlpha 10 }}"))
+    await user.until_status("Error", "would generate another value for text in ConfigMap a")
+
+
+async def test_a_chart_that_fails_with_other_random_values_does_not_change_a_hashed_password(user) -> None:
+    """The places are found with other seeds. Here, only the real seed passes the template's check."""
+    first, hashed = "  first: {{ $first := randAlpha 9 }}{{ $first }}", "  word: a{{ randAlpha 20 | sha256sum }}"
+    await user.install(secret_with("stringData:", first, hashed))
+    check = f'{{{{ if ne $first "{(await data(user))["first"]}" }}}}{{{{ fail "unexpected value" }}}}{{{{ end }}}}'
+    await user.deploy(secret_with("stringData:", first, check, "  a: {{ randAlpha 5 }}", hashed))
+    await user.until_status("Error", "would generate another value for word in Secret default/db")
+
+
+async def test_hashes_certificates_and_checksums_follow_their_arguments(user) -> None:
+    def template(name: str) -> str:
+        values = {
+            "word": "$word",
+            "hash": f'htpasswd "admin" "{name}"',
+            "pem": f'(genSelfSignedCert "db" nil (list "{name}") 9).Cert',
+            "sum": f'cat $word "{name}" | sha256sum',
+        }
+        lines = (f"  {key}: {{{{ {value} | quote }}}}" for key, value in values.items())
+        return "{{ $word := randAlpha 9 }}\n" + secret_with("stringData:", *lines)
+
+    before, after = await upgrade(user, template("old"), template("new"))
+    assert [key for key in before if before[key] == after[key]] == ["word"]
+
+
+async def test_without_a_table_a_new_user_does_not_get_the_password_that_a_lookup_keeps(user) -> None:
+    await user.install_files(chart(db=looked_up("word")))
+    await user.forget_release()
+    await user.install_files(chart(db=looked_up("word", "guest")), as_revision=2)
+    assert len(set((await data(user)).values())) == 2
+
+
+async def test_a_lost_release_changes_no_value_whose_call_has_moved(user) -> None:
+    _, before = await upgrade(user, keys("word"), keys("other", "word"))
+    await user.delete("Secret", "component-release-app")
+    await user.install_files(chart(db=keys("other", "word", "third")), as_revision=3)
+    assert before.items() < (await data(user)).items()
+    assert len(set((await data(user)).values())) == 3
+    assert await user.events(reason="ReleaseLost")
