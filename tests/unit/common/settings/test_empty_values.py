@@ -10,9 +10,10 @@ from tests.unit.common.settings.test_watched import start_watcher, write_setting
 
 API_KEY = {"client-id": "id", "client-secret": "example"}
 PROTECTIVE_SETTINGS = {
-    ArubaSettings: "api-gateway keycloak-url tenant-policy reference-policy adoption-scope mode "
+    ArubaSettings: "api-gateway keycloak-url tenant-policy reference-policy database-consent adoption-scope mode "
     "adoption-policy delete-policy on-external-delete drift-policy suspend deletion-protection blocked-prune-policy",
-    ComponentSettings: "mode remote-clusters prune cross-namespace-dependencies cross-namespace-sources http-sources",
+    ComponentSettings: "mode remote-clusters prune cross-namespace-dependencies cross-namespace-sources http-sources "
+    "shared-sources artifact-servers",
 }
 
 

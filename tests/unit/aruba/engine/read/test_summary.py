@@ -2,7 +2,7 @@
 
 import json
 
-from hooks.aruba.engine.read.summary import summarize
+from hooks.aruba.engine.read.summary import MAX_ANNOTATION_LENGTH, summarize
 from hooks.aruba.kinds import discover
 from hooks.aruba.model import annotations
 from hooks.aruba.model.annotations import ALL_ANNOTATIONS, PROTECTION, go_finalizer
@@ -20,7 +20,8 @@ def test_a_large_object_becomes_a_small_one():
     item["spec"] |= {"dataVolumeReferences": [{"name": name} for name in many], "vpcReference": {"name": "x" * 10**5}}
     item["status"] = {"projectReference": {"name": "x" * 10**5}}
     summary = summarize(discover(), "cloudservers", item)
-    assert len(json.dumps(summary)) < 24 * 2**10  # 24 KiB, from megabytes
+    annotation_values = len(ALL_ANNOTATIONS) * MAX_ANNOTATION_LENGTH
+    assert len(json.dumps(summary)) < annotation_values + 6 * 2**10  # about 25 KiB, from megabytes
     assert summary["metadata"]["annotations"][PROTECTION] == "true"  # the annotation deletion-protection
     assert summary["metadata"]["finalizers"] == [go_finalizer("cloudserver")]
     assert summary["spec"]["subnetReferences"] == item["spec"]["subnetReferences"]
