@@ -9,7 +9,7 @@ from hooks.common.advice import Advice, Message, Subject
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
 from hooks.component.engine.decide.protection import (
@@ -70,7 +70,9 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
     if not isinstance(resources, ApiResources):
         cause = resources.text if resources else "it is in another cluster"
         return Deletion([_forecast_record(item, delete_policies(component), cause) for item in inventory])
-    kinds = require(await read_kinds(resources, client, deadline), "cannot read the CRDs, so nothing was deleted")
+    kinds = require(
+        await or_failure(read_kinds(resources, client, deadline)), "cannot read the CRDs, so nothing was deleted"
+    )
     policies = delete_policies(component, kinds)
 
     async def read(item: Item) -> Raw | KubeFailure | None:
@@ -91,7 +93,7 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
         elif live:
             owner = owner_id(owner_of(live).partition("/")[0], component.namespace, component.name)
             finder = finder or PvcFinder(owner, (), resources, client, deadline)
-            failure = await finder.find([live] if may_hold_data(item.key) and item.namespace else [])
+            failure = await or_failure(finder.find([live] if may_hold_data(item.key) and item.namespace else []))
             pvcs = OwnedPvcs(unknown=True) if failure else finder.found.get(item.key, NO_PVCS)
             forecasts += _forecast_live(item, live, policies, pvcs)
             owned[item.key] = live
@@ -101,7 +103,7 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
         return Deletion(forecasts)
     snapshot = Snapshot({}, owned, owner, True, (), cluster.now(), policies=policies, advisor=component.advisor)
     related = require(
-        await forecast_removal(inventory, snapshot, resources, client, deadline),
+        await or_failure(forecast_removal(inventory, snapshot, resources, client, deadline)),
         "cannot check what depends on the objects, so nothing was deleted",
     )
     forecasts = list(_keep_containers(list(_with_relations(forecasts, related)), inventory))

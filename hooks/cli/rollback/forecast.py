@@ -6,7 +6,7 @@ from typing import NamedTuple
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed, checked
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
 from hooks.component.engine.act.related import prepare_rollback
@@ -40,6 +40,13 @@ async def forecast_rollback(
     cluster: ApiClient, component: Component, bodies: Mapping[Key, Raw]
 ) -> RollbackForecast | None:
     """Returns None without a custom object, and if the user may not read all objects."""
+    try:
+        return await _forecast(cluster, component, bodies)
+    except RequestFailed:
+        return None
+
+
+async def _forecast(cluster: ApiClient, component: Component, bodies: Mapping[Key, Raw]) -> RollbackForecast | None:
     inventory, cluster_id = component.status.inventory, component.status.clusterID
     if not (component.spec and cluster_id and any(map(is_custom, (*bodies, *(item.key for item in inventory))))):
         return None
@@ -49,25 +56,19 @@ async def forecast_rollback(
     )
     client.is_preview = True
     deadline, now = Deadline(cluster.clock.monotonic() + READ_TIMEOUT), cluster.now()
-    resources = await client.resources(deadline)
+    resources = checked(await client.resources(deadline))
     defaults = read_defaults(component.spec, component.namespace, "", component.annotations)
-    if isinstance(resources, KubeFailure) or isinstance(defaults, Fault):
+    if isinstance(defaults, Fault):
         return None
-    kinds, stored = (
-        await read_kinds(resources, client, deadline),
-        read_dependents(list(bodies.values()), defaults._replace(stored=True), resources),
-    )
-    if isinstance(kinds, KubeFailure) or isinstance(stored, Fault):
+    kinds = await read_kinds(resources, client, deadline)
+    stored = read_dependents(list(bodies.values()), defaults._replace(stored=True), resources)
+    if isinstance(stored, Fault):
         return None
     dependents = {obj.key: obj._replace(instructions=kinds.instructions) for obj in stored if not obj.unmanaged}
     live = await read_live_objects(inventory, dependents, owner, resources, client, deadline, custom_kinds=READ_WHOLE)
-    if isinstance(live, KubeFailure):
-        return None
     policies = delete_policies(component, kinds)._replace(rolls_back=True)
     snapshot = Snapshot(dependents, live, owner, False, (), now, policies=policies)
     manifests = await prepare_rollback(snapshot, inventory, resources, client, deadline)
-    if isinstance(manifests, KubeFailure):
-        return None
     snapshot = snapshot._replace(dependents=manifests.dependents)
     removal = await forecast_removal(inventory, snapshot, resources, client, deadline)
     applied = []
@@ -78,4 +79,4 @@ async def forecast_rollback(
             update = with_live_values(dependent, live.get(key))
             after = await try_update(update, live[key], resource, client, deadline) if key in live else update.body
             applied += [after] if isinstance(after, dict) else []
-    return None if isinstance(removal, KubeFailure) else RollbackForecast(manifests, removal, applied)
+    return RollbackForecast(manifests, removal, applied)

@@ -20,7 +20,7 @@ from hooks.common.advice.details import advice_as_json
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.engine.decide.autoscaling import scale_targets
@@ -177,7 +177,7 @@ class LiveEditFinder:
                 ApiResources(await self._reader.served_kinds()),
                 Deadline(self._cluster.clock.monotonic() + 30),
             )
-            found = await read_kinds(served, client, deadline)
+            found = await or_failure(read_kinds(served, client, deadline))
             self._kinds, self._has_read_kinds = self._kinds if isinstance(found, KubeFailure) else found, True
 
     async def _read_manifests(self, component: Component) -> Mapping[Key, Raw] | str:

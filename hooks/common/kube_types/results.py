@@ -72,6 +72,13 @@ def checked(result: _T | KubeFailure) -> _T:
     return result
 
 
+def none_if_refused(result: _T | KubeFailure) -> _T | None:
+    """Returns the result of a request, or None after a permanent failure. Raises `RequestFailed` after any other."""
+    if isinstance(result, KubeFailure) and result.permanent:
+        return None
+    return checked(result)
+
+
 async def or_failure(work: Awaitable[_T]) -> _T | KubeFailure:
     """Returns the result of the work, or the failure of the request that has ended it."""
     try:

@@ -8,7 +8,7 @@ from pydantic import ValidationError
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.component.clusters.remotes import RemoteCluster, RemoteClusterCache, catch_malformed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL, ClusterLocation, is_cluster_secret
@@ -37,16 +37,19 @@ class TargetCluster(NamedTuple):
     digests: dict[str, str]
     """The kubeconfig's part of the Component's digest."""
 
-    async def run(self, work: Awaitable[T]) -> T | Fault | KubeFailure:
-        """Awaits work in this cluster. A temporary failure of a remote cluster becomes a fault of the Component."""
+    async def run(self, work: Awaitable[T]) -> T | Fault:
+        """Awaits work in this cluster. A temporary failure of a remote cluster becomes a fault of the Component.
+
+        Any other failure raises `RequestFailed`.
+        """
         server = self.location.server
         if server == LOCAL:
-            return await or_failure(work)
+            return await work
         result = await catch_malformed(or_failure(work))
         if isinstance(result, KubeFailure) and not result.permanent and not result.throttled:
             text = f"cannot continue in cluster {server}: {result.text}"
             return Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=result.code)
-        return result
+        return checked(result)
 
 
 class _ClusterFields(ApiModel):
@@ -69,7 +72,7 @@ class ClusterResolver(NamedTuple):
     remotes: RemoteClusterCache
     options: Callable[[], Options]
 
-    async def resolve(self, component: Component, deadline: Deadline) -> TargetCluster | Fault | KubeFailure:
+    async def resolve(self, component: Component, deadline: Deadline) -> TargetCluster | Fault:
         """Returns the clients for a Component."""
         await self.remotes.close_unused()
         try:
@@ -82,15 +85,13 @@ class ClusterResolver(NamedTuple):
         user = f"system:serviceaccount:{component.namespace}:{account}"
         local = self.own_client.impersonating(user) if account else self.own_client
         if spec.kubeConfig is None:
-            cluster_id = await self.kube.cluster_id(deadline)
-            if isinstance(cluster_id, KubeFailure):
-                return cluster_id
+            cluster_id = checked(await self.kube.cluster_id(deadline))
             return TargetCluster(local, local, ClusterLocation(LOCAL, cluster_id), {})
         if not self.options().remote_clusters:
             return refused(f"spec.kubeConfig is set, but {_NO_REMOTE_CLUSTERS}")
         ref = spec.kubeConfig.secretRef
         found = await read_kubeconfig(component.namespace, ref, self.own_client, deadline)
-        if isinstance(found, Fault | KubeFailure):
+        if isinstance(found, Fault):
             return found
         text, uid = found
         component.redactor.learn_kubeconfig(text)
@@ -122,7 +123,7 @@ class ClusterResolver(NamedTuple):
 
     async def _resolve_remote(
         self, kubeconfig: str, namespace: str, name: str, local: ClusterClient
-    ) -> TargetCluster | Fault | KubeFailure:
+    ) -> TargetCluster | Fault:
         secret = f"Secret {namespace}/{name}"
         try:
             remote = await self.connect(kubeconfig, namespace)
@@ -133,7 +134,7 @@ class ClusterResolver(NamedTuple):
         cluster_id = await remote.cluster_id()
         if isinstance(cluster_id, KubeFailure):
             if cluster_id.throttled:
-                return cluster_id
+                raise RequestFailed(cluster_id)
             text = f"cluster {remote.server} is not available: {cluster_id.text}. Check the cluster and {secret}"
             return Fault(FaultCause.CLUSTER_UNAVAILABLE, text, code=cluster_id.code)
         digests = {"spec.kubeConfig": checksum(kubeconfig.encode())}

@@ -4,7 +4,7 @@ A Component uses the version in its `status.sourceRef` and the Blueprint in its 
 being deleted uses neither: its deletion reads only the inventory.
 """
 
-from collections.abc import Iterable
+from collections.abc import Awaitable, Iterable
 from dataclasses import dataclass
 from datetime import timedelta
 from itertools import chain
@@ -12,12 +12,12 @@ from math import inf
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.common.webhook_api.controller import Controller, decorated_plurals
-from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, Reply, RetryLater, SyncReply
+from hooks.common.webhook_api.replies import CustomizeReply, FinalizeReply, Reply, SyncReply
 from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 from hooks.component.controllers.search import ComponentSearch, SourceName
 from hooks.component.controllers.wake_labels import LabelWriter, retry_delay
@@ -59,6 +59,18 @@ class BlueprintController:
         )
 
     async def sync(self, call: SyncCall, deadline: Deadline) -> Reply:
+        return await self._retry_on_failure(call.parent, self._sync(call, deadline))
+
+    async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
+        return await self._retry_on_failure(call.parent, self._finalize(call, deadline))
+
+    async def _retry_on_failure(self, parent: Parent, work: Awaitable[Reply]) -> Reply:
+        try:
+            return await work
+        except RequestFailed as error:
+            return retry_kubernetes(parent, error.failure, self.kube.now())
+
+    async def _sync(self, call: SyncCall, deadline: Deadline) -> Reply:
         """Deletes unused versions, except for the current version and new ones.
 
         The call can show an old spec. If the current version is deleted because of that, the next pass of a Component
@@ -67,36 +79,26 @@ class BlueprintController:
         meta = call.parent.metadata
         must_wake = BLUEPRINT.plural in decorated_plurals(call.controller)
         wake_again_after = await self._wake_users(call.parent, deadline) if must_wake else inf
-        if isinstance(wake_again_after, KubeFailure):
-            return self._retry(call.parent, wake_again_after)
         # The versions are listed before the Components, so that a version in a new status is never seen as unused.
         versions = await self._list_versions(call.parent, deadline)
-        if isinstance(versions, KubeFailure):
-            return self._retry(call.parent, versions)
         current = BlueprintVersionId.of(meta.namespace or "", meta.name, BlueprintSpec.model_validate(call.parent.spec))
         superseded = [version for version in versions if version["metadata"]["name"] != current.object_name]
         recent = [version for version in superseded if self._is_recent(version)]
         for version in (item for item in superseded if item not in recent):
             users = await self.search.find_version_users(_id_of(version, call.parent), deadline)
-            if isinstance(users, KubeFailure):
-                return self._retry(call.parent, users)
-            if not users and (failure := await self._delete_versions([version], deadline)):
-                return self._retry(call.parent, failure)
+            if not users:
+                await self._delete_versions([version], deadline)
         resync_after = GRACE_PERIOD if _is_edited(call.parent) or recent else CLEANUP_INTERVAL
         return SyncReply(
             status={"observedGeneration": meta.generation}, resyncAfterSeconds=min(resync_after, wake_again_after)
         )
 
-    async def finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
+    async def _finalize(self, call: SyncCall, deadline: Deadline) -> Reply:
         """Waits until no Component uses the Blueprint, then deletes its versions."""
         parent = call.parent
         status: Raw = {"observedGeneration": parent.metadata.generation}
         versions = await self._list_versions(parent, deadline)
-        if isinstance(versions, KubeFailure):
-            return self._retry(parent, versions)
         components = await self._find_all_users(parent, versions, deadline)
-        if isinstance(components, KubeFailure):
-            return self._retry(parent, components)
         if users := sorted({str(ComponentName.of(raw)) for raw in components}):
             # A deletion increments the generation.
             is_new = (parent.status or {}).get("observedGeneration") != parent.metadata.generation
@@ -107,60 +109,46 @@ class BlueprintController:
             self._warn(parent, "DeletionBlocked", message)
             blocked = {**status, "message": message}
             return FinalizeReply(status=blocked, resyncAfterSeconds=BLOCKED_INTERVAL, finalized=False)
-        failure = await self._delete_versions(versions, deadline)
-        return self._retry(parent, failure) if failure else FinalizeReply(status=status, finalized=True)
+        await self._delete_versions(versions, deadline)
+        return FinalizeReply(status=status, finalized=True)
 
-    async def _wake_users(self, parent: Parent, deadline: Deadline) -> float | KubeFailure:
+    async def _wake_users(self, parent: Parent, deadline: Deadline) -> float:
         """Returns the seconds after which to try again, which are infinite unless a user could not be woken.
 
         It runs in every pass, because the search after an edit may miss a Component that is just as new.
         """
         meta = parent.metadata
         users = await self.search.find_source_users(_source_name(parent), deadline)
-        if isinstance(users, KubeFailure):
-            return users
         outdated = outdated_users(
             users, ("artifact", "revision"), revision_of(meta.generation), just_changed=_is_edited(parent)
         )
         failure = await self.labels.wake(outdated, (meta.uid, meta.generation), deadline)
         return retry_delay(failure) if failure else inf
 
-    async def _find_all_users(self, parent: Parent, versions: list[Raw], deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def _find_all_users(self, parent: Parent, versions: list[Raw], deadline: Deadline) -> list[Raw]:
         """Returns the users of the Blueprint, then those of its versions: a Component changes its spec first."""
         users = await self.search.find_source_users(_source_name(parent), deadline, consistent=True)
-        if isinstance(users, KubeFailure):
-            return users
         ids = (_id_of(version, parent) for version in versions)
         others = await gather_or_fail(self.search.find_version_users(version, deadline) for version in ids)
-        if isinstance(others, KubeFailure):
-            return others
         return list({ComponentName.of(raw): raw for raw in chain(users, *others)}.values())
 
-    async def _list_versions(self, parent: Parent, deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def _list_versions(self, parent: Parent, deadline: Deadline) -> list[Raw]:
         """Returns the metadata of the Blueprint's versions."""
         _, namespace, name = _source_name(parent)
-        found = await self.client.search(
-            BLUEPRINT_VERSION, deadline, namespace=namespace, fields={"spec.blueprint": name}
-        )
-        if isinstance(found, KubeFailure):
-            return found
+        fields = {"spec.blueprint": name}
+        found = checked(await self.client.search(BLUEPRINT_VERSION, deadline, namespace=namespace, fields=fields))
         return [version for version in found if is_version_of(version["metadata"]["name"], name)]
 
-    async def _delete_versions(self, versions: Iterable[Raw], deadline: Deadline) -> KubeFailure | None:
+    async def _delete_versions(self, versions: Iterable[Raw], deadline: Deadline) -> None:
         for version in versions:
-            result = await self.client.delete(BLUEPRINT_VERSION, version, deadline)
+            result = checked(await self.client.delete(BLUEPRINT_VERSION, version, deadline))
             if isinstance(result, Stale):
-                return KubeFailure(f"BlueprintVersion {version['metadata']['name']} has changed: {result.text}")
-            if isinstance(result, KubeFailure):
-                return result
-        return None
+                text = f"BlueprintVersion {version['metadata']['name']} has changed: {result.text}"
+                raise RequestFailed(KubeFailure(text))
 
     def _is_recent(self, version: Raw) -> bool:
         created = parse_time(version["metadata"].get("creationTimestamp"))
         return created is not None and self.kube.now() < created + timedelta(seconds=GRACE_PERIOD)
-
-    def _retry(self, parent: Parent, failure: KubeFailure) -> RetryLater:
-        return retry_kubernetes(parent, failure, self.kube.now())
 
     def _warn(self, parent: Parent, reason: str, message: str) -> None:
         meta = parent.metadata

@@ -5,14 +5,14 @@ The objects of the tests are kept as long as the request stands, so that the com
 
 from datetime import timedelta
 
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize, one_line
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result
+from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome
 from hooks.component.model.helm import TEST
 from hooks.component.model.messages import join_messages
 from hooks.component.model.status import HookResult, RequestedTests, State
@@ -22,7 +22,7 @@ POLL_DELAY = 1.0
 _MAX_MESSAGE_LENGTH = 1000
 
 
-async def handle_test_request(component: Component, desired: Desired, outcome: Outcome, rollout: Rollout) -> Result:
+async def handle_test_request(component: Component, desired: Desired, outcome: Outcome, rollout: Rollout) -> Outcome:
     """Continues the requested tests, or cleans up after earlier ones. `outcome` is that of a finished operation."""
     request, last = component.test_request, component.status.tests
     component = component._replace(hooks=outcome.hooks or ())
@@ -34,21 +34,22 @@ async def handle_test_request(component: Component, desired: Desired, outcome: O
     has_started = any(item.is_test for item in component.hooks)
     if desired.operation.rollback or (outcome.state is not State.READY and not has_started):
         return _with_result(outcome, last, HookResult.FAILED, "tests run only while the Component is Ready")
-    plan = await rollout.run_hooks(component, event._replace(hooks=desired.tests, request=request))
-    if isinstance(plan, KubeFailure):
-        return _with_result(outcome, last, HookResult.FAILED, plan.text) if plan.permanent else plan
+    try:
+        plan = await rollout.run_hooks(component, event._replace(hooks=desired.tests, request=request))
+    except RequestFailed as error:
+        if not error.failure.permanent:
+            raise
+        return _with_result(outcome, last, HookResult.FAILED, error.failure.text)
     outcome = outcome._replace(hooks=plan.inventory)
     if plan.faults:
         return _with_result(outcome, last, HookResult.FAILED, join_messages(plan.faults).cause)
     return _with_result(outcome, last, HookResult.SUCCEEDED, "") if plan.done else _continue_soon(outcome, plan)
 
 
-async def _clean_up(component: Component, event: HookEvent, outcome: Outcome, rollout: Rollout) -> Result:
+async def _clean_up(component: Component, event: HookEvent, outcome: Outcome, rollout: Rollout) -> Outcome:
     """Ends the earlier runs, applies their delete policies and drops their records. Then notes a new request."""
     if any(item.is_test for item in component.hooks):
         plan = await rollout.run_hooks(component, event._replace(timeout=timedelta()))
-        if isinstance(plan, KubeFailure):
-            return plan
         if not plan.done:
             return _continue_soon(outcome, plan)
         outcome = outcome._replace(hooks=tuple(item for item in component.hooks if not item.is_test))

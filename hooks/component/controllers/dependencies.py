@@ -10,7 +10,7 @@ from cachetools import LRUCache, TTLCache
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.engine.decide.dependencies import (
@@ -47,7 +47,7 @@ MAX_LISTINGS = 100
 LiveDependencies = dict[ComponentName, Raw | None]
 Subscribe = Callable[[LiveDependencies], Awaitable[None]]
 """Makes sure that the next change of these dependencies starts a pass."""
-ListGraph = Callable[[str, Deadline], Awaitable[DependencyGraph | KubeFailure]]
+ListGraph = Callable[[str, Deadline], Awaitable[DependencyGraph]]
 
 
 @dataclass
@@ -78,13 +78,11 @@ class DependencyChecker:
 
     async def read(
         self, component: Component, deadline: Deadline, subscribe: Subscribe | None = None
-    ) -> LiveDependencies | Outcome | KubeFailure:
+    ) -> LiveDependencies | Outcome:
         """Returns the live dependencies, or an error if they can never be met."""
         if fault := check_dependency_names(component.raw, self._options().cross_namespace_dependencies):
             return failed(fault)
         found = await self._get_all(self.allowed_names(component.raw), deadline)
-        if isinstance(found, KubeFailure):
-            return found
         if subscribe:
             await subscribe(found)
         # The edit that closes a cycle makes its Component fail, and then the other members search too.
@@ -96,14 +94,12 @@ class DependencyChecker:
             return found
         self._acyclic.pop(spec_key, None)
         cycle = await self._find_cycle(component, found, deadline)
-        if isinstance(cycle, KubeFailure):
-            return cycle
         if cycle:
             return failed(f"{_describe_cycle(cycle)}: remove one of these from spec.dependencies")
         self._acyclic[spec_key] = None
         return found
 
-    async def check_deletion(self, component: Component, deadline: Deadline) -> Outcome | KubeFailure | None:
+    async def check_deletion(self, component: Component, deadline: Deadline) -> Outcome | None:
         """Returns the outcome of a deletion that must wait for Components that depend on this one."""
         name, listing = ComponentName.of(component.raw), self._listing_for(component.raw)
         listed = None
@@ -114,8 +110,6 @@ class DependencyChecker:
         graph = (
             listed or await self._update_last_graph(component, deadline) or await self._read_graph(listing, deadline)
         )
-        if isinstance(graph, KubeFailure):
-            return graph
         blockers = graph.blockers(name)
         if not blockers:
             return None
@@ -128,9 +122,7 @@ class DependencyChecker:
         message = Message(text, objects=tuple(blocker.object_name for blocker in blockers[:MAX_LISTED]))
         return deletion_pending(message, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
 
-    async def _update_last_graph(
-        self, component: Component, deadline: Deadline
-    ) -> DependencyGraph | KubeFailure | None:
+    async def _update_last_graph(self, component: Component, deadline: Deadline) -> DependencyGraph | None:
         """Checks the dependers of a recent listing until one still exists. Returns None if a new listing is needed."""
         graph, name = self._listing_for(component.raw).graph, ComponentName.of(component.raw)
         if not self._is_listed_as_deleting(component.raw) or find_cycle(name, graph.dependencies):
@@ -142,9 +134,7 @@ class DependencyChecker:
         if not await self._are_all_dependers(dependers, component.raw, deadline):
             return None
         for depender in dependers[:MAX_SINGLE_READS]:
-            live = await self._kube.get_shared(COMPONENT.plural, *depender, deadline)
-            if isinstance(live, KubeFailure):
-                return live
+            live = checked(await self._kube.get_shared(COMPONENT.plural, *depender, deadline))
             if live and name in dependency_names(live):
                 return graph
             graph.remove_dependency(depender, name)
@@ -154,14 +144,14 @@ class DependencyChecker:
         """Says whether the labels show that there is no further depender. Older controllers lead to no labels."""
         if HAS_DEPENDERS not in (component["metadata"].get("labels") or {}):
             return False
-        labelled = await self._search.find_dependers(component, deadline)
+        labelled = await or_failure(self._search.find_dependers(component, deadline))
         return not isinstance(labelled, KubeFailure) and set(map(ComponentName.of, labelled)) <= set(known)
 
     async def list_dependers(self, component: Raw, deadline: Deadline) -> list[ComponentName]:
         """Returns the Components that depend on this one. The result may be stale, so use it only for watches."""
         listing = self._listing_for(component)
         if self._kube.monotonic() > listing.listed_at + LISTING_TTL and not self._is_listed_as_deleting(component):
-            await self._read_graph(listing, deadline)
+            await or_failure(self._read_graph(listing, deadline))
         return listing.graph.dependers.get(ComponentName.of(component), [])[:MAX_DEPENDENCIES]
 
     def _listing_for(self, component: Raw) -> GraphListing:
@@ -176,7 +166,7 @@ class DependencyChecker:
 
     async def _find_cycle(
         self, component: Component, level: LiveDependencies, deadline: Deadline
-    ) -> list[ComponentName] | KubeFailure:
+    ) -> list[ComponentName]:
         start = ComponentName.of(component.raw)
         edges = {start: list(level)}
         while level:
@@ -184,24 +174,21 @@ class DependencyChecker:
             unread = list({other for name in level for other in edges[name]} - edges.keys())
             if unread and len(edges) + len(unread) > MAX_SINGLE_READS + len(edges[start]):
                 graph = await self._read_graph(self._listing_for(component.raw), deadline)
-                return graph if isinstance(graph, KubeFailure) else find_cycle(start, graph.dependencies)
-            found = await self._get_all(unread, deadline)
-            if isinstance(found, KubeFailure):
-                return found
-            level = found
+                return find_cycle(start, graph.dependencies)
+            level = await self._get_all(unread, deadline)
         return find_cycle(start, edges)
 
-    async def _get_all(self, names: list[ComponentName], deadline: Deadline) -> LiveDependencies | KubeFailure:
+    async def _get_all(self, names: list[ComponentName], deadline: Deadline) -> LiveDependencies:
         found = await gather_or_fail(self._kube.get_shared(COMPONENT.plural, *name, deadline) for name in names)
-        return found if isinstance(found, KubeFailure) else dict(zip(names, found, strict=True))
+        return dict(zip(names, found, strict=True))
 
-    async def _read_graph(self, listing: GraphListing, deadline: Deadline) -> DependencyGraph | KubeFailure:
-        graph = await self._list_graph(listing.scope, deadline)
+    async def _read_graph(self, listing: GraphListing, deadline: Deadline) -> DependencyGraph:
+        graph = await or_failure(self._list_graph(listing.scope, deadline))
         listing.listed_at = self._kube.monotonic()
         if isinstance(graph, KubeFailure):
             listing.graph.deleting.clear()  # it must not seem as recent as this attempt
-        else:
-            listing.graph = graph
+            raise RequestFailed(graph)
+        listing.graph = graph
         return graph
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import none_if_refused
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -41,17 +41,13 @@ class OfferReader:
         self._givers: dict[str, Raw] = {}
         self._keys: set[Key] = set()
 
-    async def read(
-        self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId
-    ) -> Offers | KubeFailure:
+    async def read(self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> Offers:
         contested = find_contested(dependents, live, owner)
         if not contested:
             return NO_OFFERS
         kube, names = self._ports.kube, sorted(set(contested.values()))
         reads = (kube.get_shared(COMPONENT.plural, owner.namespace, name, self._deadline) for name in names)
         found = await gather_or_fail(reads)
-        if isinstance(found, KubeFailure):
-            return found
         by_name = {component.name: component for component in _readable(found)}
         owners = {key: by_name[name] for key, name in contested.items() if name in by_name}
         offers = find_offers(self._taker, owners, live, kube.now())
@@ -71,35 +67,27 @@ class OfferReader:
 
 async def read_predecessor(
     component: Component, rendered: Iterable[Key], ports: Ports, deadline: Deadline
-) -> Component | KubeFailure | None:
+) -> Component | None:
     """Returns the Component whose new name this one is."""
-    dropped = await ports.client.list(COMPONENT, deadline, namespace=component.namespace, selector=DROPPED)
-    if isinstance(dropped, KubeFailure):
-        return None if dropped.permanent else dropped
+    listed = await ports.client.list(COMPONENT, deadline, namespace=component.namespace, selector=DROPPED)
+    dropped = none_if_refused(listed) or []
     return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
 
 
 async def check_handed_over(
     component: Component, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Outcome | KubeFailure | None:
+) -> Outcome | None:
     """Returns the outcome of a dropped Component that has lost objects to another one, and so applies nothing.
 
     The outcome removes the delete hooks, which would harm the application that the other Component continues.
     """
-    owner_and_kinds = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
-    if isinstance(owner_and_kinds, KubeFailure):
-        return owner_and_kinds
-    owner, resources = owner_and_kinds
+    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
     inventory = component.status.inventory
     owned = await read_live_objects(inventory, {}, owner, resources, target.client, deadline)
-    if isinstance(owned, KubeFailure):
-        return owned
     missing = ((item, resources.find(item.group, item.kind)) for item in inventory if item.key not in owned)
     others = await gather_or_fail(
         target.client.get(resource, item.namespace, item.name, deadline) for item, resource in missing if resource
     )
-    if isinstance(others, KubeFailure):
-        return others
     takers = {Key.of(live): name for live in others if live and (name := sibling_owner(live, owner))}
     if not takers:
         return None

@@ -10,7 +10,7 @@ from cachetools import LRUCache, TTLCache
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import PassClock
 from hooks.component.engine.observe.kstatus import ReadinessResult, check_generation
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
@@ -42,7 +42,7 @@ class HealthChecker:
 
     async def build_check(
         self, component: Component, deadline: Deadline, live: Mapping[Key, Raw]
-    ) -> ReadinessCheck | Fault | KubeFailure:
+    ) -> ReadinessCheck | Fault:
         """Returns the readiness check for these live objects. Even without objects, it validates the syntax."""
         rules = component.spec.healthCheckExprs if component.spec else None
         if not rules:
@@ -60,7 +60,6 @@ class HealthChecker:
             results = await self._evaluate(component, rules, checks, deadline)
             if isinstance(results, Fault):
                 self._faults[component.uid, rules_digest] = results
-            if not isinstance(results, list):
                 return results
             self._valid_rules[rules_digest] = None
             for key, result in zip(uncached, results, strict=True):
@@ -69,13 +68,14 @@ class HealthChecker:
 
     async def _evaluate(
         self, component: Component, rules: Sequence[HealthCheck], objects: list[tuple[int, str]], deadline: Deadline
-    ) -> list[ReadinessResult] | Fault | KubeFailure:
+    ) -> list[ReadinessResult] | Fault:
         job = health_check_job(([rule.model_dump(exclude_none=True) for rule in rules], objects), component.namespace)
         try:
             async with asyncio.timeout(deadline.remaining(self._clock.monotonic())):
                 result = await self._pool.run(job)
         except (NamespaceBusyError, TimeoutError):
-            return KubeFailure("the render workers are too busy to evaluate spec.healthCheckExprs", RETRY_DELAY / 2)
+            text = "the render workers are too busy to evaluate spec.healthCheckExprs"
+            raise RequestFailed(KubeFailure(text, RETRY_DELAY / 2)) from None
         if result.fault:
             return refused(result.fault if result.expires is None else TOO_COSTLY)
         return [ReadinessResult(Readiness(entry["readiness"]), entry["text"]) for entry in result.objects]

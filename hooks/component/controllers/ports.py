@@ -32,17 +32,15 @@ from hooks.component.sources.source import ResolveResult
 from hooks.component.stored.manifests import StoredManifests
 from hooks.kube.dynamic import ClusterClient
 
-ReadDependencies = Callable[
-    [Component, Deadline, Subscribe | None], Awaitable[LiveDependencies | Outcome | KubeFailure]
-]
-StoredRevision = tuple[str, str] | Fault | KubeFailure
+ReadDependencies = Callable[[Component, Deadline, Subscribe | None], Awaitable[LiveDependencies | Outcome]]
+StoredRevision = tuple[str, str] | Fault
 
 
 class PassSteps(NamedTuple):
     """The steps of a pass that the command `plan` wraps or replaces. A pass calls them only through this tuple."""
 
     read_dependencies: ReadDependencies
-    resolve_cluster: Callable[[Component, Deadline], Awaitable[TargetCluster | Fault | KubeFailure]]
+    resolve_cluster: Callable[[Component, Deadline], Awaitable[TargetCluster | Fault]]
     resolve_source: Callable[
         [str, ComponentSpec, Deadline, SourceStatus | None, SourceStatus | None], Awaitable[ResolveResult]
     ]

@@ -14,8 +14,9 @@
 8. Record a ready revision in the history. After a failed upgrade, retry it or start a rollback (`rollback`).
 9. Reply with the new status and the time of the next pass. Other changes start one through `wakeups`.
 
-A pass does not wait for objects to become ready. Each step returns its value, or an outcome or failure that ends the
-pass. All progress is stored in the status, so that any replica can continue with the next pass.
+A pass does not wait for objects to become ready. Each step returns its value, or an outcome that ends the pass. A
+failed request raises `RequestFailed`, which `_apply_or_delete` catches. A step catches it only to decide on the
+failure. All progress is stored in the status, so that any replica can continue with the next pass.
 """
 
 from collections.abc import Awaitable, Callable
@@ -24,7 +25,7 @@ from typing import TypeVar
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -86,7 +87,7 @@ from hooks.component.monitoring.recorder import Recorder
 from hooks.component.sources.registry import source_objects
 from hooks.component.sources.source import Fetch
 
-_WorkResult = TypeVar("_WorkResult", bound=Result | None)
+_WorkResult = TypeVar("_WorkResult", bound=Outcome | None)
 
 
 async def reconcile_component(
@@ -177,15 +178,23 @@ async def _apply_or_delete(
     if UNDELETE in component.annotations:
         return undeleting(component)
     async with recorder.redactor.redact_exceptions(component):
-        # An API error can quote a live object or a Helm hook.
-        if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
-            await load_secrets(component, ports, deadline)
         if call.finalizing:
-            result = await delete_component(component, ports, deadline)
+            result = await or_failure(_finalize(component, ports, deadline))
         else:
-            result = await apply_component(component, ports, deadline, subscribe)
-            result = await trim_history(component, result, ports, deadline)
+            result = await or_failure(_sync(component, ports, deadline, subscribe))
     return await recorder.redactor.redact_result(component, result)
+
+
+async def _sync(component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None) -> Outcome:
+    outcome = await apply_component(component, ports, deadline, subscribe)
+    return await trim_history(component, outcome, ports, deadline)
+
+
+async def _finalize(component: Component, ports: Ports, deadline: Deadline) -> Outcome:
+    if component.status.inventory or has_hooks_to_run(component):
+        # Only for the redaction, because an API error can quote a live object or a Helm hook.
+        await or_failure(load_secrets(component, ports, deadline))
+    return await delete_component(component, ports, deadline)
 
 
 async def _read_live(
@@ -206,7 +215,7 @@ async def _read_live(
 
 async def apply_component(
     component: Component, ports: Ports, deadline: Deadline, subscribe: Subscribe | None = None
-) -> Result:
+) -> Outcome:
     """Fetches the source and rolls it out, as soon as the dependencies are ready."""
     if component.spec is None or component.fault:
         return failed(component.fault)
@@ -216,35 +225,38 @@ async def apply_component(
     dependencies = await ports.steps.read_dependencies(component, deadline, subscribe)
     if not isinstance(dependencies, dict):
         return dependencies
-    target = await ports.steps.resolve_cluster(component, deadline)
+    target = await or_failure(ports.steps.resolve_cluster(component, deadline))
     if not isinstance(target, TargetCluster):
         # A dependency may create the cluster, or the Secret with its kubeconfig.
-        return check_dependencies(component, dependencies, None) or fault_result(target)
+        return check_dependencies(component, dependencies, None) or fault_result(checked(target))
     if is_dropped(component.raw):
         check = partial(check_handed_over, component, target, ports, deadline)
-        if handed_over := await _run_in_cluster(component, target, ports, check):
+        if handed_over := await or_failure(_run_in_cluster(component, target, ports, check)):
             await wake_parent_after_handover(component, ports, deadline)
-            return handed_over
-    result = await or_failure(_continue_release(component, dependencies, target, ports, deadline))
-    return explain_dropped(component, result) if isinstance(result, Outcome) else result
+            return checked(handed_over)
+    outcome = await _continue_release(component, dependencies, target, ports, deadline)
+    return explain_dropped(component, outcome)
 
 
 async def _continue_release(
     component: Component, dependencies: LiveDependencies, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Result:
+) -> Outcome:
     """Applies the source. If that cannot start, it repairs the running version."""
     release = await ports.releases.load(component, deadline)
     component = with_former_cluster(component, release, target)
     if needs_restore(component, release):
         work = partial(restore_status, component, release, target, ports, deadline)
         return await _run_in_cluster(component, target, ports, work)
-    result = await _apply_source(component, dependencies, release, target, ports, deadline)
-    if isinstance(result, KubeFailure) and result.permanent:
-        result = failed(result.text, result.code)._replace(cannot_start=True)
-    if isinstance(result, KubeFailure) or not result.cannot_start or result.state is State.PROCESSING:
+    try:
+        result = await _apply_source(component, dependencies, release, target, ports, deadline)
+    except RequestFailed as error:
+        if not error.failure.permanent:
+            raise
+        result = failed(error.failure.text, error.failure.code)._replace(cannot_start=True)
+    if not result.cannot_start or result.state is State.PROCESSING:
         return result
     repair = partial(repair_running_version, component, result, release, target, ports, deadline)
-    repaired = await _run_in_cluster(component, target, ports, repair)
+    repaired = await or_failure(_run_in_cluster(component, target, ports, repair))
     return repaired if isinstance(repaired, Outcome) and repaired.cannot_start else result
 
 
@@ -255,14 +267,14 @@ async def _apply_source(
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
-) -> Result:
+) -> Outcome:
     assert component.spec is not None, "the caller has checked the spec"
-    inputs = await fetch_inputs(component, target, ports, deadline)
+    inputs = await or_failure(fetch_inputs(component, target, ports, deadline))  # a rollback does not need them
     result = (
         await _roll_back(component, inputs, release, target, ports, deadline) if wants_rollback(component) else None
     )
     if not isinstance(inputs, Inputs):
-        return result or _not_started(inputs)
+        return result or _not_started(checked(inputs))
 
     apply = partial(_render_and_apply, component, inputs, release, target, ports, deadline)
     if result is None and (waiting := _check_preconditions(component, inputs, dependencies, ports)):
@@ -275,46 +287,42 @@ async def _apply_source(
     if result is None:
         result = await _run_in_cluster(component, target, ports, apply)
     assert result is not None, "only a rollback ends without one"
-    if isinstance(result, Outcome) and (stale := inputs.source.stale) and stale.fetch is not Fetch.ROUTINE:
+    if (stale := inputs.source.stale) and stale.fetch is not Fetch.ROUTINE:
         cause = Message(stale.text, objects=source_objects(component.namespace, component.spec.sourceRef))
         result = with_stale_source(result, cause, stale.revision, stale.outdated, stale.fetch is Fetch.FAILED)
     attempt = Attempt(inputs.digest, inputs.source.status)
-    return result._replace(attempt=attempt) if isinstance(result, Outcome) else result
+    return result._replace(attempt=attempt)
 
 
-def _not_started(fault: Fault | KubeFailure) -> Result:
-    result = fault_result(fault)
-    return result._replace(cannot_start=True) if isinstance(result, Outcome) else result
+def _not_started(fault: Fault) -> Outcome:
+    return fault_result(fault)._replace(cannot_start=True)
 
 
 async def _run_in_cluster(
     component: Component, target: TargetCluster, ports: Ports, work: Callable[[], Awaitable[_WorkResult]]
-) -> _WorkResult | Result:
+) -> _WorkResult | Outcome:
     """Runs `work` in a slot of the target cluster, unless the target has changed or no slot is free."""
     if outcome := check_cluster_change(component, target.location):
         return outcome
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
-            return no_slot_failure(target.location.server)
+            raise RequestFailed(no_slot_failure(target.location.server))
         result = await target.run(work())
     return fault_result(result) if isinstance(result, Fault) else result
 
 
 async def _render_and_apply(
     component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Result:
+) -> Outcome:
     """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure."""
     desired = await render_desired(component, inputs, release, target, ports, deadline)
     if isinstance(desired, Desired):
         result = await roll_out(component, desired, release, target, ports, deadline)
-        if isinstance(result, Outcome):
-            result = await record_revision(component, desired, inputs, result, ports, deadline)
-            if desired.operation.parentRollback and component.parent_is_rolled_back:
-                result = result.without_advice(*MANIFEST_EDITS)
+        result = await record_revision(component, desired, inputs, result, ports, deadline)
+        if desired.operation.parentRollback and component.parent_is_rolled_back:
+            result = result.without_advice(*MANIFEST_EDITS)
     else:
         result = _not_started(desired)
-    if isinstance(result, KubeFailure):
-        return result
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
     result = result._replace(handled_rollback=component.annotations.get(ROLLBACK, ""))
     return await remediate(component, result, ports, deadline)
@@ -341,7 +349,7 @@ async def _offer_dropped(
 
 async def _roll_back(
     component: Component, inputs: FetchResult, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Result | None:
+) -> Outcome | None:
     """Runs the rollback. Returns None if a newer change supersedes it, so that the pass upgrades instead."""
     status = component.status
     if isinstance(inputs, Inputs):

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, checked
+from hooks.common.kube_types.results import checked, or_failure
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.chart_tests import handle_test_request
@@ -31,7 +31,6 @@ from hooks.component.engine.read.legacy_status import HOOKS_PENDING, convert_hoo
 from hooks.component.engine.report.outcome import (
     MUST_STORE,
     Outcome,
-    Result,
     fault_result,
     hook_outcome,
     rollout_outcome,
@@ -47,15 +46,15 @@ from hooks.component.stored.release import digest_of, pack_hooks
 
 async def roll_out(
     component: Component, desired: Desired, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Result:
+) -> Outcome:
     """Stores the release, runs the Helm hooks, applies the waves, and prunes, as far as this pass can."""
 
-    async def evaluate_readiness(live: Mapping[Key, Raw]) -> ReadinessCheck | Fault | KubeFailure:
+    async def evaluate_readiness(live: Mapping[Key, Raw]) -> ReadinessCheck | Fault:
         found = await ports.health.build_check(component, deadline, live)
-        return found if isinstance(found, Fault | KubeFailure) else ports.wrap_readiness(found)
+        return found if isinstance(found, Fault) else ports.wrap_readiness(found)
 
     component = component._replace(is_chart=desired.rendered.crds is not None)
-    if isinstance(error := await evaluate_readiness({}), Fault | KubeFailure):  # before a hook runs
+    if isinstance(error := await evaluate_readiness({}), Fault):  # before a hook runs
         return _as_not_started(fault_result(error))
     listener, attempt_id = ports.steps.new_listener(component, target), desired.operation.version
     readiness = ports.wrap_readiness(assess_readiness)
@@ -65,13 +64,14 @@ async def roll_out(
     offers = OfferReader(component, ports, deadline)
     rollout = rollout._replace(read_offers=offers.read)
     admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports, deadline))
-    if isinstance(admitted, Outcome | KubeFailure):
+    if isinstance(admitted, Outcome):
         return _as_not_started(admitted)
     component, desired = admitted
     writer = ReleaseWriter(component, desired, release, ports, deadline)
-    outcome = await _run_operation(component, desired, rollout, writer)
-    await offers.wake_givers()
-    if isinstance(outcome, KubeFailure) or outcome.inventory is None:
+    result = await or_failure(_run_operation(component, desired, rollout, writer))
+    await offers.wake_givers()  # also after a failure, because objects may have been taken over before it
+    outcome = checked(result)
+    if outcome.inventory is None:
         return outcome
     if component.spec and not component.spec.kubeConfig:
         await wake_config_users(component.status.inventory, outcome.inventory, desired.objects, ports, deadline)
@@ -81,21 +81,19 @@ async def roll_out(
     return outcome._replace(location=target.location, corrects_drift=drift_keys, fingerprint=desired.seed_fingerprint)
 
 
-def _as_not_started(result: Result) -> Result:
-    return result._replace(cannot_start=True) if isinstance(result, Outcome) else result
+def _as_not_started(outcome: Outcome) -> Outcome:
+    return outcome._replace(cannot_start=True)
 
 
 async def _admit_new_objects(
     component: Component, desired: Desired, rollout: Rollout, replaced: ReplacedReader
-) -> tuple[Component, Desired] | Result:
+) -> tuple[Component, Desired] | Outcome:
     """Checks the objects that are new to the inventory against those that exist, before anything is written."""
     recorded = {item.key for item in component.status.inventory if item.is_needed}
     new = {key: obj for key, obj in desired.objects.items() if key not in recorded and not obj.unmanaged}
     if not new:
         return component, desired
     existing = await rollout.find_existing(component, new)
-    if isinstance(existing, KubeFailure):
-        return existing
     if desired.operation.rollback:
         # Another Component has got these objects since that revision, and a stored revision cannot be edited.
         foreign = (key for key, live in existing.live.items() if is_foreign(live, existing.owner))
@@ -103,13 +101,11 @@ async def _admit_new_objects(
         desired = desired._replace(objects=desired.objects | unmanaged)
     is_new = not component.status.inventory
     losses = await replaced.find_losses(desired.objects, existing.live, component.is_chart) if is_new else []
-    if isinstance(losses, KubeFailure):
-        return losses
-    checked = await check_takeover(component, desired.operation, desired.rendered, existing, rollout, losses)
-    return (checked, desired) if isinstance(checked, Component) else checked
+    admitted = await check_takeover(component, desired.operation, desired.rendered, existing, rollout, losses)
+    return (admitted, desired) if isinstance(admitted, Component) else admitted
 
 
-async def _run_operation(component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter) -> Result:
+async def _run_operation(component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter) -> Outcome:
     """Stores the release and runs the stages. The outcome has the new operation and all records."""
     component = migrate_hook_records(component, desired)
     recorded = {item.key for item in component.status.inventory if item.is_needed}
@@ -129,8 +125,6 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
     component = component._replace(status=component.status.model_copy(update={"operation": operation}))
     stages = _StageRunner(component, desired, operation, rollout)
     outcome = await stages.run()
-    if isinstance(outcome, KubeFailure):
-        return outcome
     component, operation = stages.component, stages.operation
     outcome = outcome._replace(inventory=component.status.inventory, hooks=component.hooks, operation=operation)
     outcome = outcome._replace(workloads=stages.workloads)
@@ -148,15 +142,15 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
     return await handle_test_request(component, desired, outcome, rollout)
 
 
-async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Result | None:
+async def _check_conflicts(component: Component, desired: Desired, rollout: Rollout) -> Outcome | None:
     """Refuses a render with objects of another owner before its delete hooks are stored; they would harm that owner."""
-    plan = checked(await rollout.apply_waves(component, desired.objects, dry=True))
+    plan = await rollout.apply_waves(component, desired.objects, dry=True)
     if plan.faults or plan.retry_at:
         return rollout_outcome(plan)._replace(inventory=None, cannot_start=bool(plan.faults))
     return None
 
 
-async def _store(component: Component, desired: Desired, writer: ReleaseWriter) -> Operation | Result:
+async def _store(component: Component, desired: Desired, writer: ReleaseWriter) -> Operation | Outcome:
     """Stores the release. It has the Helm hooks if there are delete hooks, or if a lookup could change them."""
     operation = desired.operation
     if desired.hooks_from_store:
@@ -218,7 +212,7 @@ class _StageRunner:
         self._rollout = rollout
         self._pre, self._post = (self._hook_event(operation.hook_event(moment)) for moment in ("pre", "post"))
 
-    async def run(self) -> Result:
+    async def run(self) -> Outcome:
         for stage, run_stage, next_stage in (
             (OperationStage.PRE_HOOKS, self._run_pre_hooks, OperationStage.OBJECTS),
             (OperationStage.OBJECTS, self._apply_objects, OperationStage.POST_HOOKS),
@@ -230,20 +224,20 @@ class _StageRunner:
                 self.operation = self.operation.with_stage(next_stage)
         return await self._apply_rest_and_prune()
 
-    async def _run_pre_hooks(self) -> Result | None:
+    async def _run_pre_hooks(self) -> Outcome | None:
         """Applies the early waves, then runs the pre hooks. So ownership conflicts are found before any hook runs."""
         if self._pre.hooks:
             plan = await self._apply_waves(-HOOK_WAVE - 1)
-            if isinstance(plan, KubeFailure) or not _are_waves_ready(plan):
-                return plan if isinstance(plan, KubeFailure) else rollout_outcome(plan)
+            if not _are_waves_ready(plan):
+                return rollout_outcome(plan)
         return await self._run_hooks(self._pre)
 
-    async def _apply_objects(self) -> Result | None:
+    async def _apply_objects(self) -> Outcome | None:
         if not self._post.hooks:
             return await self._apply_rest_and_prune()
         plan = await self._apply_waves(HOOK_WAVE)
-        if isinstance(plan, KubeFailure) or _are_waves_ready(plan):
-            return plan if isinstance(plan, KubeFailure) else None
+        if _are_waves_ready(plan):
+            return None
         keys = [hook.key for hook in self._post.hooks]
         names = list_first(list(map(str, keys)))
         held_back = explain(
@@ -252,7 +246,7 @@ class _StageRunner:
         )
         return rollout_outcome(plan._replace(held_back=sentences(plan.held_back, held_back)))
 
-    async def _run_post_hooks(self) -> Result | None:
+    async def _run_post_hooks(self) -> Outcome | None:
         runs = (item.hook for item in self.component.hooks if item.hook and item.is_test)
         if any(run.operation == self.operation.revision for run in runs):  # a test can have replaced a hook's record
             return None
@@ -262,10 +256,8 @@ class _StageRunner:
             await self._apply_waves(HOOK_WAVE)  # a hook that hangs or has failed must not end the repair of drift
         return unfinished
 
-    async def _apply_rest_and_prune(self) -> Result:
+    async def _apply_rest_and_prune(self) -> Outcome:
         plan = await self._apply_waves(None)
-        if isinstance(plan, KubeFailure):
-            return plan
         if _are_waves_ready(plan) and self.operation.stage is not OperationStage.DONE:
             spec = self.component.spec
             tests = self._hook_event(TEST)._replace(hooks=self._desired.tests)
@@ -275,18 +267,15 @@ class _StageRunner:
         outcome = rollout_outcome(plan)
         return _with_placeholders(outcome, self._desired) if plan.done else outcome
 
-    async def _apply_waves(self, until: int | None) -> Plan | KubeFailure:
+    async def _apply_waves(self, until: int | None) -> Plan:
         plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)
-        if isinstance(plan, Plan):
-            self.component = self.component.with_inventory(plan.inventory)
-            self.workloads = plan.workloads
-            self.has_pruned = self.has_pruned or plan.prunes
+        self.component = self.component.with_inventory(plan.inventory)
+        self.workloads = plan.workloads
+        self.has_pruned = self.has_pruned or plan.prunes
         return plan
 
-    async def _run_hooks(self, event: HookEvent) -> Result | None:
+    async def _run_hooks(self, event: HookEvent) -> Outcome | None:
         plan = await self._rollout.run_hooks(self.component, event)
-        if isinstance(plan, KubeFailure):
-            return plan
         self.component = self.component._replace(hooks=plan.inventory)
         return None if plan.done else hook_outcome(plan)
 

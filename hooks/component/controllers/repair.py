@@ -36,8 +36,8 @@ async def repair_running_version(
     records = [item for item in component.status.inventory if _is_running(item)]
     if not records or is_dropped(component.raw) or _is_hook_running(component, blocked):
         return blocked
-    owner, resources = checked(await read_owner_and_kinds(component, target.client, ports.kube, deadline))
-    live = checked(await read_live_objects(records, {}, owner, resources, target.client, deadline))
+    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
+    live = await read_live_objects(records, {}, owner, resources, target.client, deadline)
     missing = [item for item in records if item.key not in live]
     stored, problem = blocked.release or component.status.release or StoredRelease(), ""
     dependents = await _read_dependents(component, missing, stored, release, target, ports, deadline) if missing else {}
@@ -48,7 +48,7 @@ async def repair_running_version(
     if dependents:
         version = component.status.operation.version if component.status.operation else ""
         rollout = Rollout(target.client, ports.kube, deadline, version, ports.steps.new_listener(component, target))
-        plan = checked(await rollout.create_missing(component, dependents))
+        plan = await rollout.create_missing(component, dependents)
         if plan.faults:
             problem = f"The repair of the running version fails: {join_messages(plan.faults).cause}"
         created = [] if plan.faults else sorted(map(str, dependents))

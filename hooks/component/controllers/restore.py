@@ -53,11 +53,11 @@ async def restore_status(
     """Takes over the restored objects. The operation continues only if the application exists."""
     record, items = release.record, read_items(release.secret)
     assert record is not None, "`needs_restore` has checked that"
-    owner, resources = checked(await read_owner_and_kinds(component, target.client, ports.kube, deadline))
+    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
     former = owner_id(record.cluster, component.namespace, component.name)
     live: dict[Key, Raw] = {}
     for one in {owner.label: owner, former.label: former}.values():
-        found = checked(await read_live_objects(items, {}, one, resources, target.client, deadline))
+        found = await read_live_objects(items, {}, one, resources, target.client, deadline)
         live |= {key: obj for key, obj in found.items() if is_owned_by(obj, one) and not is_deleting(obj)}
     is_installed = _is_installed(items, live)
     inventory = [item for item in items if is_installed and _has_run(item, record) and item.key not in live]

@@ -11,7 +11,7 @@ from cachetools import TTLCache
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.reconcile.requeue import retry_kubernetes
 from hooks.common.text import list_first
 from hooks.common.webhook_api.controller import finalizer_name
@@ -124,7 +124,7 @@ async def _forecast_message(
     return message if message == NO_CHANGES else await recorder.redactor.redact(component, message)
 
 
-async def _describe_pass(component: Component, ports: Ports, deadline: Deadline) -> str | KubeFailure:
+async def _describe_pass(component: Component, ports: Ports, deadline: Deadline) -> str:
     if not component.deleting and (component.spec is None or component.fault or component.spec.suspend):
         return f"Would stop: {component.fault or 'spec.suspend is true'}"
     target = await ports.steps.resolve_cluster(component, deadline)
@@ -132,17 +132,15 @@ async def _describe_pass(component: Component, ports: Ports, deadline: Deadline)
         return _describe_fault(target)
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
-            return KubeFailure("its cluster is busy")
+            raise RequestFailed(KubeFailure("its cluster is busy"))
         return await _describe_changes(target, component, ports, deadline)
 
 
-def _describe_fault(fault: Fault | KubeFailure) -> str | KubeFailure:
-    return fault if isinstance(fault, KubeFailure) else f"Would stop: {fault.text}"
+def _describe_fault(fault: Fault) -> str:
+    return f"Would stop: {fault.text}"
 
 
-async def _describe_changes(
-    target: TargetCluster, component: Component, ports: Ports, deadline: Deadline
-) -> str | KubeFailure:
+async def _describe_changes(target: TargetCluster, component: Component, ports: Ports, deadline: Deadline) -> str:
     objects: dict[Key, Dependent] = {}
     parts = []
     if not component.deleting:
@@ -158,13 +156,9 @@ async def _describe_changes(
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
         if hooks := pending_hooks(component, desired):
             parts.append(f"run the hooks {list_first(hooks)}")
-    cluster_id = await ports.kube.cluster_id(deadline)
-    if isinstance(cluster_id, KubeFailure):
-        return cluster_id
+    cluster_id = checked(await ports.kube.cluster_id(deadline))
     owner = owner_id(cluster_id, component.namespace, component.name)
     verbs = await forecast_writes(component, objects, owner, target.client, deadline)
-    if isinstance(verbs, KubeFailure):
-        return verbs
     for verb in sorted(set(verbs.values())):
         parts.append(f"{verb} {list_first([str(key) for key in verbs if verbs[key] == verb])}")
     return f"Would {'; '.join(parts)}" if parts else NO_CHANGES

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import checked
 from hooks.component.engine.decide.dependencies import ComponentName, DependencyGraph, dependency_names
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting
@@ -56,42 +56,38 @@ class ComponentSearch(NamedTuple):
         """Returns the Namespace with the possible users of the sources in this one."""
         return ALL_NAMESPACES if self.options().cross_namespace_sources else namespace
 
-    async def read_graph(self, scope: str, deadline: Deadline) -> DependencyGraph | KubeFailure:
+    async def read_graph(self, scope: str, deadline: Deadline) -> DependencyGraph:
         """Returns the dependencies in a `dependency_scope`. It relies on no label and no cache."""
         if scope == ALL_NAMESPACES:
             found = await self.kube.list_objects(COMPONENT.plural, "", deadline)
         else:
             found = await self.kube.list_in_namespace(COMPONENT.plural, scope, "", deadline)
-        return found if isinstance(found, KubeFailure) else DependencyGraph(found, scope == ALL_NAMESPACES)
+        return DependencyGraph(checked(found), scope == ALL_NAMESPACES)
 
-    async def find_dependers(self, dependency: Raw, deadline: Deadline, unseen: str = "") -> list[Raw] | KubeFailure:
+    async def find_dependers(self, dependency: Raw, deadline: Deadline, unseen: str = "") -> list[Raw]:
         """Returns the labelled Components that depend on this one; with `unseen`, those without that label value."""
         name = ComponentName.of(dependency)
         label = depends_on_label(name)
         found = await self._find_labelled(f"{label},{label}!={unseen}" if unseen else label, dependency, deadline)
-        return found if isinstance(found, KubeFailure) else [raw for raw in found if name in dependency_names(raw)]
+        return [raw for raw in found if name in dependency_names(raw)]
 
-    async def find_dependencies(
-        self, depender: Raw, short_ids: Collection[str], deadline: Deadline
-    ) -> list[Raw] | KubeFailure:
+    async def find_dependencies(self, depender: Raw, short_ids: Collection[str], deadline: Deadline) -> list[Raw]:
         """Returns the labelled Components with these IDs, as far as this Component may depend on them."""
         found = await self._find_labelled(f"{HAS_DEPENDERS} in ({','.join(sorted(short_ids))})", depender, deadline)
-        if isinstance(found, KubeFailure):
-            return found
         return [raw for raw in found if ComponentName.of(raw).short_id in short_ids]
 
-    async def _find_labelled(self, selector: str, origin: Raw, deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def _find_labelled(self, selector: str, origin: Raw, deadline: Deadline) -> list[Raw]:
         """Returns the candidates in the dependency scope of `origin`, in a state that is not older than `origin`."""
         meta = origin["metadata"]
         scope, since = self.dependency_scope(meta["namespace"]), meta["resourceVersion"]
         found = await self.client.search(
             COMPONENT, deadline, selector=selector, namespace=scope, since=since, summary=_summary
         )
-        return found if isinstance(found, KubeFailure) else list(found)
+        return list(checked(found))
 
     async def find_source_users(
         self, source: SourceName, deadline: Deadline, *, consistent: bool = False, is_shared: bool = False
-    ) -> list[Raw] | KubeFailure:
+    ) -> list[Raw]:
         """Returns the Components whose spec names this source. A `consistent` search misses none.
 
         `is_shared`: the source has users in other Namespaces, whatever the setting cross-namespace-sources says.
@@ -114,28 +110,24 @@ class ComponentSearch(NamedTuple):
             read(COMPONENT, deadline, namespace=namespace, fields=fields, summary=_summary)
             for namespace, fields in queries
         )
-        if isinstance(lists, KubeFailure):
-            return lists
         users = {ComponentName.of(raw): raw for found in lists for raw in found if names_source(raw)}
         return [raw for raw in users.values() if not is_deleting(raw)]
 
-    async def find_version_users(self, version: BlueprintVersionId, deadline: Deadline) -> list[Raw] | KubeFailure:
+    async def find_version_users(self, version: BlueprintVersionId, deadline: Deadline) -> list[Raw]:
         """Returns the Components whose status names this version of a Blueprint."""
         path, scope = ("status", "sourceRef", "artifact", "url"), self._source_scope(version.namespace)
         fields = {".".join(path): version.url}
-        found = await self.client.search(COMPONENT, deadline, namespace=scope, fields=fields, summary=_summary)
-        if isinstance(found, KubeFailure):
-            return found
+        found = checked(await self.client.search(COMPONENT, deadline, namespace=scope, fields=fields, summary=_summary))
         return [raw for raw in found if dig(raw, *path) == version.url and not is_deleting(raw)]
 
-    async def find_owner(self, key: Key, claimed: ComponentName, deadline: Deadline) -> Component | KubeFailure | None:
+    async def find_owner(self, key: Key, claimed: ComponentName, deadline: Deadline) -> Component | None:
         """Returns the whole Component that an object claims as its owner, if its inventory has the object."""
         if not all(map(OBJECT_NAME.fullmatch, claimed)):
             return None
-        raw = await self.client.get_cached(COMPONENT, *claimed, deadline)
-        found = read_component(raw) if isinstance(raw, dict) else raw
+        raw = checked(await self.client.get_cached(COMPONENT, *claimed, deadline))
+        found = None if raw is None else read_component(raw)
         if not isinstance(found, Component):
-            return found if isinstance(found, KubeFailure) else None
+            return None
         is_recorded = any(item.key == key and item.is_needed for item in found.status.inventory)
         is_hook = any(item.key == key for item in found.hooks)
         return found if (is_recorded or is_hook) and found.status.cluster in (None, LOCAL) else None

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.reconcile.ports import PassClock
 from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
 from hooks.common.telemetry.log import Log
@@ -46,7 +46,7 @@ class LabelWriter(NamedTuple):
         """
         now = self.clock.monotonic()
         share = deadline.within(now, deadline.remaining(now) / 2)
-        results = await gather_or_fail(self._patch(raw, labels, share) for raw in components)
+        results = await or_failure(gather_or_fail(self._patch(raw, labels, share) for raw in components))
         return results if isinstance(results, KubeFailure) else None
 
     async def wake(self, components: Iterable[Raw], cause: object, deadline: Deadline) -> KubeFailure | None:

@@ -13,6 +13,7 @@ from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import or_failure
 from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
 from hooks.component.controllers.desired.rendering import build_job, wants_tests
@@ -217,7 +218,7 @@ async def load_offline(manifests: Sequence[Manifest], files: Files | None, facts
     except ValueError:
         raise BadInput("a value in `data` of a Secret is not base64: encode it, or use `stringData`") from None
     if not isinstance(secrets, ReferencedData):
-        absent = isinstance(secrets, Fault) and secrets.cause is FaultCause.MISSING
+        absent = secrets.cause is FaultCause.MISSING
         raise BadInput(secrets.text + " (this command reads Secrets only from -f)" * absent)
     attempt = Attempt(component_digest(raw, secrets.digests), _OFFLINE_SOURCE)
     raw["status"] = attempt_fields({"revision": facts.revision - 1}, attempt, facts.now)
@@ -270,7 +271,7 @@ async def _blueprint_files(spec: ComponentSpec, namespace: str, cluster: Offline
         field = ".".join(("spec", *map(str, error.errors()[0]["loc"][:1])))
         raise BadInput(f"{field} of {name} is not valid: each path must map to a string") from None
     arguments = ref.namespace or namespace, ref.name, content, namespace, cluster, Unpacker(SystemClock()), Deadline(0)
-    while (files := await read_all_files(*arguments)) is STILL_UNPACKING:
+    while (files := await or_failure(read_all_files(*arguments))) is STILL_UNPACKING:
         continue
     if not isinstance(files, BlueprintFiles):
         absent = isinstance(files, Fault) and files.cause is FaultCause.MISSING

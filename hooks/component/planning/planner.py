@@ -14,7 +14,6 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.telemetry.log import create_logger
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
@@ -167,7 +166,7 @@ class ComponentPlanner:
 
     async def _read_dependencies(
         self, component: Component, deadline: Deadline, _subscribe: object
-    ) -> LiveDependencies | Outcome | KubeFailure:
+    ) -> LiveDependencies | Outcome:
         """With a local folder, it skips the comparison of source revisions, because no Component has applied it."""
         found = await self._ports.dependencies.read(component, deadline)
         if self._sources.local is None or not isinstance(found, dict):

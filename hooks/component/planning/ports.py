@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, or_failure
 from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import ListGraph
 from hooks.component.controllers.stores.random_key import KEY_BYTES
@@ -141,13 +141,13 @@ class GraphCache:
         self._list_graph = list_graph
         self._writes = state.writes
         self._seen_writes = 0
-        self._graphs: dict[str, DependencyGraph | KubeFailure] = {}
+        self._graphs: dict[str, DependencyGraph] = {}
 
-    async def read(self, scope: str, deadline: Deadline) -> DependencyGraph | KubeFailure:
+    async def read(self, scope: str, deadline: Deadline) -> DependencyGraph:
         new, self._seen_writes = self._writes[self._seen_writes :], len(self._writes)
         if any(write.key[:2] == (COMPONENT.group, COMPONENT.kind) for write in new):
             self._graphs.clear()
-        if not isinstance(self._graphs.get(scope), DependencyGraph):
+        if scope not in self._graphs:
             self._graphs[scope] = await self._list_graph(scope, deadline)
         return self._graphs[scope]
 
@@ -183,7 +183,7 @@ class PlannedSteps:
     planned_sources: PlannedSources
     renderer: Renderer
 
-    async def resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster | Fault | KubeFailure:
+    async def resolve_cluster(self, component: Component, deadline: Deadline) -> TargetCluster | Fault:
         """Wraps the clients of the Component's cluster in a `ShadowCluster`."""
         error = ""
         for _ in range(CONNECT_ATTEMPTS):
@@ -217,14 +217,17 @@ class PlannedSteps:
             refusal = await self.sources.check_access(namespace, spec, deadline)
             return refusal or source_from_files(artifact, local.files)
         while True:
-            found = await self.sources.resolve(namespace, spec, deadline, keep)
+            found = await or_failure(self.sources.resolve(namespace, spec, deadline, keep))
             if isinstance(found, Fault) and found.cause is FaultCause.SOURCE_UNREACHABLE:
                 raise NoPlanError(
                     f"{found.text}. If the source is reachable only from the cluster, pass a local copy in --files"
                 )
             is_downloading = isinstance(found, Fault) and found.cause is FaultCause.DOWNLOADING
-            if not is_downloading and found is not STILL_UNPACKING:
-                return found
+            if is_downloading or found is STILL_UNPACKING:
+                continue
+            if isinstance(found, KubeFailure):
+                raise RequestFailed(found)
+            return found
 
     async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
         """Notes the last result, and whether the templates use random functions."""

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import list_first
 from hooks.common.times import format_time
 from hooks.component.controllers.deletion.finalize import delete_inventory
@@ -166,15 +166,16 @@ class ComponentRun:
         deadline = self._context.deadline()
         if self._skipped:
             ports = ports._replace(steps=ports.steps._replace(read_dependencies=_read_no_dependencies))
-        if self.is_deleted:
-            result = await delete_inventory(component, Propagation.DELETE, ports, deadline)
-        elif component.deleting:
+        if component.deleting and not self.is_deleted:
             raise NoPlanError("the Component is being deleted: wait until it is gone")
-        else:
-            result = await apply_component(component, ports, deadline)
-        if isinstance(result, KubeFailure) and not result.permanent:
-            raise NoPlanError(result.text)
-        return failed(result.text) if isinstance(result, KubeFailure) else result
+        try:
+            if self.is_deleted:
+                return await delete_inventory(component, Propagation.DELETE, ports, deadline)
+            return await apply_component(component, ports, deadline)
+        except RequestFailed as error:
+            if not error.failure.permanent:
+                raise NoPlanError(error.failure.text) from None
+            return failed(error.failure.text)
 
     def _record(self, component: Component, outcome: Outcome) -> float:
         """Stores the result of a pass. Returns the seconds until the next pass."""
@@ -291,16 +292,18 @@ class ComponentRun:
         if resource is None or not isinstance(component, Component):
             return None
         live = await target.get(resource, item.namespace, item.name, deadline)
-        owner = await read_owner(component, self._context.kube, deadline)
+        owner = await or_failure(read_owner(component, self._context.kube, deadline))
         if not isinstance(live, dict) or isinstance(owner, KubeFailure) or is_foreign(live, owner):
             return None
         return live
 
     async def _read_kinds(self, target: ShadowCluster) -> Kinds:
         deadline = self._context.deadline()
-        served = await target.resources(deadline)
-        kinds = served if isinstance(served, KubeFailure) else await read_kinds(served, target, deadline)
-        return default_kinds() if isinstance(kinds, KubeFailure) else kinds
+        try:
+            served = checked(await target.resources(deadline))
+            return await read_kinds(served, target, deadline)
+        except RequestFailed:
+            return default_kinds()
 
     def _first_inventory(self) -> tuple[Item, ...]:
         component = read_component(self._first)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
@@ -138,7 +138,7 @@ class PlannedSources:
         key = Key(GROUP, source.kind, source.namespace, source.name)
         if key not in self._live:
             real = self._own.real
-            resource = await source.find_kind(real, deadline)
+            resource = await or_failure(source.find_kind(real, deadline))
             found = None
             if resource and not isinstance(resource, KubeFailure):
                 found = await real.get(resource, source.namespace, source.name, deadline)

@@ -7,7 +7,7 @@ import tarfile
 from base64 import b64decode, b64encode
 from collections.abc import Mapping
 
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.archive import MIB, Files
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources.unpacker import Unpacker
@@ -43,7 +43,7 @@ def to_spec(tar: bytes) -> BlueprintSpec:
     return BlueprintSpec(files={GUARD_PATH: ""}, archive=b64encode(stream.getvalue()).decode())
 
 
-async def read_archive(spec: BlueprintSpec, unpacker: Unpacker, namespace: str) -> Files | str | KubeFailure:
+async def read_archive(spec: BlueprintSpec, unpacker: Unpacker, namespace: str) -> Files | str:
     """Returns the files in the archive, if any, or what is wrong with it. It uses the share of `namespace`."""
     has_guard = GUARD_PATH in (spec.files or {})
     if not spec.archive:
@@ -58,5 +58,5 @@ async def read_archive(spec: BlueprintSpec, unpacker: Unpacker, namespace: str) 
         async with asyncio.timeout(UNPACK_WAIT):
             result = await unpacker.unpack(data, namespace, MAX_UNPACKED_BYTES)
     except TimeoutError:
-        return STILL_UNPACKING
+        raise RequestFailed(STILL_UNPACKING) from None
     return f"spec.archive: {result}" if isinstance(result, str) else result.files

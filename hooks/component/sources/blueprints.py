@@ -12,7 +12,7 @@ from typing import NamedTuple
 from hooks.common.advice import ObjectName
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.archive import MAX_ENTRIES, MAX_PATH_LENGTH, Files, find_path_conflict
 from hooks.component.model.blueprint import BlueprintSpec, BlueprintVersionSpec
 from hooks.component.model.faults import Fault, FaultCause, missing, refused
@@ -71,9 +71,7 @@ class BlueprintSource(Source):
     async def read_current(self, request: SourceRequest, last: SourceStatus | None) -> ResolveResult:
         """Returns the Blueprint's current files, and stores their version if the settings allow it."""
         access, deadline = request.access, request.deadline
-        live = await access.client.get(BLUEPRINT, self.namespace, self.name, deadline)
-        if isinstance(live, KubeFailure):
-            return live
+        live = checked(await access.client.get(BLUEPRINT, self.namespace, self.name, deadline))
         if live is None:
             return missing(f"{self} does not exist: create it, or change spec.sourceRef")
         if live["metadata"].get("deletionTimestamp"):
@@ -101,9 +99,9 @@ class BlueprintSource(Source):
         files = await self._read_files(request, content) if isinstance(content, BlueprintSpec) else content
         if isinstance(files, BlueprintFiles):
             return files.as_source(artifact)
-        return files if isinstance(files, KubeFailure) else Fault(FaultCause.VERSION_GONE, "the version is not stored")
+        return Fault(FaultCause.VERSION_GONE, "the version is not stored")
 
-    async def _read_files(self, request: SourceRequest, content: BlueprintSpec) -> BlueprintFiles | Fault | KubeFailure:
+    async def _read_files(self, request: SourceRequest, content: BlueprintSpec) -> BlueprintFiles | Fault:
         client, unpacker, deadline = request.access.client, request.access.unpacker, request.deadline
         return await read_all_files(self.namespace, self.name, content, request.namespace, client, unpacker, deadline)
 
@@ -125,9 +123,9 @@ async def read_all_files(
     client: ObjectGetter,
     unpacker: Unpacker,
     deadline: Deadline,
-) -> BlueprintFiles | Fault | KubeFailure:
+) -> BlueprintFiles | Fault:
     """Returns all files of a Blueprint or none, because the objects of a missing file would be pruned."""
-    encoded: dict[str, str] | Fault | KubeFailure = {}
+    encoded: dict[str, str] | Fault = {}
     if digest := content.secretFilesDigest:
         encoded = await read_secret_files(namespace, name, digest, component_namespace, client, deadline)
     if not isinstance(encoded, dict):
@@ -136,21 +134,17 @@ async def read_all_files(
         texts = {path: text for path, text in (content.files or {}).items() if path != GUARD_PATH}
         content = content.model_copy(update={"files": texts, "binaryFiles": (content.binaryFiles or {}) | encoded})
     archived = await blueprint_archive.read_archive(content, unpacker, component_namespace)
-    if isinstance(archived, KubeFailure):
-        return archived
     files = archived if isinstance(archived, str) else decode_files(content, archived)
     if isinstance(files, str):
         return refused(f"Blueprint {namespace}/{name}: {files}")
     return BlueprintFiles(files, sensitive_contents(encoded))
 
 
-async def _read_version(
-    version: BlueprintVersionId, client: ClusterClient, deadline: Deadline
-) -> BlueprintSpec | KubeFailure | None:
+async def _read_version(version: BlueprintVersionId, client: ClusterClient, deadline: Deadline) -> BlueprintSpec | None:
     """Returns the files of a BlueprintVersion; None if it does not exist, or if somebody changed it."""
-    found = await client.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline)
-    if found is None or isinstance(found, KubeFailure):
-        return found
+    found = checked(await client.get(BLUEPRINT_VERSION, version.namespace, version.object_name, deadline))
+    if found is None:
+        return None
     content = BlueprintSpec.model_validate(found.get("spec") or {})
     same = BlueprintVersionId.of(version.namespace, version.blueprint, content) == version
     return content if same else None
@@ -158,11 +152,10 @@ async def _read_version(
 
 async def _store_version(
     version: BlueprintVersionId, revision: str, content: BlueprintSpec, client: ClusterClient, deadline: Deadline
-) -> Fault | KubeFailure | None:
+) -> Fault | None:
     """Makes sure that the BlueprintVersion exists. Two Components can do this at once: both apply the same content."""
-    existing = await _read_version(version, client, deadline)
-    if existing is not None:
-        return existing if isinstance(existing, KubeFailure) else None
+    if await _read_version(version, client, deadline) is not None:
+        return None
     spec = BlueprintVersionSpec(
         blueprint=version.blueprint,
         digest=version.digest,
@@ -182,7 +175,7 @@ async def _store_version(
     if isinstance(result, KubeFailure) and TOO_LARGE_ERROR.search(result.server_message):
         return refused(f"{name} is too large to store a copy of this version: use several Blueprints ({result.text})")
     text = f"cannot store a copy of this version of {name}: {result.text}"
-    return result._replace(text=text) if isinstance(result, KubeFailure) else KubeFailure(text)
+    raise RequestFailed(result._replace(text=text) if isinstance(result, KubeFailure) else KubeFailure(text))
 
 
 def decode_files(spec: BlueprintSpec, archived: Files | None = None) -> dict[str, str | bytes] | str:

@@ -11,7 +11,7 @@ from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.names import SOURCE_USERS
 from hooks.component.model.spec import ObjectRef
@@ -66,13 +66,9 @@ class FluxSource(Source):
     def object_name(self) -> ObjectName:
         return ObjectName(self.kind, self.namespace, self.name, GROUP)
 
-    async def find_kind(
-        self, client: ClusterClient, deadline: Deadline, fresh: bool = False
-    ) -> ApiResource | KubeFailure | None:
+    async def find_kind(self, client: ClusterClient, deadline: Deadline, fresh: bool = False) -> ApiResource | None:
         """Returns the kind in the version that the cluster prefers; None if it is not installed."""
-        resources = await client.resources(deadline, fresh)
-        if isinstance(resources, KubeFailure):
-            return resources
+        resources = checked(await client.resources(deadline, fresh))
         found = resources.find(GROUP, self.kind)
         return found if found or fresh else await self.find_kind(client, deadline, fresh=True)
 
@@ -86,24 +82,22 @@ class FluxSource(Source):
         resource = await self.find_kind(request.access.client, request.deadline, fresh)
         if resource is None:
             return missing(f"the cluster has no kind {self.kind} in {GROUP}: install Flux, or change spec.sourceRef")
-        if isinstance(resource, KubeFailure):
-            return resource
         live = await request.access.client.get(resource, self.namespace, self.name, request.deadline)
-        if isinstance(live, KubeFailure):  # the kind, or this version of it, may have been removed a moment ago
-            return live if fresh or live.throttled else await self.read_current(request, last, fresh=True)
+        if isinstance(live, KubeFailure) and not fresh and not live.throttled:
+            # The kind, or this version of it, may have been removed a moment ago.
+            return await self.read_current(request, last, fresh=True)
+        live = checked(live)
         if live is None:
             return missing(f"{self} does not exist: create it, or change spec.sourceRef")
         return read_version(self, live, last)
 
-    async def check_consent(self, request: SourceRequest) -> Fault | KubeFailure | None:
+    async def check_consent(self, request: SourceRequest) -> Fault | None:
         """Refuses a Namespace that the source does not list. The text does not reveal whether the source exists."""
         client = request.access.client
         resource = await self.find_kind(client, request.deadline)
-        if resource is None or isinstance(resource, KubeFailure):
-            return resource
-        live = await client.get(resource, self.namespace, self.name, request.deadline)
-        if isinstance(live, KubeFailure):
-            return live
+        if resource is None:
+            return None
+        live = checked(await client.get(resource, self.namespace, self.name, request.deadline))
         if live is not None and is_shared_with(live, request.namespace):
             return None
         return refused(

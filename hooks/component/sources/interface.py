@@ -7,7 +7,6 @@ from hooks.common.advice import ObjectName
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.faults import Fault
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, SourceStatus
@@ -73,7 +72,7 @@ class Source(Protocol):
         """Says why a setting for this type of source forbids the source."""
         return None
 
-    async def find_kind(self, client: ClusterClient, deadline: Deadline) -> ApiResource | KubeFailure | None:
+    async def find_kind(self, client: ClusterClient, deadline: Deadline) -> ApiResource | None:
         """Returns the kind of the source's object, if the cluster serves that kind."""
         return None
 

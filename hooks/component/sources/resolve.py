@@ -6,7 +6,7 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import or_failure
 from hooks.common.webhook_api.replies import RelatedRule
 from hooks.component.model.faults import Fault, FaultCause, refused
 from hooks.component.model.spec import ComponentSpec, SourceRef
@@ -73,7 +73,7 @@ class SourceResolver:
         request = SourceRequest(self._access, namespace, spec, deadline)
         return await _resolve_previous(source, request, keep) or await _resolve_current(source, request, last)
 
-    async def check_access(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> Fault | KubeFailure | None:
+    async def check_access(self, namespace: str, spec: ComponentSpec, deadline: Deadline) -> Fault | None:
         """Says why the settings, or the owner of a source in another Namespace, do not allow this source."""
         if refusal := self.check_allowed(namespace, spec):
             return refusal
@@ -107,7 +107,8 @@ class SourceResolver:
         source = find_source(namespace, ref)
         if not (source and (target := source.object_name)):
             return []
-        kind = await source.find_kind(self._access.client, Deadline(self._clock.monotonic() + DISCOVERY_TIMEOUT))
+        deadline = Deadline(self._clock.monotonic() + DISCOVERY_TIMEOUT)
+        kind = await or_failure(source.find_kind(self._access.client, deadline))
         if not isinstance(kind, ApiResource):
             return []
         names = [target.name]
@@ -142,7 +143,7 @@ async def _fall_back_to_last(
     source: Source, request: SourceRequest, last: SourceStatus | None, failing: FailingSource
 ) -> FetchedSource | Fault:
     """Returns the last version, if its files can still be had. It keeps its digest, so it is no new revision."""
-    found = await _resolve_previous(source, request, last)
+    found = await or_failure(_resolve_previous(source, request, last))
     if not isinstance(found, FetchedSource) or found.status.artifact is None:
         return failing.fault
     revision = found.status.artifact.revision or ""

@@ -13,7 +13,7 @@ from hashlib import sha256
 from pydantic import TypeAdapter
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import checked
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.sources.blueprint_versions import name_stem
@@ -40,7 +40,7 @@ def encode(files: Mapping[str, bytes]) -> tuple[bytes, str]:
 
 async def read_secret_files(
     namespace: str, blueprint: str, digest: str, component_namespace: str, client: ObjectGetter, deadline: Deadline
-) -> dict[str, str] | Fault | KubeFailure:
+) -> dict[str, str] | Fault:
     """Returns the files in base64. Only a Component in the Blueprint's Namespace may read them."""
     name, owner = secret_name(blueprint), f"Blueprint {namespace}/{blueprint}"
     if component_namespace != namespace:
@@ -48,9 +48,7 @@ async def read_secret_files(
             f"{owner} keeps files in a Secret (spec.secretFilesDigest), which only Components in its Namespace may "
             f"use: deploy the files to the Namespace {component_namespace}"
         )
-    live = await client.get(SECRET, namespace, name, deadline)
-    if isinstance(live, KubeFailure):
-        return live
+    live = checked(await client.get(SECRET, namespace, name, deadline))
     secret, advice = f"Secret {namespace}/{name} with files of {owner}", "restore it, or run deploy again"
     if live is None:
         return missing(f"{secret} does not exist: {advice}")

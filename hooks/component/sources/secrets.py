@@ -7,7 +7,7 @@ from typing import NamedTuple, Protocol
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.common.parsing.text import decode_text
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.gojson import checksum, go_digest
@@ -51,7 +51,7 @@ def check_provider(spec: ComponentSpec) -> Fault | None:
 
 async def read_secrets(
     namespace: str, spec: ComponentSpec, client: ObjectGetter, deadline: Deadline
-) -> ReferencedData | Fault | KubeFailure:
+) -> ReferencedData | Fault:
     """Reads each object once from the API server, in the Namespace of the Component."""
     if fault := check_provider(spec):
         return fault
@@ -59,9 +59,7 @@ async def read_secrets(
     for field, (kind, name) in _references(spec):
         if (kind, name) in data:
             continue
-        live = await client.get(KINDS[kind], namespace, name, deadline)
-        if isinstance(live, KubeFailure):
-            return live
+        live = checked(await client.get(KINDS[kind], namespace, name, deadline))
         if live is None:
             return missing(f"{kind} {namespace}/{name} does not exist: create it, or change {field}")
         data[kind, name] = _as_secret_data(live) if kind == CONFIG_MAP.kind else live.get("data") or {}
@@ -77,12 +75,12 @@ def _as_secret_data(config_map: Raw) -> dict[str, str]:
 
 async def read_kubeconfig(
     namespace: str, ref: SecretKeyRef, client: ObjectGetter, deadline: Deadline
-) -> tuple[str, str] | Fault | KubeFailure:
+) -> tuple[str, str] | Fault:
     """Returns the text of the kubeconfig, and the UID of its Secret."""
     secret, field = f"Secret {namespace}/{ref.name}", "spec.kubeConfig.secretRef"
-    live = await client.get(SECRET, namespace, ref.name, deadline)
-    if not isinstance(live, dict):
-        return live or missing(f"{secret} does not exist: create it, or change {field}")
+    live = checked(await client.get(SECRET, namespace, ref.name, deadline))
+    if live is None:
+        return missing(f"{secret} does not exist: create it, or change {field}")
     data, wanted = live.get("data") or {}, (ref.key,) if ref.key else KUBECONFIG_KEYS
     for key in wanted:
         if key in data:

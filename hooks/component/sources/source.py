@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.model.faults import Fault, missing
 from hooks.component.model.gojson import go_digest
 from hooks.component.model.spec import ComponentSpec
@@ -52,7 +51,7 @@ class FailingSource(NamedTuple):
     fetch: Fetch = Fetch.FAILED
 
 
-ResolveResult = FetchedSource | Fault | KubeFailure
+ResolveResult = FetchedSource | Fault
 
 
 def source_from_files(artifact: Artifact, files: Mapping[str, str | bytes]) -> FetchedSource:

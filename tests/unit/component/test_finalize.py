@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.results import KubeFailure, Stale, checked
+from hooks.common.kube_types.results import RequestFailed, Stale, checked
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.finalize import delete_component
@@ -88,18 +88,20 @@ class Finalization:
             cascade=SimpleNamespace(
                 read_propagation=answer("read Lease", self.propagation), delete_lease=answer("delete Lease")
             ),
-            dependencies=SimpleNamespace(check_deletion=answer("list dependers", self.dependers)),
-            steps=SimpleNamespace(resolve_cluster=answer("resolve cluster", self.target), new_listener=lambda *_: None),
+            dependencies=SimpleNamespace(check_deletion=self._answer_or_raise("list dependers", self.dependers)),
+            steps=SimpleNamespace(
+                resolve_cluster=self._answer_or_raise("resolve cluster", self.target), new_listener=lambda *_: None
+            ),
             clusters=SimpleNamespace(
                 is_gone=answer("check cluster", self.is_cluster_gone), slot=lambda *_: nullcontext(self.has_slot)
             ),
             releases=SimpleNamespace(
-                get_secret=answer("get release"),
+                get_secret=self._answer_or_raise("get release"),
                 read_hooks=self._answer_or_raise("read hooks", self.stored_hooks),
                 delete=self._answer_or_raise("clear release"),
                 delete_legacy_hooks=self._answer_or_raise("clear legacy hooks"),
             ),
-            history=SimpleNamespace(clear=answer("clear history")),
+            history=SimpleNamespace(clear=self._answer_or_raise("clear history")),
             wrap_readiness=lambda check: check,
         )
         return await delete_component(self.component, ports, DEADLINE)
@@ -108,8 +110,18 @@ class Finalization:
         """Checks that the pass deletes no object, clears no store and keeps the Component. Returns its result."""
         result = await self.run()
         assert result is not DELETED
-        assert [request for request in self.cluster.requests if request.startswith(("delete", "clear"))] == []
+        self._assert_no_loss()
         return result
+
+    async def fail_without_loss(self):
+        """Checks that a failed request ends the pass before it deletes an object or clears a store."""
+        with pytest.raises(RequestFailed) as raised:
+            await self.run()
+        self._assert_no_loss()
+        return raised.value.failure
+
+    def _assert_no_loss(self):
+        assert [request for request in self.cluster.requests if request.startswith(("delete", "clear"))] == []
 
 
 async def test_the_component_is_released_only_when_its_objects_are_gone():
@@ -126,13 +138,15 @@ async def test_the_component_is_released_only_when_its_objects_are_gone():
 async def test_a_temporary_failure_stops_the_pass_even_in_a_terminating_namespace(call):
     spec = {"additionalManagedTypes": [{"group": "x.io", "kind": "Widget"}]}
     deletion = Finalization(CONFIG, others=[TERMINATING_HOME], spec=spec, failures={call: UNAVAILABLE})
-    assert isinstance(await deletion.run_without_loss(), KubeFailure)
+    assert await deletion.fail_without_loss() == UNAVAILABLE
 
 
 @pytest.mark.parametrize("call", ["clear release", "clear legacy hooks", "clear history"])
 async def test_the_cleanup_of_a_store_is_repeated_unless_it_is_forbidden(call):
     status = with_hooks(type="Delete")
-    assert await Finalization(status=status, failures={call: UNAVAILABLE}).run() == UNAVAILABLE
+    with pytest.raises(RequestFailed) as raised:
+        await Finalization(status=status, failures={call: UNAVAILABLE}).run()
+    assert raised.value.failure == UNAVAILABLE
     forbidden = Finalization(status=status, failures={call: FORBIDDEN})
     assert await forbidden.run() is DELETED
     assert forbidden.cluster.requests[-1] == "clear history"
@@ -175,7 +189,7 @@ async def test_nothing_is_deleted_in_another_cluster_than_that_of_the_inventory(
 async def test_objects_in_an_unreachable_cluster_are_given_up_only_if_the_cluster_is_gone():
     deletion = Finalization(CONFIG)
     deletion.has_slot = False
-    await deletion.run_without_loss()
+    await deletion.fail_without_loss()
     deletion.target = refused("the kubeconfig is missing")
     await deletion.run_without_loss()
     deletion.is_cluster_gone = True
@@ -258,7 +272,7 @@ async def test_without_its_lease_a_component_needs_consent_to_delete_data_or_to_
 
 async def test_without_its_lease_a_component_waits_while_its_data_is_unknown():
     deletion = without_lease(VOLUME, failures={f"list {PVC}": UNAVAILABLE})
-    assert isinstance(await deletion.run_without_loss(), KubeFailure)
+    assert await deletion.fail_without_loss() == UNAVAILABLE
 
 
 @pytest.mark.parametrize(
@@ -332,7 +346,7 @@ async def test_the_end_of_the_hooks_is_stored_before_their_manifests_are_removed
 @pytest.mark.parametrize("failures", [{}, {"list Database": UNAVAILABLE}])
 async def test_no_pre_delete_hook_runs_while_an_obstacle_may_stop_the_deletion(failures):
     deletion = Finalization(CONFIG, live("Server", "a", PROTECTED), status=with_hooks(), failures=failures)
-    await deletion.run_without_loss()
+    await (deletion.fail_without_loss() if failures else deletion.run_without_loss())
     assert "read hooks" not in deletion.cluster.requests
 
 
@@ -341,20 +355,18 @@ async def test_the_search_for_obstacles_deletes_nothing_before_the_pre_delete_ho
     assert result.hooks
 
 
-@pytest.mark.parametrize(
-    "fields",
-    [
-        {"failures": {"get Namespace": UNAVAILABLE}},
-        {"failures": {"read hooks": UNAVAILABLE}},
-        {"failures": {"read hooks": FORBIDDEN}},
-        {"failures": {"discover": UNAVAILABLE}},
-        {"spec": {"sourceRef": 1}},
-    ],
-)
+@pytest.mark.parametrize("call", ["get Namespace", "read hooks", "discover"])
+@pytest.mark.parametrize("stage", ["PreHooks", "PostHooks"])
+async def test_a_temporary_failure_does_not_skip_the_hooks(call, stage):
+    deletion = Finalization(status=with_hooks(type="Delete", stage=stage), failures={call: UNAVAILABLE})
+    assert await deletion.fail_without_loss() == UNAVAILABLE
+
+
+@pytest.mark.parametrize("fields", [{"failures": {"read hooks": FORBIDDEN}}, {"spec": {"sourceRef": 1}}])
 @pytest.mark.parametrize("stage", ["PreHooks", "PostHooks"])
 async def test_hooks_that_cannot_be_loaded_are_not_skipped(fields, stage):
     result = await Finalization(status=with_hooks(type="Delete", stage=stage), **fields).run_without_loss()
-    assert result == UNAVAILABLE or result.reason is Reason.DELETION_BLOCKED
+    assert result.reason is Reason.DELETION_BLOCKED
 
 
 @pytest.mark.parametrize(
@@ -391,7 +403,7 @@ async def test_the_custom_object_of_a_hook_joins_the_inventory_so_that_it_keeps_
 async def test_the_component_waits_for_the_cleanup_of_an_unfinished_hook():
     running = record(live("Job"), hook={"operation": 1}, phase="Creating", since=None)
     deletion = Finalization(records=[running, record(CONFIG, **FINISHED_RUN)], failures={"list Job": UNAVAILABLE})
-    await deletion.run_without_loss()
+    assert await deletion.fail_without_loss() == UNAVAILABLE
 
 
 async def test_an_invalid_stored_hook_blocks_the_deletion():
@@ -439,7 +451,7 @@ async def test_the_records_of_deleted_objects_are_dropped_while_a_post_delete_ho
 @pytest.mark.parametrize("calls", [["read hooks"], ["list ConfigMap", "get ConfigMap"]])
 async def test_only_a_lasting_failure_of_a_hook_leads_to_the_advice_to_skip_it(calls):
     temporary = Finalization(status=with_hooks(), failures=dict.fromkeys(calls, UNAVAILABLE))
-    assert isinstance(await temporary.run_without_loss(), KubeFailure)
+    assert await temporary.fail_without_loss() == UNAVAILABLE
     result = await Finalization(status=with_hooks(), failures=dict.fromkeys(calls, FORBIDDEN)).run_without_loss()
     assert "skipHooks" in str(result.message)
 
@@ -503,7 +515,7 @@ async def test_in_its_terminating_namespace_a_component_removes_only_its_finaliz
 )
 async def test_the_component_is_kept_while_its_finalizer_on_a_job_would_block_the_namespace(call, failure):
     deletion = Finalization(JOB, others=[TERMINATING_HOME], failures={"read Lease": FORBIDDEN, call: failure})
-    assert isinstance(await deletion.run_without_loss(), KubeFailure)
+    assert (await deletion.fail_without_loss()).text == failure.text
 
 
 async def test_a_job_that_may_not_be_patched_does_not_keep_the_component_in_its_terminating_namespace():

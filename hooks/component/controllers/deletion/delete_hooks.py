@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
@@ -30,30 +30,33 @@ def has_hooks_to_run(component: Component) -> bool:
     return bool(operation.deleteHooksIn) and not spec.get("skipHooks") and not delete_policies(component).orphan
 
 
-async def run_delete_hooks(
-    component: Component, operation: Operation, rollout: Rollout, ports: Ports
-) -> Plan | Fault | KubeFailure:
+async def run_delete_hooks(component: Component, operation: Operation, rollout: Rollout, ports: Ports) -> Plan | Fault:
     """Runs the Helm hooks of the operation's stage. Even without any, it cleans up the runs of earlier operations."""
     event_name = operation.hook_event("pre" if operation.stage is OperationStage.PRE_HOOKS else "post")
     hooks = await _load_hooks(component, operation, event_name, rollout, ports) if has_hooks_to_run(component) else ()
-    if isinstance(hooks, Fault | KubeFailure):
+    if isinstance(hooks, Fault):
         return hooks
     event = HookEvent(event_name, operation.revision, hooks, component.uid, component.timeout)
-    plan = await rollout.run_hooks(component, event)
-    return refused(plan.text) if isinstance(plan, KubeFailure) and plan.permanent and hooks else plan
+    try:
+        return await rollout.run_hooks(component, event)
+    except RequestFailed as error:
+        if not (error.failure.permanent and hooks):
+            raise
+        return refused(error.failure.text)
 
 
 async def _load_hooks(
     component: Component, operation: Operation, event: str, rollout: Rollout, ports: Ports
-) -> tuple[Dependent, ...] | Fault | KubeFailure:
+) -> tuple[Dependent, ...] | Fault:
     terminating = await _find_terminating(operation.deleteHooksIn, rollout)
-    if isinstance(terminating, KubeFailure):
-        return terminating
     if terminating:
         return _skip_hooks(component, event, terminating, ports)
-    stored = await or_failure(_read_stored_hooks(component, operation, ports, rollout.deadline))
-    if isinstance(stored, KubeFailure):
-        return refused(f"cannot read the {event} hooks: {stored.text}") if stored.permanent else stored
+    try:
+        stored = await _read_stored_hooks(component, operation, ports, rollout.deadline)
+    except RequestFailed as error:
+        if not error.failure.permanent:
+            raise
+        return refused(f"cannot read the {event} hooks: {error.failure.text}")
     if stored is None and await namespace_is_terminating(component, ports, rollout.deadline):
         return _skip_hooks(component, event, component.namespace, ports)
     if stored is None:
@@ -73,15 +76,13 @@ async def _read_stored_hooks(
 
 async def _validate_hooks(
     component: Component, stored: list[Raw], event: str, rollout: Rollout
-) -> tuple[Dependent, ...] | Fault | KubeFailure:
+) -> tuple[Dependent, ...] | Fault:
     if component.spec is None:
         return refused(component.fault)
     defaults = read_defaults(component.spec, component.namespace, rollout.attempt_id, advisor=component.advisor)
     if isinstance(defaults, Fault):
         return defaults
-    resources = await rollout.client.resources(rollout.deadline, fresh=True)
-    if isinstance(resources, KubeFailure):
-        return resources
+    resources = checked(await rollout.client.resources(rollout.deadline, fresh=True))
     hooks = read_hooks(SplitManifests([], stored), (event,), defaults._replace(stored=True), resources)
     return hooks if isinstance(hooks, Fault) else hooks.get(event, ())
 
@@ -93,13 +94,13 @@ def _skip_hooks(component: Component, event: str, namespace: str, ports: Ports) 
     return ()
 
 
-async def _find_terminating(namespaces: Iterable[str], rollout: Rollout) -> str | KubeFailure | None:
+async def _find_terminating(namespaces: Iterable[str], rollout: Rollout) -> str | None:
     """Returns a Namespace that is terminating or deleted. A Namespace that may not be read counts as active."""
     for name in filter(None, namespaces):
         found = await rollout.client.get(NAMESPACES, "", name, rollout.deadline)
-        if isinstance(found, KubeFailure):
-            if not found.permanent:
-                return found
-        elif found is None or found["metadata"].get("deletionTimestamp"):
+        if isinstance(found, KubeFailure) and found.permanent:
+            continue
+        found = checked(found)
+        if found is None or found["metadata"].get("deletionTimestamp"):
             return name
     return None

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_refused, or_failure
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
@@ -30,7 +30,6 @@ from hooks.component.engine.report.outcome import (
     REQUEUE_NOW,
     RETRY_DELAY,
     Outcome,
-    Result,
     check_cluster_change,
     delete_hook_outcome,
     deletion_blocked,
@@ -47,7 +46,7 @@ from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Operation, OperationStage, OperationType, Reason
 
 
-async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Result:
+async def delete_component(component: Component, ports: Ports, deadline: Deadline) -> Outcome:
     """Deletes the objects of the inventory, after the Components that depend on them. The source is not needed."""
     inventory, operation = component.status.inventory, component.status.operation
     records, propagation = (*inventory, *component.hooks), Propagation.DELETE
@@ -65,11 +64,9 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
     result = await delete_inventory(component, propagation, ports, deadline)
     if result is not DELETED:
         return await _with_undelete_advice(result, component, ports, deadline)
-    failure = await or_failure(_delete_release(component, ports, deadline))
-    if failure is None or failure.permanent:
-        failure = await ports.history.clear(component, deadline)
-    if failure and not failure.permanent:
-        return failure
+    # A refusal does not block the deletion.
+    none_if_refused(await or_failure(_delete_release(component, ports, deadline)))
+    none_if_refused(await or_failure(ports.history.clear(component, deadline)))
     if not reads_lease:  # otherwise this pass has seen that the Lease is gone or still has its owner
         await ports.cascade.delete_lease(component, deadline)
     return DELETED
@@ -83,9 +80,9 @@ async def _delete_release(component: Component, ports: Ports, deadline: Deadline
         await ports.releases.delete_legacy_hooks(component, deadline)
 
 
-async def _with_undelete_advice(result: Result, component: Component, ports: Ports, deadline: Deadline) -> Result:
+async def _with_undelete_advice(result: Outcome, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
     """Offers to cancel a deletion that is blocked before it has deleted an object."""
-    if isinstance(result, KubeFailure) or not (result.reason is Reason.DELETION_BLOCKED or result.blockers):
+    if not (result.reason is Reason.DELETION_BLOCKED or result.blockers):
         return result
     operation = _delete_operation(result.operation or component.status.operation)
     inventory = component.status.inventory if result.inventory is None else result.inventory
@@ -99,14 +96,12 @@ def _with_orphan_policy(records: Iterable[Item]) -> tuple[Item, ...]:
     return tuple(item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN}) for item in records)
 
 
-async def delete_inventory(component: Component, propagation: Propagation, ports: Ports, deadline: Deadline) -> Result:
+async def delete_inventory(component: Component, propagation: Propagation, ports: Ports, deadline: Deadline) -> Outcome:
     """Runs the delete hooks and deletes the objects, as far as this pass can. The stored Secrets and Leases remain."""
     operation = component.status.operation
     started = any(condition.reason == Reason.DELETION_PROCESSING for condition in component.status.conditions)
     started |= operation is not None and operation.type is OperationType.DELETE
     if not started and (wait_result := await ports.dependencies.check_deletion(component, deadline)):
-        if isinstance(wait_result, KubeFailure):
-            return wait_result
         # Marked now, so that `SETTLE_TIME` passes during this wait, not once for each Component of a chain.
         now = ports.kube.now()
         return wait_result._replace(inventory=tuple(mark_unneeded(item, now) for item in component.status.inventory))
@@ -116,8 +111,6 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
     if not (component.status.inventory or has_hooks_to_run(component) or not all(map(is_settled, component.hooks))):
         return DELETED
     target = await ports.steps.resolve_cluster(component, deadline)
-    if isinstance(target, KubeFailure):
-        return target
     if not isinstance(target, TargetCluster):
         if await ports.clusters.is_gone(component, deadline):
             return DELETED
@@ -129,29 +122,29 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
 
 async def _delete_in_cluster(
     target: TargetCluster, component: Component, maybe_orphan: bool, ports: Ports, deadline: Deadline
-) -> Result:
+) -> Outcome:
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
-            return no_slot_failure(target.location.server)
-        result = await target.run(_run_stages(component, maybe_orphan, target, ports, deadline))
+            raise RequestFailed(no_slot_failure(target.location.server))
+        result = await or_failure(target.run(_run_stages(component, maybe_orphan, target, ports, deadline)))
     if isinstance(result, Fault):
         return fault_result(result)
     return await _handle_failure(result, component, ports, deadline) if isinstance(result, KubeFailure) else result
 
 
-async def _handle_failure(failure: KubeFailure, component: Component, ports: Ports, deadline: Deadline) -> Result:
+async def _handle_failure(failure: KubeFailure, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
     """Ends the deletion despite a refusal if all dependents are in the Component's own terminating Namespace.
 
     Kubernetes deletes them anyway, and has already deleted the permissions that this pass lacks.
     """
     if not failure.permanent:
-        return failure
+        raise RequestFailed(failure)
     namespace, remote = component.namespace, (component.raw.get("spec") or {}).get("kubeConfig")
     records = (*component.status.inventory, *component.hooks)
     all_inside = not remote and all(item.namespace == namespace for item in records)
     if all_inside and await namespace_is_terminating(component, ports, deadline):
-        error = await release_finalizers(component, ports, deadline)
-        return error if error and not error.permanent else DELETED
+        none_if_refused(await or_failure(release_finalizers(component, ports, deadline)))
+        return DELETED
     return failed(explain(failure.text, _abandon_advice(component)), failure.code)
 
 
@@ -162,7 +155,7 @@ def _abandon_advice(component: Component) -> Message:
 
 async def _run_stages(
     component: Component, maybe_orphan: bool, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Result:
+) -> Outcome:
     """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks.
 
     `maybe_orphan` says that the Component may have been deleted with `--cascade=orphan`.
@@ -182,7 +175,7 @@ async def _run_stages(
     if operation.stage is OperationStage.OBJECTS:
         result = await _delete_objects(component, rollout)
         if result is not DELETED:
-            started = isinstance(result, Outcome) and _has_started(result, component)
+            started = _has_started(result, component)
             return _with_progress(result, operation if started else None, component)
         component, operation = component.with_inventory(()), operation.with_stage(OperationStage.POST_HOOKS)
     plan = await run_delete_hooks(component, operation, rollout, ports)
@@ -197,18 +190,14 @@ async def _run_stages(
 
 async def _check_deletion(
     component: Component, maybe_orphan: bool, target: TargetCluster, rollout: Rollout, ports: Ports
-) -> Result | None:
+) -> Outcome | None:
     """Returns the result of a pass that may neither run a hook nor delete an object."""
     if is_paused(component.raw):
         plan = await rollout.pause_deletion(component)
-        if isinstance(plan, KubeFailure):
-            return plan
         if not plan.done:
             return deletion_outcome(plan)
     if is_dropped(component.raw) and has_hooks_to_run(component):
         handed_over = await check_handed_over(component, target, ports, rollout.deadline)
-        if isinstance(handed_over, KubeFailure):
-            return handed_over
         if handed_over:
             skipped = deletion_pending("no delete hook runs, because another Component has taken over", REQUEUE_NOW)
             return skipped._replace(operation=handed_over.operation)
@@ -217,7 +206,7 @@ async def _check_deletion(
     return await _check_before_hooks(component, rollout)
 
 
-async def _check_before_hooks(component: Component, rollout: Rollout) -> Result | None:
+async def _check_before_hooks(component: Component, rollout: Rollout) -> Outcome | None:
     """Finds the obstacles before a pre-delete hook runs. Without hooks, the plan of the objects finds them in time."""
     last = component.status.operation
     has_started = last is not None and last.type is OperationType.DELETE
@@ -228,20 +217,16 @@ async def _check_before_hooks(component: Component, rollout: Rollout) -> Result 
     ):
         return None
     plan = await rollout.apply_waves(component, {}, dry=True)
-    if isinstance(plan, KubeFailure):
-        return plan
     return deletion_outcome(plan) if plan.blocked else None
 
 
-async def _await_confirmation(component: Component, rollout: Rollout, ports: Ports) -> Result | None:
+async def _await_confirmation(component: Component, rollout: Rollout, ports: Ports) -> Outcome | None:
     """Blocks the whole deletion if it could lose data, so that the application keeps running until the user decides."""
     confirmation = Confirmation("delete", component.uid)
     is_safe = not can_lose_data(component) or confirmation.is_given(component)
     if is_safe or await namespace_is_terminating(component, ports, rollout.deadline):
         return None
     data_keys = await find_data(component, rollout.client, rollout.kube, rollout.deadline)
-    if isinstance(data_keys, KubeFailure):
-        return data_keys
     effects = [f"delete {list_first(list(map(str, data_keys)))} with the data"] * bool(data_keys)
     effects += ["run the delete hooks"] * has_hooks_to_run(component)
     if not effects:
@@ -255,12 +240,12 @@ async def _await_confirmation(component: Component, rollout: Rollout, ports: Por
     return deletion_blocked(explain(cause, keep, delete))
 
 
-async def _delete_objects(component: Component, rollout: Rollout) -> Result:
+async def _delete_objects(component: Component, rollout: Rollout) -> Outcome:
     obstacle = await find_foreign_instance(component, rollout.client, rollout.kube, rollout.deadline)
     if obstacle is not None:
-        return obstacle if isinstance(obstacle, KubeFailure) else deletion_blocked(obstacle)
+        return deletion_blocked(obstacle)
     plan = await rollout.apply_waves(component, {})
-    return plan if isinstance(plan, KubeFailure) else deletion_outcome(plan)
+    return deletion_outcome(plan)
 
 
 def _delete_operation(last: Operation | None) -> Operation:
@@ -287,17 +272,17 @@ def _protect_hook_crds(component: Component) -> Component:
     return component.with_inventory((*inventory, *added))._replace(hooks=hooks)
 
 
-def _hooks_result(component: Component, plan: Plan | Fault | KubeFailure) -> Result:
+def _hooks_result(component: Component, plan: Plan | Fault) -> Outcome:
     patch = {"spec": {"skipHooks": True}}
     skip = component.advisor.for_component(remedies.SKIP_HOOKS, patch, verb="delete the Component")
     if isinstance(plan, Fault):
         return deletion_blocked(Message.join((plan.message, skip)))
-    return plan if isinstance(plan, KubeFailure) else delete_hook_outcome(plan, skip)
+    return delete_hook_outcome(plan, skip)
 
 
-def _with_progress(result: Result, operation: Operation | None, component: Component | None = None) -> Result:
+def _with_progress(result: Outcome, operation: Operation | None, component: Component | None = None) -> Outcome:
     """Adds the operation, and the records that earlier stages of this pass have changed, to the result."""
-    if isinstance(result, KubeFailure) or operation is None:
+    if operation is None:
         return result
     if component is not None:
         inventory = component.status.inventory if result.inventory is None else result.inventory

@@ -1,7 +1,7 @@
 """Finalizes a Component whose own Namespace is terminating, together with the permissions and Secrets in it."""
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import checked, failure_of
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
@@ -15,26 +15,18 @@ async def namespace_is_terminating(component: Component, ports: Ports, deadline:
     return isinstance(namespace, dict) and is_deleting(namespace)
 
 
-async def release_finalizers(component: Component, ports: Ports, deadline: Deadline) -> KubeFailure | None:
+async def release_finalizers(component: Component, ports: Ports, deadline: Deadline) -> None:
     """Removes the finalizer from Jobs and Pods with the operator's own permissions. It would block the Namespace."""
     runs = [item for item in (*component.status.inventory, *component.hooks) if item.key[:2] in RUN_KINDS]
     if not runs:
-        return None
-    owner, resources = await read_owner(component, ports.kube, deadline), await ports.client.resources(deadline)
-    if isinstance(owner, KubeFailure):
-        return owner
-    if isinstance(resources, KubeFailure):
-        return resources
+        return
+    owner = await read_owner(component, ports.kube, deadline)
+    resources = checked(await ports.client.resources(deadline))
     for item in runs:
         resource = resources.find(item.group, item.kind)
-        live = resource and await ports.client.get(resource, component.namespace, item.name, deadline)
-        if isinstance(live, KubeFailure):
-            return live
+        live = resource and checked(await ports.client.get(resource, component.namespace, item.name, deadline))
         finalizers = live["metadata"].get("finalizers", ()) if live else ()
         if resource and live and is_owned_by(live, owner) and RESULT_FINALIZER in finalizers:
             remaining = [name for name in live["metadata"]["finalizers"] if name != RESULT_FINALIZER]
             change = {"metadata": {"finalizers": remaining, "resourceVersion": live["metadata"]["resourceVersion"]}}
-            result = await ports.client.patch(resource, live, change, deadline)
-            if not isinstance(result, dict):
-                return KubeFailure(result.text) if isinstance(result, Stale) else result
-    return None
+            checked(failure_of(await ports.client.patch(resource, live, change, deadline)))

@@ -3,7 +3,6 @@
 from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.read.component import Component
@@ -24,9 +23,7 @@ class Inputs(NamedTuple):
     """Only `spec.suspend` has changed, so the last operation continues although it has no digest to prove that."""
 
 
-async def fetch_inputs(
-    component: Component, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Inputs | Fault | KubeFailure:
+async def fetch_inputs(component: Component, target: TargetCluster, ports: Ports, deadline: Deadline) -> Inputs | Fault:
     """Reads the source and the Secrets with the operator's own permissions."""
     assert component.spec is not None, "the caller has checked the spec"
     sticky = component.sticky_source(ports.clock.now())
@@ -34,7 +31,7 @@ async def fetch_inputs(
     source = await ports.steps.resolve_source(component.namespace, component.spec, deadline, sticky, last)
     objects = source_objects(component.namespace, component.spec.sourceRef)
     if not isinstance(source, FetchedSource):
-        return source._replace(objects=objects) if isinstance(source, Fault) else source
+        return source._replace(objects=objects)
     component.redactor.learn_texts(source.sensitive)
     secrets = await load_secrets(component, ports, deadline)
     if not isinstance(secrets, ReferencedData):
@@ -49,7 +46,7 @@ async def fetch_inputs(
     return Inputs(source, secrets, digest, is_only_resumed(component.raw, references))
 
 
-async def load_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData | Fault | KubeFailure:
+async def load_secrets(component: Component, ports: Ports, deadline: Deadline) -> ReferencedData | Fault:
     """Reads the Secrets that the spec names, and registers their values with the redactor."""
     if component.spec is None:
         return invalid(component.fault)

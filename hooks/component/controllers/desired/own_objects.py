@@ -8,7 +8,6 @@ from collections.abc import Awaitable, Callable, Container, Iterator, Sequence
 from functools import partial
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.controllers.desired.lookups import IsHidden
@@ -27,15 +26,15 @@ from hooks.component.render.process import RenderResult
 
 MAX_GUARDS = 5
 """How many failing checks an installation skips. Each costs a render in every pass, until the first upgrade."""
-Render = Callable[[IsHidden | None], Awaitable[RenderResult | KubeFailure]]
+Render = Callable[[IsHidden | None], Awaitable[RenderResult]]
 
 
 async def render_beside_own_objects(
     component: Component, status: ComponentStatus, owner: OwnerId, render: Render
-) -> RenderResult | KubeFailure:
+) -> RenderResult:
     """Renders so that no template fails, and no object disappears, only because the Component has created an object."""
     rendered = await render(None)
-    if isinstance(rendered, KubeFailure) or not (component.status.inventory and _lookups(rendered)):
+    if not (component.status.inventory and _lookups(rendered)):
         return rendered
     guards: list[tuple[str, ...]] = []  # the lookups after which the installation has failed
     trips_guard, failed = partial(_trips_guard, component, owner, guards), rendered
@@ -44,8 +43,7 @@ async def render_beside_own_objects(
         if not (lookups := _lookups(rendered)) or lookups[-1] in guards:
             break
         guards.append(lookups[-1])
-        if isinstance(rendered := await render(trips_guard), KubeFailure):
-            return rendered
+        rendered = await render(trips_guard)
     if rendered.fault or (guards and current_operation(status, rendered.inputs).type is not OperationType.INSTALL):
         return failed
     return await _with_created_once(component, owner, rendered, render, trips_guard)
@@ -75,15 +73,13 @@ def _find_created_once(component: Component, rendered: RenderResult) -> set[Key]
 
 async def _with_created_once(
     component: Component, owner: OwnerId, rendered: RenderResult, render: Render, is_hidden: IsHidden
-) -> RenderResult | KubeFailure:
+) -> RenderResult:
     """Adds the objects that the templates render only while lookups miss them. They are never updated."""
     if not (missing := _find_created_once(component, rendered)):
         return rendered
     fresh = await render(lambda live: is_owned_by(live, owner) or is_hidden(live))
-    if isinstance(fresh, RenderResult) and fresh.fault:  # for example, an upgrade requires a hidden Secret
+    if fresh.fault:  # for example, an upgrade requires a hidden Secret
         fresh = await render(lambda live: Key.of(live) in missing or is_hidden(live))
-    if isinstance(fresh, KubeFailure):
-        return fresh
     if fresh.fault:
         return _refuse_pruning(component, rendered, missing)
     added = [
@@ -109,7 +105,7 @@ def _refuse_pruning(component: Component, rendered: RenderResult, required: Cont
 
 async def mark_irreplaceable(
     component: Component, rendered: RenderResult, objects: dict[Key, Dependent], render: Render
-) -> dict[Key, Dependent] | KubeFailure:
+) -> dict[Key, Dependent]:
     """Marks each StatefulSet with new volume sizes whose absence would change the manifests.
 
     Its volumes cannot grow, because the pass that creates its successor would apply manifests that nobody has checked.
@@ -121,10 +117,6 @@ async def mark_irreplaceable(
         sizes = {name: str(size) for name, size in claim_sizes(objects[item.key].body).items()}
         if sizes != (item.statefulSet.sizes or {}):
             present, absent = await render(None), await render(partial(_has_key, item.key))
-            if isinstance(present, KubeFailure):
-                return present
-            if isinstance(absent, KubeFailure):
-                return absent
             if absent.fault or _without_hooks(absent) != _without_hooks(present):
                 marked[item.key] = objects[item.key]._replace(needed_for_render=True)
     return objects | marked

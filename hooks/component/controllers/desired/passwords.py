@@ -123,7 +123,7 @@ class PasswordGuard(NamedTuple):
         resources = checked(await self.client.resources(self.deadline))
         served = ((key, resources.find_any_version(*key[:2], holder.version)) for key, holder in holders.items())
         reads = (self.client.get(kind, key.namespace, key.name, self.deadline) for key, kind in served if kind)
-        found = {Key.of(obj): obj for obj in checked(await gather_or_fail(reads)) if obj}
+        found = {Key.of(obj): obj for obj in await gather_or_fail(reads) if obj}
         recorded = {item.key for item in self.component.status.inventory}
 
         def is_own(key: Key, obj: Raw) -> bool:

@@ -5,6 +5,7 @@ import posixpath
 import re
 from base64 import b64encode
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from functools import partial
 from typing import NamedTuple
@@ -12,7 +13,7 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dict_at
-from hooks.common.kube_types.results import KubeFailure, checked
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.text import normalize_text
 from hooks.component.clusters.target import TargetCluster
@@ -111,10 +112,10 @@ async def render_and_validate(
     component: Component, request: RenderRequest, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Desired | Fault:
     assert component.spec is not None, "the caller has checked the spec"
-    owner = checked(await read_owner(component, ports.kube, deadline))
+    owner = await read_owner(component, ports.kube, deadline)
     status = _status_without_inventory(component.raw["status"])
     render = partial(_render_source, component, owner, request, target, ports, deadline)
-    rendered = checked(await render_beside_own_objects(component, status, owner, render))
+    rendered = await render_beside_own_objects(component, status, owner, render)
     if rendered.fault:
         return invalid(Message(rendered.fault, rendered.advice))
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
@@ -137,7 +138,7 @@ async def render_and_validate(
     desired = Desired(
         rendered,
         operation,
-        checked(await mark_irreplaceable(component, rendered, validated[0], render)),
+        await mark_irreplaceable(component, rendered, validated[0], render),
         validated[1],
         _kinds_and_names(parts.hooks),
         hooks_from_store=stored is not None,
@@ -261,7 +262,7 @@ async def _render_source(
     ports: Ports,
     deadline: Deadline,
     is_hidden: IsHidden | None,
-) -> RenderResult | KubeFailure:
+) -> RenderResult:
     """Renders the source in a worker."""
     source, secrets = request.inputs.source, request.inputs.secrets
     raw, now = component.raw, ports.clock.now()
@@ -276,16 +277,14 @@ async def _render_source(
         access = target, ports, deadline, request.read_seed, component.redactor
         resolver = QueryResolver(raw, source.files, *access, owner, release, read_missing, is_hidden)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
-            result = await ports.steps.render(cache_key, job, resolver.answer)
+            result = checked(await ports.steps.render(cache_key, job, resolver.answer))
     except BadInput as fault:
         return RenderResult([], str(fault))
     except NamespaceBusyError:
         message = "the render workers for this Namespace are busy with slow templates of other Components"
-        return KubeFailure(message, RETRY_DELAY / 2)
+        raise RequestFailed(KubeFailure(message, RETRY_DELAY / 2)) from None
     except TimeoutError:
-        return KubeFailure("the render workers are busy with other Components")
-    if isinstance(result, KubeFailure):
-        return result
+        raise RequestFailed(KubeFailure("the render workers are busy with other Components")) from None
     component.redactor.learn(result.objects)
     component.redactor.learn_texts(result.secrets)
     return result._replace(fault=f"cannot render the manifests: {result.fault}") if result.fault else result
@@ -305,8 +304,9 @@ async def _validate(
     fault, inventory = invalid(), component.status.inventory
     for fresh in (False, True):  # a kind that is unknown may have been installed a moment ago
         resources = checked(await target.client.resources(deadline, fresh))
-        if fresh and not isinstance(kinds := await read_kinds(resources, target.client, deadline), KubeFailure):
-            defaults = defaults._replace(kinds=kinds)
+        if fresh:
+            with suppress(RequestFailed):
+                defaults = defaults._replace(kinds=await read_kinds(resources, target.client, deadline))
         read = partial(read_objects, parts, rendered.crds or (), bool(component.spec.skipCrds), defaults, resources)
         objects = await asyncio.to_thread(read) if len(parts.objects) > MAX_INLINE_OBJECTS else read()
         hooks = objects if isinstance(objects, Fault) else read_hooks(parts, events, defaults, resources)

@@ -7,7 +7,6 @@ from functools import partial
 from types import MappingProxyType
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import checked
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.completeness import check_complete
 from hooks.component.controllers.desired.inputs import Inputs
@@ -105,9 +104,7 @@ class _Renders:
         if "Chart.yaml" not in files:
             return await self._render(None)
         name = component.spec.name or component.name
-        release = checked(
-            await ReplacedReader(component, self._target, self._ports, deadline).find_release(name, files)
-        )
+        release = await ReplacedReader(component, self._target, self._ports, deadline).find_release(name, files)
         if release and release.installed:
             desired = (
                 await self._render(takeover_operation(release, revision, unchanged=True)) if release.values else None
@@ -118,8 +115,8 @@ class _Renders:
         desired = await self._render(None)
         if release or not isinstance(desired, Desired):
             return desired
-        owner = checked(await read_owner(component, self._ports.kube, deadline))
-        installed = checked(await is_installed(desired.objects.values(), name, owner, self._target.client, deadline))
+        owner = await read_owner(component, self._ports.kube, deadline)
+        installed = await is_installed(desired.objects.values(), name, owner, self._target.client, deadline)
         return await self._render(takeover_operation(None, revision, unchanged=False)) if installed else desired
 
     async def render_as_successor(self, desired: Desired) -> Desired | Fault:
@@ -133,7 +130,7 @@ class _Renders:
             is_chart or uses_seed(desired.rendered)
         ):
             return desired
-        predecessor = checked(await read_predecessor(component, desired.objects, self._ports, self._deadline))
+        predecessor = await read_predecessor(component, desired.objects, self._ports, self._deadline)
         if predecessor is None:
             return desired
         inherited = await self._ports.releases.load(predecessor, self._deadline)
@@ -175,7 +172,7 @@ class _Renders:
         had_no_values = has_table and not (status.keyFingerprint or self._release.private.calls)
         guard = PasswordGuard(
             component,
-            checked(await read_owner(component, self._ports.kube, self._deadline)),
+            await read_owner(component, self._ports.kube, self._deadline),
             self._target.client,
             self._deadline,
             has_table=has_table and bool(self._release.private.calls),

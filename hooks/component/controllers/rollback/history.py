@@ -1,7 +1,7 @@
 """Records the revisions that have become ready, and deletes those that are too old."""
 
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import one_line
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired
@@ -9,7 +9,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.summary import describe_changes, describe_chart, digest_values
 from hooks.component.engine.decide.history import combined_digest, find_revision, surplus_revisions
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result
+from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import Operation, OperationStage, Revision, State
 from hooks.component.stored.manifests import StoredManifests
@@ -39,7 +39,7 @@ async def record_revision(
     existing = find_revision(history, operation.revision)
     # A lookup can change the objects within one revision.
     if existing and existing.manifests == manifests_digest:
-        found = await ports.history.read_packed(component, existing, deadline)
+        found = await or_failure(ports.history.read_packed(component, existing, deadline))
         if not isinstance(found, Fault):
             return outcome
     content = StoredManifests(rendered.objects, rendered.crds, spec.namespace or component.namespace)
@@ -52,7 +52,7 @@ async def record_revision(
         chart=chart and one_line(chart, _MAX_TEXT_LENGTH),
         changes=await _compare_with_previous(component, desired, content, values, ports, deadline),
     )
-    stored = await ports.steps.store_revision(component, content, values, deadline)
+    stored = await or_failure(ports.steps.store_revision(component, content, values, deadline))
     contents = {"objects": len(digests), "manifests": manifests_digest, "secret": None, "digest": None, "message": None}
     entry = entry.model_copy(update=contents)
     if isinstance(stored, Fault | KubeFailure):
@@ -92,15 +92,18 @@ async def _compare_with_previous(
     return one_line(f"since revision {history[-1].revision}: " * follows_rollback + text, _MAX_CHANGES_LENGTH)
 
 
-async def trim_history(component: Component, result: Result, ports: Ports, deadline: Deadline) -> Result:
+async def trim_history(component: Component, result: Outcome, ports: Ports, deadline: Deadline) -> Outcome:
     """Deletes the surplus revisions of the stored history. If that fails, the next pass tries again."""
-    if isinstance(result, KubeFailure) or component.spec is None:
+    if component.spec is None:
         return result
     rollback = result.operation.rollback if result.operation else None
     rollback_target = rollback and find_revision(component.status.history, rollback.to)
     surplus = (entry for entry in surplus_revisions(component) if entry is not rollback_target)
-    remove = ports.history.remove
-    deleted = [entry for entry in surplus if not (entry.secret and await remove(component, entry.secret, deadline))]
+    deleted = []
+    for entry in surplus:
+        failure = await or_failure(ports.history.remove(component, entry.secret, deadline)) if entry.secret else None
+        if failure is None:
+            deleted.append(entry)
     history = component.status.history if result.history is None else result.history
     remaining = tuple(entry for entry in history if not any(entry is old for old in deleted))
     has_grown = any(entry.secret and entry not in component.status.history for entry in remaining)

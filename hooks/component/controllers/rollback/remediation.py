@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import or_failure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading, keeps_failing, rollback_operation
 from hooks.component.engine.read.component import Component
@@ -37,7 +38,7 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
     history = component.status.history
     if not history:
         return outcome.with_sentences(after=_NO_HISTORY)
-    stored = await ports.history.read_packed(component, history[-1], deadline)
+    stored = await or_failure(ports.history.read_packed(component, history[-1], deadline))
     if not isinstance(stored, bytes):
         return outcome.with_sentences(after=f"No rollback is possible: {stored.text}")
     # The advice for the upgrade is omitted, because the rollback ends the situation that it is for.

@@ -19,7 +19,7 @@ from hooks.component.engine.decide.history import (
     with_skipped_hooks,
 )
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, Result, failed, fault_result
+from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, failed, fault_result
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.helm import ROLLBACK_EVENTS
@@ -37,7 +37,7 @@ def wants_rollback(component: Component) -> bool:
 
 async def roll_back(
     component: Component, inputs: FetchResult, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
-) -> Result | None:
+) -> Outcome | None:
     """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
     operation, request = component.status.operation, pending_rollback(component)
     assert operation is not None, "`wants_rollback` has checked that"
@@ -53,8 +53,6 @@ async def roll_back(
         operation = operation.model_copy(update={"processingDigest": component.status.processingDigest})
     assert operation.rollback is not None, "without a request, `wants_rollback` has checked that"
     outcome = await _apply_revision(component, operation, operation.rollback, release, target, ports, deadline)
-    if isinstance(outcome, KubeFailure):
-        return outcome
     outcome = _with_rollback_status(outcome, operation.rollback, component)
     if isinstance(new_render, Fault | KubeFailure):
         problem = new_render.message if isinstance(new_render, Fault) else Message(new_render.text)
@@ -72,7 +70,7 @@ async def _start_rollback(
     new_render: Desired | Fault | KubeFailure | None,
     ports: Ports,
     deadline: Deadline,
-) -> Result:
+) -> Outcome:
     """Starts a requested rollback, and records the digest of the values and files to notice their next change.
 
     If the current source cannot be rendered, the digest of the last operation is kept.
@@ -85,8 +83,6 @@ async def _start_rollback(
     stored = await ports.history.read_packed(component, entry, deadline)
     if isinstance(stored, Fault):
         return failed(explain(stored.text, cancel))
-    if isinstance(stored, KubeFailure):
-        return stored
     if isinstance(new_render, Desired):
         digests = {"digest": new_render.rendered.inputs, "processingDigest": component.status.processingDigest}
         last = last.model_copy(update=digests)
@@ -109,9 +105,9 @@ async def _apply_revision(
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
-) -> Result:
+) -> Outcome:
     entry = find_revision(component.status.history, rollback.to)
-    stored: StoredManifests | Fault | KubeFailure = refused(
+    stored: StoredManifests | Fault = refused(
         f"revision {rollback.to} is no longer in status.history, as after a restore. The source is not applied, "
         "because it was rolled back: revert or correct it"
     )

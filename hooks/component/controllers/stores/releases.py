@@ -13,7 +13,15 @@ from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked, failure_of, or_failure
+from hooks.common.kube_types.results import (
+    KubeFailure,
+    RequestFailed,
+    Stale,
+    checked,
+    failure_of,
+    none_if_refused,
+    or_failure,
+)
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.read.component import Component
@@ -58,8 +66,7 @@ class ReleaseStore(NamedTuple):
 
     async def load(self, component: Component, deadline: Deadline) -> Release:
         """A Secret that the operator may not read counts as missing. The attempt to write it then reports the cause."""
-        found = await or_failure(self.get_secret(component, deadline))
-        secret = None if isinstance(found, KubeFailure) and found.permanent else checked(found)
+        secret = none_if_refused(await or_failure(self.get_secret(component, deadline)))
         if (record := read_record(secret)) is None:
             return Release(secret)
         if plain := read_private(read_part(secret, VALUES_KEY)):

@@ -14,7 +14,7 @@ from itertools import count
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale, checked, failure_of
+from hooks.common.kube_types.results import checked, failure_of
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, refused
@@ -42,9 +42,7 @@ class HistoryStore:
     def __init__(self, client: ClusterClient) -> None:
         self._client = client
 
-    async def read(
-        self, component: Component, entry: Revision, deadline: Deadline
-    ) -> StoredManifests | Fault | KubeFailure:
+    async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests | Fault:
         packed = await self.read_packed(component, entry, deadline)
         return unpack_manifests(packed, component.redactor) if isinstance(packed, bytes) else packed
 
@@ -57,18 +55,16 @@ class HistoryStore:
             return None
         return await asyncio.to_thread(unpack_manifests, packed, component.redactor), _unpack_values(found)
 
-    async def read_packed(
-        self, component: Component, entry: Revision, deadline: Deadline
-    ) -> bytes | Fault | KubeFailure:
+    async def read_packed(self, component: Component, entry: Revision, deadline: Deadline) -> bytes | Fault:
         """Returns the compressed manifests, if the Secret still matches the digest in the status."""
         if not entry.secret:
             return refused(f"revision {entry.revision} was not stored: {entry.message}")
-        found = await self._client.get(SECRET, component.namespace, entry.secret, deadline)
-        return found if isinstance(found, KubeFailure) else verified_content(found, entry)
+        found = checked(await self._client.get(SECRET, component.namespace, entry.secret, deadline))
+        return verified_content(found, entry)
 
     async def write(
         self, component: Component, manifests: StoredManifests, values: dict[str, str], deadline: Deadline
-    ) -> tuple[str, str] | Fault | KubeFailure:
+    ) -> tuple[str, str] | Fault:
         """Stores the manifests. Returns the name of the Secret and the digest of its content."""
         packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
         if len(packed) > MAX_PACKED_BYTES:
@@ -83,41 +79,33 @@ class HistoryStore:
         meta = {"name": name, "namespace": component.namespace, "ownerReferences": [component.owner_reference]}
         secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
-        found = await self._client.get(SECRET, component.namespace, name, deadline)
-        if isinstance(found, KubeFailure):
-            return found
+        found = checked(await self._client.get(SECRET, component.namespace, name, deadline))
         if found:
             result = await self._client.replace(SECRET, found | {"data": data}, deadline)
         else:
             result = await self._client.create(SECRET, secret, deadline)
-        if isinstance(result, dict):
-            return name, sha256(packed).hexdigest()
-        return KubeFailure(result.text) if isinstance(result, Stale) else result
+        checked(failure_of(result))
+        return name, sha256(packed).hexdigest()
 
-    async def remove(self, component: Component, name: str, deadline: Deadline) -> KubeFailure | None:
+    async def remove(self, component: Component, name: str, deadline: Deadline) -> None:
         """Deletes a revision's Secret. A Secret of another type is kept, even if the status names it."""
-        found = await self._client.get(SECRET, component.namespace, name, deadline)
-        if not isinstance(found, dict):
-            return found
-        return failure_of(
-            await self._client.delete(SECRET, found, deadline) if found.get("type") == SECRET_TYPE else None
-        )
+        found = checked(await self._client.get(SECRET, component.namespace, name, deadline))
+        if found and found.get("type") == SECRET_TYPE:
+            checked(failure_of(await self._client.delete(SECRET, found, deadline)))
 
-    async def clear(self, component: Component, deadline: Deadline) -> KubeFailure | None:
+    async def clear(self, component: Component, deadline: Deadline) -> None:
         """Deletes all Secrets. After `--cascade=orphan`, no garbage collector would."""
         history = component.status.history
         if not history and not (component.spec and component.spec.rollback):
-            return None
+            return
         for name in (*(entry.secret for entry in history if entry.secret), next_secret_name(component)):
-            if failure := await self.remove(component, name, deadline):
-                return failure
-        return None
+            await self.remove(component, name, deadline)
 
     async def delete_earlier(self, component: Component, uid: str, deadline: Deadline) -> None:
         """Deletes the history of the Component that this one was before a restore. No status vouches for it."""
         if component.spec and component.spec.rollback:
             names = (history_secret_name(uid, number) for number in _NUMBERS)
-            checked(await gather_or_fail(self.remove(component, name, deadline) for name in names))
+            await gather_or_fail(self.remove(component, name, deadline) for name in names)
 
 
 def _unpack_values(secret: Raw) -> dict[str, str] | None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE, HELM_RELEASE, MANAGED_BY
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.takeover.replaced import Loss
@@ -28,7 +28,7 @@ from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.engine.report.diff import changed_fields, comparable_content
-from hooks.component.engine.report.outcome import MUST_STORE, Outcome, Result
+from hooks.component.engine.report.outcome import MUST_STORE, Outcome
 from hooks.component.model import remedies
 from hooks.component.model.messages import explain, join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
@@ -47,7 +47,7 @@ async def check_takeover(
     existing: NewDependents,
     rollout: Rollout,
     losses: list[Loss],
-) -> Component | Result:
+) -> Component | Outcome:
     """Returns the Component with which the pass continues, or the result that ends the pass.
 
     `losses` need a confirmation too, but they change no object.
@@ -59,8 +59,6 @@ async def check_takeover(
     missing = [dependent for key, dependent in existing.new.items() if expects_all and key not in existing.live]
     updates = (_diff_update(existing.new[key], live, existing, rollout) for key, live in compared.items())
     differences = await gather_or_fail(updates)
-    if isinstance(differences, KubeFailure):
-        return differences
     differences += [f"create {dependent.key}" for dependent in missing if not dependent.tracks_result]
     if losses or any(differences):
         confirmation = Confirmation("takeover", [rendered.inputs, _confirmation_facts(compared), *losses])
@@ -80,7 +78,7 @@ def _objects_to_compare(first_apply: bool, operation: Operation, existing: NewDe
     return existing.live if first_apply else tool_managed
 
 
-def _restart_as_upgrade(operation: Operation) -> Result | None:
+def _restart_as_upgrade(operation: Operation) -> Outcome | None:
     """The release changes after all, so its upgrade hooks must run. The next pass renders for that upgrade."""
     if not operation.takeover or operation.stage is not OperationStage.DONE:
         return None
@@ -89,7 +87,7 @@ def _restart_as_upgrade(operation: Operation) -> Result | None:
     return MUST_STORE._replace(operation=operation.model_copy(update=upgrade))
 
 
-async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout) -> str | KubeFailure:
+async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout) -> str:
     """Describes how the update would change the object, without field values. Returns an empty text for no change."""
     key, owner = dependent.key, existing.owner
     resource = existing.resources.find(key.group, key.kind, dependent.version)
@@ -99,8 +97,6 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
     if resource is None or live["apiVersion"] != resource.api_version:
         return f"move {key} to the API version {dependent.version}"
     kinds = await find_kinds({key: dependent}, {key: live}, existing.resources, rollout.client, rollout.deadline)
-    if isinstance(kinds, KubeFailure):
-        return kinds
     dependent = dependent._replace(instructions=kinds.instructions)
     update = without_fields_of_controllers(with_live_values(dependent, live), live)
     # As in the real update: a Job that has no label at all would get those of its template.
@@ -109,10 +105,10 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
     update = update._replace(body=update.body | {"metadata": meta | {"labels": labels}})
     after = await try_update(update, live, resource, rollout.client, rollout.deadline)
     if isinstance(after, Stale):
-        return KubeFailure(f"{key} changed during the takeover check")
-    if isinstance(after, KubeFailure):
-        return f"fail to update {key} ({one_line(after.text, _MAX_ERROR_LENGTH)})" if after.permanent else after
-    fields = changed_fields(_without_tool_metadata(live), _without_tool_metadata(after))
+        raise RequestFailed(KubeFailure(f"{key} changed during the takeover check"))
+    if isinstance(after, KubeFailure) and after.permanent:
+        return f"fail to update {key} ({one_line(after.text, _MAX_ERROR_LENGTH)})"
+    fields = changed_fields(_without_tool_metadata(live), _without_tool_metadata(checked(after)))
     return f"change {key} in {list_first(fields)}" if fields else ""
 
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import checked, none_if_refused, or_failure
 from hooks.common.parsing.documents import find_objects
 from hooks.common.times import parse_time
 from hooks.component.controllers.takeover.chart_comparison import is_same_chart, version_with_digest
@@ -62,11 +62,11 @@ class _LastRecord(NamedTuple):
 
 async def find_release(
     name: str, namespaces: Sequence[str], files: Mapping[str, str | bytes], client: ClusterClient, deadline: Deadline
-) -> HelmRelease | KubeFailure | None:
+) -> HelmRelease | None:
     """Reads the release's last record. `namespaces` are the release's, and then those where Flux may store it."""
     found = await _read_last_record(name, namespaces, client, deadline)
-    if not isinstance(found, _LastRecord):
-        return found
+    if found is None:
+        return None
     (states, record), revision = found, max(found.states)
     installed = states[revision] != "uninstalled" and any(state in _SUCCEEDED for state in states.values())
     version = await asyncio.to_thread(version_with_digest, record.get("chart"), files)
@@ -80,11 +80,11 @@ async def find_release(
 
 async def read_release_objects(
     name: str, namespaces: Sequence[str], client: ClusterClient, deadline: Deadline
-) -> list[Key] | KubeFailure:
+) -> list[Key]:
     """Returns the objects in the release's last record. Those that name no Namespace get that of the release."""
     found = await _read_last_record(name, namespaces, client, deadline)
-    if not isinstance(found, _LastRecord):
-        return found or []
+    if found is None:
+        return []
     text = str(found.content.get("manifest") or "").encode(errors="replace")
     objects, _ = await asyncio.to_thread(find_objects, {name: text})
     manifests = (obj for _, raw in objects if isinstance(obj := read_manifest(raw, 0), Manifest))
@@ -93,19 +93,15 @@ async def read_release_objects(
 
 async def _read_last_record(
     name: str, namespaces: Sequence[str], client: ClusterClient, deadline: Deadline
-) -> _LastRecord | KubeFailure | None:
+) -> _LastRecord | None:
     for namespace in dict.fromkeys(namespaces):
         selector = f"owner=helm,name={name}"
         found = await client.list(SECRET, deadline, selector=selector, namespace=namespace, metadata_only=True)
-        if isinstance(found, KubeFailure) and not found.permanent:
-            return found
-        records = {} if isinstance(found, KubeFailure) else by_revision(found)
+        records = by_revision(none_if_refused(found) or [])
         if not records:
             continue
-        secret = await client.get(SECRET, namespace, records[max(records)]["name"], deadline)
-        if isinstance(secret, KubeFailure) and not secret.permanent:
-            return secret
-        record = await asyncio.to_thread(unpack_record, secret) if isinstance(secret, dict) else {}
+        secret = none_if_refused(await client.get(SECRET, namespace, records[max(records)]["name"], deadline))
+        record = await asyncio.to_thread(unpack_record, secret) if secret else {}
         if record.get("namespace", namespace) == namespaces[0]:
             return _LastRecord({number: meta["labels"].get("status") for number, meta in records.items()}, record)
     return None
@@ -141,7 +137,7 @@ def takeover_operation(release: HelmRelease | None, revision: int, unchanged: bo
 
 async def is_installed(
     dependents: Iterable[Dependent], name: str, owner: OwnerId, client: ClusterClient, deadline: Deadline
-) -> bool | KubeFailure:
+) -> bool:
     """Says whether an object of this release exists, other than those that a deletion leaves behind.
 
     A restore may bring back only Secrets and cloud objects. So it counts only with a workload, if the chart has one.
@@ -151,9 +147,9 @@ async def is_installed(
     candidates = [obj for obj in applied if own_delete_policy(obj.body) is None]
     running = {obj.key for obj in candidates if obj.key[:2] in workloads and not obj.tracks_result}
     samples = sorted(candidates, key=lambda obj: obj.key not in running)[:SAMPLE_SIZE]
-    found = await _read_live(samples, client, deadline)
-    if isinstance(found, KubeFailure):
-        return False if found.permanent else found
+    found = none_if_refused(await or_failure(_read_live(samples, client, deadline)))
+    if found is None:
+        return False
     present = [live for live in found.values() if not is_deleting(live) and HOOK not in annotations_of(live)]
     own_name = owner.text.partition("/")[2]  # after a restore, the objects have the ID of the old cluster
     own = {Key.of(obj) for obj in present if owner_of(obj).partition("/")[2] == own_name}
@@ -162,12 +158,8 @@ async def is_installed(
     )
 
 
-async def _read_live(
-    dependents: Iterable[Dependent], client: ClusterClient, deadline: Deadline
-) -> dict[Key, Raw] | KubeFailure:
-    resources = await client.resources(deadline)
-    if isinstance(resources, KubeFailure):
-        return resources
+async def _read_live(dependents: Iterable[Dependent], client: ClusterClient, deadline: Deadline) -> dict[Key, Raw]:
+    resources = checked(await client.resources(deadline))
     served = ((resources.find_any_version(*obj.key[:2], obj.version), obj.key) for obj in dependents)
     found = await gather_or_fail(client.get(kind, key.namespace, key.name, deadline) for kind, key in served if kind)
-    return found if isinstance(found, KubeFailure) else {Key.of(live): live for live in found if live}
+    return {Key.of(live): live for live in found if live}

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed, checked, none_if_refused
 from hooks.common.text import list_first, one_line
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
@@ -40,28 +40,25 @@ class ReplacedReader:
         self._component, self._spec = component, component.spec
         self._target, self._ports, self._deadline = target, ports, deadline
 
-    async def find_losses(
-        self, rendered: Collection[Key], live: Mapping[Key, Raw], is_chart: bool
-    ) -> list[Loss] | KubeFailure:
+    async def find_losses(self, rendered: Collection[Key], live: Mapping[Key, Raw], is_chart: bool) -> list[Loss]:
         """`live` are those of the rendered objects that exist."""
         marks = (kind.applier_of(obj) for obj in live.values() for kind in APPLIED_KINDS.values())
         losses: list[Loss] = []
         replaced: list[FluxObject] = []
         for key in sorted(set(filter(None, marks))):
-            found = await self._get(key)
-            if isinstance(found, KubeFailure):
-                if not found.permanent:
-                    return found
-                losses.append(Loss(key, f"replace {key} without comparing it ({one_line(found.text)})"))
-            replaced += [FluxObject(found)] if isinstance(found, dict) else []
+            try:
+                found = await self._get(key)
+            except RequestFailed as error:
+                if not error.failure.permanent:
+                    raise
+                losses.append(Loss(key, f"replace {key} without comparing it ({one_line(error.failure.text)})"))
+                continue
+            if found:
+                replaced.append(FluxObject(found))
         similar = replaced or await self._find_similar(HELM_RELEASE if is_chart else KUSTOMIZATION)
-        if isinstance(similar, KubeFailure):
-            return similar
         account = self._spec.serviceAccountName or self._ports.options().default_service_account
         for flux in similar:
             applied = await self._read_objects(flux)
-            if isinstance(applied, KubeFailure):
-                return applied
             effects = list(_lost_settings(flux, self._component, self._spec, account, is_chart))
             # A manifest can name a Namespace although its kind has none, and kustomize adds one to unknown kinds.
             lacking = sorted(
@@ -72,43 +69,34 @@ class ReplacedReader:
             losses += (Loss(flux.key, effect) for effect in effects)
         return losses
 
-    async def find_release(self, name: str, files: Mapping[str, str | bytes]) -> HelmRelease | KubeFailure | None:
+    async def find_release(self, name: str, files: Mapping[str, str | bytes]) -> HelmRelease | None:
         """Reads the last record of the Component's release, also from the `storageNamespace` of its HelmRelease."""
         own, found = self._component.namespace, await self._list_installed(HELM_RELEASE)
-        if isinstance(found, KubeFailure):
-            return found
         target = self._spec.namespace or own
         stored = (
             flux.storage_namespace for flux in found if (flux.release_name, flux.target_namespace) == (name, target)
         )
         return await find_release(name, (target, *stored, own), files, self._target.client, self._deadline)
 
-    async def _get(self, key: Key) -> Raw | KubeFailure | None:
+    async def _get(self, key: Key) -> Raw | None:
         client = self._ports.client if key.namespace == self._component.namespace else self._target.local_client
-        resources = await client.resources(self._deadline)
-        if isinstance(resources, KubeFailure):
-            return resources
+        resources = checked(await client.resources(self._deadline))
         resource = resources.find(key.group, key.kind)
-        return resource and await client.get(resource, key.namespace, key.name, self._deadline)
+        return resource and checked(await client.get(resource, key.namespace, key.name, self._deadline))
 
-    async def _find_similar(self, kind: AppliedKind) -> list[FluxObject] | KubeFailure:
+    async def _find_similar(self, kind: AppliedKind) -> list[FluxObject]:
         """Finds the replaced object if no label names it, as when all objects are rendered into another Namespace."""
         installed = await self._list_installed(kind)
-        if isinstance(installed, KubeFailure):
-            return installed
         same_name = [flux for flux in installed if flux.key.name == self._component.name]
         return same_name or [flux for flux in installed if flux.get("suspend") and self._has_same_folder(flux)]
 
-    async def _list_installed(self, kind: AppliedKind) -> list[FluxObject] | KubeFailure:
+    async def _list_installed(self, kind: AppliedKind) -> list[FluxObject]:
         client = self._ports.client
-        resources = await client.resources(self._deadline)
-        if isinstance(resources, KubeFailure):
-            return resources
+        resources = checked(await client.resources(self._deadline))
         resource = resources.find(kind.group, kind.kind)
         listed = await client.list(resource, self._deadline, namespace=self._component.namespace) if resource else []
-        if isinstance(listed, KubeFailure):
-            return [] if listed.permanent else listed
-        return [flux for flux in map(FluxObject, listed) if flux.inventory or flux.get("history", "status")]
+        found = map(FluxObject, none_if_refused(listed) or [])
+        return [flux for flux in found if flux.inventory or flux.get("history", "status")]
 
     def _has_same_folder(self, flux: FluxObject) -> bool:
         namespace = flux.get("sourceRef.namespace") or flux.key.namespace
@@ -116,7 +104,7 @@ class ReplacedReader:
         folders = {posixpath.normpath((path or "").strip("/")) for path in (flux.get("path"), self._spec.path)}
         return source == find_source(self._component.namespace, self._spec.sourceRef) and len(folders) == 1
 
-    async def _read_objects(self, flux: FluxObject) -> Collection[Key] | KubeFailure:
+    async def _read_objects(self, flux: FluxObject) -> Collection[Key]:
         if (inventory := flux.inventory) is not None or flux.kind is KUSTOMIZATION:
             return inventory or ()
         namespaces = flux.target_namespace, flux.storage_namespace

@@ -13,7 +13,7 @@ from collections.abc import Collection
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import depends_on_label
@@ -26,12 +26,11 @@ from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 
 
-async def wake_dependers(dependency: Raw, ports: Ports, deadline: Deadline) -> KubeFailure | None:
+async def wake_dependers(dependency: Raw, ports: Ports, deadline: Deadline) -> None:
     label, state = depends_on_label(ComponentName.of(dependency)), _state_of(dependency)
     outdated = await ports.search.find_dependers(dependency, deadline, unseen=state)
-    if isinstance(outdated, KubeFailure):
-        return outdated
-    return await ports.labels.set_labels((raw for raw in outdated if not is_deleting(raw)), {label: state}, deadline)
+    remaining = (raw for raw in outdated if not is_deleting(raw))
+    checked(await ports.labels.set_labels(remaining, {label: state}, deadline))
 
 
 class DependencyWatch:
@@ -65,7 +64,7 @@ class DependencyWatch:
         if _is_labelled(after) or not (is_new or (is_ready(after) and _state_of(after) != _state_of(self._raw))):
             return
         # Also after a failure, because a needless label does no harm.
-        if await self._ports.search.find_dependers(after, self._deadline):
+        if await or_failure(self._ports.search.find_dependers(after, self._deadline)):
             await self._label_dependency(after)
 
     async def unsubscribe(self) -> None:
@@ -78,8 +77,10 @@ class DependencyWatch:
 
     async def _wake_deleting(self, short_ids: Collection[str]) -> None:
         """Wakes those of these Components that are being deleted. A failure is ignored, because they also poll."""
+        if not short_ids:
+            return
         ports, meta = self._ports, self._raw["metadata"]
-        found = await ports.search.find_dependencies(self._raw, short_ids, self._deadline) if short_ids else []
+        found = await or_failure(ports.search.find_dependencies(self._raw, short_ids, self._deadline))
         if not isinstance(found, KubeFailure):
             await ports.labels.wake(filter(is_deleting, found), (meta["uid"], meta.get("generation")), self._deadline)
 

@@ -14,7 +14,7 @@ from math import inf
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import checked
 from hooks.common.times import parse_time
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import SourceName
@@ -30,9 +30,7 @@ RECHECK_DELAY = 30.0
 """Seconds after which the users of a changed source are searched again, because the first search may miss a new one."""
 
 
-async def wake_flux_users(
-    source: Raw, kind: flux.FluxKind, ports: Ports, deadline: Deadline
-) -> float | KubeFailure | None:
+async def wake_flux_users(source: Raw, kind: flux.FluxKind, ports: Ports, deadline: Deadline) -> float | None:
     """Wakes the users of a source that has a new version or has failed, or that has had neither for some time.
 
     Returns a number of seconds if it must be called again.
@@ -45,23 +43,21 @@ async def wake_flux_users(
     if not (isinstance(version, SourceStatus) or has_failed or is_deleting(source)) and unchanged_for < FETCH_TIME:
         return FETCH_TIME
     users = await _find_users(source, kind, ports, deadline)
-    if isinstance(users, KubeFailure):
-        return users
     if isinstance(version, SourceStatus) and not is_deleting(source):
         outdated = outdated_users(users, ("digest",), version.digest or "", just_changed=unchanged_for < FETCH_TIME)
-        failure = await ports.labels.wake(outdated, version.digest, deadline)
+        checked(await ports.labels.wake(outdated, version.digest, deadline))
     else:
-        failure = await ports.labels.wake(users, (meta["uid"], meta.get("generation"), has_failed), deadline)
-    return failure or (RECHECK_DELAY if unchanged_for < RECHECK_DELAY else None)
+        checked(await ports.labels.wake(users, (meta["uid"], meta.get("generation"), has_failed), deadline))
+    return RECHECK_DELAY if unchanged_for < RECHECK_DELAY else None
 
 
-async def _find_users(source: Raw, kind: flux.FluxKind, ports: Ports, deadline: Deadline) -> list[Raw] | KubeFailure:
+async def _find_users(source: Raw, kind: flux.FluxKind, ports: Ports, deadline: Deadline) -> list[Raw]:
     """Returns the Components that name the source and may use it. The others must not learn of its changes."""
     meta, options = source["metadata"], ports.options()
     is_shared = options.shared_sources and SOURCE_USERS in (meta.get("annotations") or {})
     name = SourceName(kind.field, meta["namespace"], meta["name"])
     users = await ports.search.find_source_users(name, deadline, is_shared=is_shared)
-    if isinstance(users, KubeFailure) or options.cross_namespace_sources:
+    if options.cross_namespace_sources:
         return users
     namespaces = {user["metadata"]["namespace"] for user in users}
     allowed = {namespace for namespace in namespaces if flux.is_shared_with(source, namespace)} | {meta["namespace"]}

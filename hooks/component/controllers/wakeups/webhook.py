@@ -4,7 +4,7 @@ from math import ceil
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
 from hooks.common.webhook_api.replies import DecoratorReply, RetryLater
 from hooks.common.webhook_api.requests import DecoratorCall
@@ -28,19 +28,20 @@ class WakeWebhook:
         """Returns a 429 after any failure. After other errors, Metacontroller writes an Event on the user's object."""
         if self._ports.options().mode == "observe":
             return DecoratorReply(resyncAfterSeconds=MAX_RETRY_AFTER)
-        result = await self._dispatch(call.object, deadline)
-        if not isinstance(result, KubeFailure):
-            return DecoratorReply(resyncAfterSeconds=result or 0)
-        return RetryLater(ceil(retry_delay(result)), result.text)
+        try:
+            delay = await self._dispatch(call.object, deadline)
+        except RequestFailed as error:
+            return RetryLater(ceil(retry_delay(error.failure)), error.failure.text)
+        return DecoratorReply(resyncAfterSeconds=delay or 0)
 
-    async def _dispatch(self, live: Raw, deadline: Deadline) -> float | KubeFailure | None:
+    async def _dispatch(self, live: Raw, deadline: Deadline) -> float | None:
         ports, kind = self._ports, Key.of(live)[:2]
         if kind in WORKLOAD_KINDS:
             return await on_workload(live, ports, deadline)
         if kind == (LEASES.group, LEASES.kind):
-            return await on_lease(live, ports, deadline)
-        if kind == (COMPONENT.group, COMPONENT.kind):
-            return await wake_dependers(live, ports, deadline)
-        if kind in _FLUX_KINDS:
+            await on_lease(live, ports, deadline)
+        elif kind == (COMPONENT.group, COMPONENT.kind):
+            await wake_dependers(live, ports, deadline)
+        elif kind in _FLUX_KINDS:
             return await wake_flux_users(live, _FLUX_KINDS[kind], ports, deadline)
         return None

@@ -7,7 +7,7 @@ is also checked again later, because a running pass may still store an older res
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.watch_leases import has_both_owners, read_watched
 from hooks.component.engine.decide.dependencies import ComponentName
@@ -18,37 +18,31 @@ from hooks.component.model.resources import LEASES
 from hooks.component.model.status import Key
 
 
-async def on_workload(live: Raw, ports: Ports, deadline: Deadline) -> float | KubeFailure | None:
+async def on_workload(live: Raw, ports: Ports, deadline: Deadline) -> float | None:
     """Returns the seconds after which to look at the workload again; None to wait for its next change.
 
     The status of its Component can be outdated. That can delay a wake-up by one poll, but not prevent it.
     """
-    cluster_id = await ports.kube.cluster_id(deadline)
-    if isinstance(cluster_id, KubeFailure):
-        return cluster_id
+    cluster_id = checked(await ports.kube.cluster_id(deadline))
     namespace, _, name = owner_of(live).partition("/")[2].partition("/")
     if not is_owned_by(live, owner_id(cluster_id, namespace, name)):  # its Component is in another cluster
         return None
     component = await ports.search.find_owner(Key.of(live), ComponentName(namespace, name), deadline)
-    if component is None or isinstance(component, KubeFailure):
-        return component
+    if component is None:
+        return None
     reaction = react_to_workload(component, live, ports.clock.now())
     if reaction is Reaction.WAKE:
         cause = live["metadata"]["uid"], live["metadata"]["resourceVersion"]
-        return await ports.labels.wake([component.raw], cause, deadline)
+        checked(await ports.labels.wake([component.raw], cause, deadline))
     return MAX_POLL_DELAY if reaction is Reaction.LOOK_AGAIN else None
 
 
-async def on_lease(lease: Raw, ports: Ports, deadline: Deadline) -> KubeFailure | None:
+async def on_lease(lease: Raw, ports: Ports, deadline: Deadline) -> None:
     """Deletes a Lease that has lost an owner, after it has woken the Component if that still needs the workload."""
     watched = read_watched(lease)
     if watched is None or has_both_owners(lease):
-        return None
+        return
     component = await ports.search.find_owner(watched.workload, watched.component, deadline)
-    if isinstance(component, KubeFailure):
-        return component
     woken = [component.raw] if component and not component.deleting else []
-    if failure := await ports.labels.wake(woken, lease["metadata"]["uid"], deadline):
-        return failure
-    result = await ports.client.delete(LEASES, lease, deadline)
-    return result if isinstance(result, KubeFailure) and not result.permanent else None
+    checked(await ports.labels.wake(woken, lease["metadata"]["uid"], deadline))
+    none_if_refused(await ports.client.delete(LEASES, lease, deadline))

@@ -9,7 +9,7 @@ from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, Stale, checked, or_failure
 from hooks.common.reconcile.ports import PassClock
 from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, RefusalExplainer, RefusedWrite
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
@@ -103,7 +103,7 @@ class DependentWriter:
         return applied
 
     async def _execute_unless_throttled(self, step: Step) -> StepResult:
-        result = self.throttled or await self._execute(step)
+        result: StepResult = self.throttled or await or_failure(self._execute(step))
         if not isinstance(result, KubeFailure) or not result.throttled:
             return result
         self.throttled = max(self.throttled or result, result, key=lambda failure: failure.retry_after or 0)
@@ -122,14 +122,11 @@ class DependentWriter:
             return await explainer.explain(result, step, resource)
         if not isinstance(result, Stale):
             return result
-        found = await self.client.get(resource, key.namespace, key.name, self.deadline)
-        return found if isinstance(found, KubeFailure) else StaleObject(found)
+        return StaleObject(checked(await self.client.get(resource, key.namespace, key.name, self.deadline)))
 
-    async def _rediscover(self, step: Step) -> ApiResource | Blocked | KubeFailure:
+    async def _rediscover(self, step: Step) -> ApiResource | Blocked:
         """Asks the API server again for a kind that it did not serve a moment ago."""
-        resources = await self.client.resources(self.deadline, fresh=True)
-        if isinstance(resources, KubeFailure):
-            return resources
+        resources = checked(await self.client.resources(self.deadline, fresh=True))
         self.resources = resources
         found, item = _find_resource(step, resources), step.item
         return found or Blocked(f"{item.key}: the API server does not serve {item.kind} in {item.api_version} yet")

@@ -5,7 +5,6 @@ from __future__ import annotations
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, loses_data, may_delete
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import find_instance, read_live_objects
@@ -24,43 +23,29 @@ from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import ClusterClient
 
 
-async def find_data(
-    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
-) -> list[Key] | KubeFailure:
+async def find_data(component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline) -> list[Key]:
     """Returns the objects that hold data, and that the deletion of the Component would delete."""
-    owner_and_kinds = await read_owner_and_kinds(component, client, kube, deadline)
-    if isinstance(owner_and_kinds, KubeFailure):
-        return owner_and_kinds
-    owner, resources = owner_and_kinds
+    owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
     items = [item for item in component.status.inventory if may_hold_data(item.key)]
     live = await read_live_objects(items, {}, owner, resources, client, deadline)
-    if isinstance(live, KubeFailure):
-        return live
     kinds = await find_kinds({}, live, resources, client, deadline)
-    if isinstance(kinds, KubeFailure):
-        return kinds
     policies = delete_policies(component, kinds)
     owned = [(item, live[item.key]) for item in items if item.key in live and is_owned_by(live[item.key], owner)]
     verdicts = ((found, may_delete(DeleteReason.DELETE, item, found, policies)) for item, found in owned)
     deleted = [found for found, verdict in verdicts if verdict is not Verdict.NO]
     finder = PvcFinder(owner, (), resources, client, deadline)
-    failure = await finder.find(found for found in deleted if not loses_data(found, kinds))
+    await finder.find(found for found in deleted if not loses_data(found, kinds))
     keys = map(Key.of, deleted)
-    return failure or [key for key in keys if loses_data(live[key], kinds, finder.found.get(key, NO_PVCS))]
+    return [key for key in keys if loses_data(live[key], kinds, finder.found.get(key, NO_PVCS))]
 
 
 async def find_foreign_instance(
     component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
-) -> Message | KubeFailure | None:
+) -> Message | None:
     """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
-    owner_and_kinds = await read_owner_and_kinds(component, client, kube, deadline)
-    if isinstance(owner_and_kinds, KubeFailure):
-        return owner_and_kinds
-    owner, resources = owner_and_kinds
+    owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
     crds = [item for item in component.status.inventory if item.managedTypes]
     live = await read_live_objects(crds, {}, owner, resources, client, deadline)
-    if isinstance(live, KubeFailure):
-        return live
     owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
     policies = delete_policies(component)
     deleted = [item for item in owned if may_delete(DeleteReason.DELETE, item, live[item.key], policies) is Verdict.YES]
@@ -81,7 +66,7 @@ async def _describe_foreign_instance(
     resources: ApiResources,
     client: ClusterClient,
     deadline: Deadline,
-) -> Message | KubeFailure | None:
+) -> Message | None:
     """Searches the kinds that the `deleted` objects define, and then those of `spec.additionalManagedTypes`."""
     advisor = component.advisor
     types = [managed for item in deleted for managed in item.managedTypes]
@@ -94,10 +79,10 @@ async def _describe_foreign_instance(
     else:
         # A wildcard does not mean the Component itself.
         other_kinds = ApiResources(resource for resource in resources if resource.group != GROUP)
-        found = found or await find_instance(component.additional_types, other_kinds, client, deadline, selector)
+        found = await find_instance(component.additional_types, other_kinds, client, deadline, selector)
         keep = advisor.for_component(remedies.IGNORE_TYPES, {"spec": {"additionalManagedTypes": None}})
         cause = "spec.additionalManagedTypes selects it"
-    if not isinstance(found, Key):
-        return found
+    if found is None:
+        return None
     delete = advisor.for_dependent(remedies.DELETE_OBJECT, found)
     return explain(f"{found} does not belong to this Component, and {cause}", keep, delete)

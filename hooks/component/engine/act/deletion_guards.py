@@ -9,7 +9,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.live import find_instance
 from hooks.component.engine.observe.ownership import OwnerId, describe_owner, has_owner, owner_of
@@ -71,7 +71,7 @@ async def check_namespace(
 
     # A kind that cannot be deleted is only a view of something else, such as metrics.
     served = (kind for kind in resources if kind.namespaced and {"list", "delete"} <= kind.verbs)
-    lists = await gather_or_fail(list_kind(kind) for kind in served if kind.kind not in _DERIVED_KINDS)
+    lists = await or_failure(gather_or_fail(list_kind(kind) for kind in served if kind.kind not in _DERIVED_KINDS))
     if isinstance(lists, KubeFailure):
         return lists if lists.throttled else cannot_check(lists.text)
     for live in (live for listing in lists for live in listing):
@@ -106,7 +106,7 @@ def _reason_to_keep(live: Raw, namespace: Raw, owner: OwnerId, kinds: Kinds) -> 
 
 async def check_crd(
     item: Item, live: Raw, resources: ApiResources, advisor: Advisor, client: ClusterClient, deadline: Deadline
-) -> Blocked | KubeFailure | None:
+) -> Blocked | None:
     """Returns None if this CRD or APIService may be deleted, because no object of its kinds exists."""
     orphan = advisor.for_dependent(remedies.ORPHAN, item.key)
     if item.key[:2] == CRD and _may_have_objects(live):
@@ -118,7 +118,7 @@ async def check_crd(
     if isinstance(instance, Key):
         advice = Message.join((orphan, advisor.for_dependent(remedies.DELETE_OBJECT, instance)))
         return Blocked(f"{item.key} is kept, because deleting it would also delete {instance}", advice)
-    return instance
+    return None
 
 
 def _may_have_objects(crd: Raw) -> bool:
@@ -129,16 +129,14 @@ def _may_have_objects(crd: Raw) -> bool:
 
 async def check_flux_object(
     flux: FluxObject, resources: ApiResources, advisor: Advisor, client: ClusterClient, deadline: Deadline
-) -> Blocked | KubeFailure | None:
+) -> Blocked | None:
     """Returns None unless Flux would delete the objects of a Component together with this Kustomization or HelmRelease.
 
     During a switch, the object may have been resumed or created again after a Component has replaced it.
     """
     if flux.get("suspend") or not flux.deletes or resources.find(COMPONENT.group, COMPONENT.kind) is None:
         return None
-    components = await client.as_itself().list(COMPONENT, deadline, namespace=flux.key.namespace)
-    if isinstance(components, KubeFailure):
-        return components
+    components = checked(await client.as_itself().list(COMPONENT, deadline, namespace=flux.key.namespace))
     successor = next(filter(flux.shares_objects_with, components), None)
     if successor is None:
         return None

@@ -7,7 +7,7 @@ from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import checked
 from hooks.component.engine.decide.jobs import PURGE_PHASES
 from hooks.component.engine.decide.object_steps import may_recreate
 from hooks.component.engine.decide.obstacles import describe_obstacles
@@ -35,19 +35,13 @@ _IN_SYNC = "in sync"
 
 async def forecast_writes(
     component: Component, wanted: Mapping[Key, Dependent], owner: OwnerId, client: ClusterClient, deadline: Deadline
-) -> dict[Key, str] | KubeFailure:
+) -> dict[Key, str]:
     """Returns a verb for each object that would be written. `wanted` is empty in a deletion."""
     unmanaged = frozenset(key for key, obj in wanted.items() if obj.unmanaged)
     wanted = {key: obj for key, obj in wanted.items() if not obj.unmanaged}
-    resources = await client.resources(deadline)
-    if isinstance(resources, KubeFailure):
-        return resources
+    resources = checked(await client.resources(deadline))
     live = await read_live_objects(component.status.inventory, wanted, owner, resources, client, deadline)
-    if isinstance(live, KubeFailure):
-        return live
     kinds = await find_kinds(wanted, live, resources, client, deadline)
-    if isinstance(kinds, KubeFailure):
-        return kinds
     items, policies = {item.key: item for item in component.status.inventory}, delete_policies(component, kinds)
     verbs = {key: _predict_verb(obj, items.get(key), live.get(key), owner, policies) for key, obj in wanted.items()}
     in_sync = [key for key, verb in verbs.items() if verb == _IN_SYNC]
@@ -56,8 +50,6 @@ async def forecast_writes(
     now = client.transport.time.now()
     snapshot = Snapshot(wanted, live, owner, component.deleting, (), now, policies=policies, unmanaged=unmanaged)
     removal = await forecast_removal(component.status.inventory, snapshot, resources, client, deadline)
-    if isinstance(removal, KubeFailure):
-        return removal
     verbs |= dict.fromkeys(removal.deleted, "delete")
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
 
@@ -90,7 +82,7 @@ class RemovalForecast(NamedTuple):
 
 async def forecast_removal(
     inventory: Iterable[Item], snapshot: Snapshot, resources: ApiResources, client: ClusterClient, deadline: Deadline
-) -> RemovalForecast | KubeFailure:
+) -> RemovalForecast:
     snapshot, records = snapshot.with_live(snapshot.live), {item.key: item for item in inventory}
     unneeded = (
         item for key, item in records.items() if key not in snapshot.dependents and key not in snapshot.unmanaged
@@ -98,8 +90,6 @@ async def forecast_removal(
     verdicts = find_verdicts(unneeded, snapshot)
     candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}
     relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client, deadline)
-    if isinstance(relatives, KubeFailure):
-        return relatives
     snapshot = snapshot._replace(related=snapshot.related._replace(relatives=relatives))
     return RemovalForecast(verdicts, plan_removal(verdicts, records, snapshot), snapshot)
 

@@ -6,7 +6,7 @@ from datetime import timedelta
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused
 from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.pod_causes import PodCauseReader
 from hooks.component.engine.act.resizing import VolumeResizer
@@ -71,36 +71,24 @@ class RelatedReader:
         if any(key[:2] == STATEFUL_SET for key in written):
             self._lists = {query: found for query, found in self._lists.items() if query[0] not in (POD, PVC)}
 
-    async def read(self, snapshot: Snapshot, plan: Plan | None) -> RelatedState | KubeFailure:
+    async def read(self, snapshot: Snapshot, plan: Plan | None) -> RelatedState:
         """Returns the state that every plan needs, and what the steps and waits of this plan need in addition."""
         related, current_rules = snapshot.related, snapshot.policies.current_rules
         config = await self._read_config()
-        if isinstance(config, KubeFailure):
-            return config
         pvcs_awaiting_pod = await self._find_pvcs_awaiting_pod(snapshot) if current_rules else frozenset()
-        if isinstance(pvcs_awaiting_pod, KubeFailure):
-            return pvcs_awaiting_pod
         growing = [obj for obj in self._stateful_sets if current_rules and _may_grow(obj, snapshot)]
         steps = plan.steps if plan else ()
         created = (step.item.key for step in steps if step.action is WriteAction.CREATE)
         remains = await self._find_remains(filter(self._needs_remains, created))
-        if isinstance(remains, KubeFailure):
-            return remains
         updated = (step.item.key for step in steps if step.action is WriteAction.UPDATE)
         targets = await self._find_scale_targets([*updated, *remains, *(obj.key for obj in growing)], snapshot)
-        if isinstance(targets, KubeFailure):
-            return targets
         unschedulable = await self._find_unschedulable(find_successors(plan, snapshot) if plan and plan.waits else ())
-        if isinstance(unschedulable, KubeFailure):
-            return unschedulable
         relatives = await self._find_relatives(plan, snapshot)
-        if isinstance(relatives, KubeFailure):
-            return relatives
         targets, unschedulable = related.scale_targets | targets, related.unschedulable | unschedulable
         related = RelatedState(config, targets, pvcs_awaiting_pod, unschedulable, remains=remains, relatives=relatives)
         related = related._replace(pod_causes=await self._find_pod_causes(plan, snapshot))
         growth = await self._check_growth(growing, snapshot._replace(related=related))
-        return growth if isinstance(growth, KubeFailure) else related._replace(growth=growth)
+        return related._replace(growth=growth)
 
     async def _find_pod_causes(self, plan: Plan | None, snapshot: Snapshot) -> dict[Key, str]:
         """Reads the Pods of the first workloads that have failed or are late, once in a pass."""
@@ -111,7 +99,7 @@ class RelatedReader:
                     self._pod_causes[key] = await PodCauseReader(self._client, self._deadline).read(snapshot.live[key])
         return {key: cause for key, cause in self._pod_causes.items() if cause}
 
-    async def _find_relatives(self, plan: Plan | None, snapshot: Snapshot) -> Relatives | KubeFailure | None:
+    async def _find_relatives(self, plan: Plan | None, snapshot: Snapshot) -> Relatives | None:
         """Reads the relatives of all objects that are about to be pruned, and of those that a step would delete."""
         kinds, keys = snapshot.policies.kinds, set()
         # A Secret has no relations of its own, but an object that is kept may use it.
@@ -125,15 +113,13 @@ class RelatedReader:
             self._candidates |= new
             access = self._resources, self._client, self._deadline
             found = await read_relatives(self._candidates, kinds, *access)
-            if snapshot.deleting and not isinstance(found, KubeFailure):
+            if snapshot.deleting:
                 found = await add_peers(found, self._candidates, snapshot.owner, kinds, *access)
-            if isinstance(found, KubeFailure):
-                return found
             outside = {key: obj for key, obj in found.objects.items() if key not in snapshot.live}
             self._relatives = found._replace(objects=outside)
         return self._relatives
 
-    async def _read_config(self) -> dict[Key, Raw] | KubeFailure:
+    async def _read_config(self) -> dict[Key, Raw]:
         async def read_source(key: Key) -> Raw | KubeFailure | None:
             found = await self._get(key)
             if isinstance(found, KubeFailure) and found.permanent:
@@ -141,9 +127,9 @@ class RelatedReader:
             return found
 
         found = await gather_or_fail(map(read_source, self._sources))
-        return found if isinstance(found, KubeFailure) else {Key.of(obj): obj for obj in found if obj}
+        return {Key.of(obj): obj for obj in found if obj}
 
-    async def _find_pvcs_awaiting_pod(self, snapshot: Snapshot) -> frozenset[Key] | KubeFailure:
+    async def _find_pvcs_awaiting_pod(self, snapshot: Snapshot) -> frozenset[Key]:
         """Finds the PVCs that wait for their first Pod.
 
         Without the permission to read the class, a PVC counts if a workload mounts it, because that is waited for.
@@ -156,13 +142,11 @@ class RelatedReader:
             if not (live and name and is_unbound) or _SELECTED_NODE in annotations_of(live):
                 continue
             found = await self._get(Key(*STORAGE_CLASS, "", name))
-            if isinstance(found, KubeFailure) and not found.permanent:
-                return found
-            if isinstance(found, KubeFailure):
+            if isinstance(found, KubeFailure) and found.permanent:
                 others = (obj for obj in self._dependents.values() if obj.key.namespace == key.namespace)
                 waits = any(key.name in claim_names(obj.body) for obj in others)
             else:
-                waits = dig(found, "volumeBindingMode") == "WaitForFirstConsumer"
+                waits = dig(checked(found), "volumeBindingMode") == "WaitForFirstConsumer"
             if waits:
                 late.add(key)
         return frozenset(late)
@@ -174,57 +158,45 @@ class RelatedReader:
             (item and item.lastAppliedAt) or deletes_pvcs(dependent.body, "whenScaled")
         )
 
-    async def _find_remains(self, keys: Iterable[Key]) -> dict[Key, Remains] | KubeFailure:
+    async def _find_remains(self, keys: Iterable[Key]) -> dict[Key, Remains]:
         remains = {}
         for key in keys:
             pods = await self._list(POD, key.namespace, metadata_only=True)
-            if isinstance(pods, KubeFailure):
-                return pods
             pvcs = await self._list(PVC, key.namespace)
-            if isinstance(pvcs, KubeFailure):
-                return pvcs
             remains[key] = find_remains(self._dependents[key].body, pods, pvcs)
         return remains
 
-    async def _find_scale_targets(self, keys: Iterable[Key], snapshot: Snapshot) -> frozenset[Key] | KubeFailure:
+    async def _find_scale_targets(self, keys: Iterable[Key], snapshot: Snapshot) -> frozenset[Key]:
         """Also looks for autoscalers outside the manifests. Those that the manifests have dropped do not count."""
         targets = self._declared_targets
         for key in keys:
             live, dependent = snapshot.live.get(key), self._dependents.get(key)
             if dependent and key not in targets and (live is None or changes_replicas(dependent.body, live)):
                 found = await self._list(HPA, key.namespace)
-                if isinstance(found, KubeFailure):
-                    return found
                 targets |= scale_targets(obj for obj in found or () if not is_owned_by(obj, snapshot.owner))
         return targets
 
-    async def _find_unschedulable(self, workloads: Iterable[Raw]) -> frozenset[Key] | KubeFailure:
+    async def _find_unschedulable(self, workloads: Iterable[Raw]) -> frozenset[Key]:
         stuck = set()
         for live in workloads:
             labels = dig(live, "spec", "template", "metadata", "labels") or {}
             pods = await self._list(POD, Key.of(live).namespace, ",".join(map("=".join, labels.items())))
-            if isinstance(pods, KubeFailure):
-                return pods
             if "Unschedulable" in values_at(pods, "*", "status", "conditions", "*", "reason"):
                 stuck.add(Key.of(live))
         return frozenset(stuck)
 
-    async def _check_growth(
-        self, growing: Iterable[Dependent], snapshot: Snapshot
-    ) -> dict[Key, VolumeGrowth] | KubeFailure:
-        resizer, checked = VolumeResizer(self._client, snapshot.owner, self._deadline), {}
+    async def _check_growth(self, growing: Iterable[Dependent], snapshot: Snapshot) -> dict[Key, VolumeGrowth]:
+        resizer = VolumeResizer(self._client, snapshot.owner, self._deadline)
+        growths = {}
         for manifest in growing:
             live, resource = snapshot.live[manifest.key], self._resources.find(*STATEFUL_SET, manifest.version)
             version = manifest.key, live["metadata"]["resourceVersion"]
             if resource and version not in self._growth:
                 update = with_kept_fields(manifest, self._items.get(manifest.key), snapshot).dependent
-                result = await resizer.check(manifest, update, live, resource, self._dependents)
-                if isinstance(result, KubeFailure):
-                    return result
-                self._growth[version] = result
+                self._growth[version] = await resizer.check(manifest, update, live, resource, self._dependents)
             if growth := self._growth.get(version):
-                checked[manifest.key] = growth
-        return checked
+                growths[manifest.key] = growth
+        return growths
 
     async def _get(self, key: Key) -> Raw | KubeFailure | None:
         if key not in self._objects:
@@ -234,22 +206,20 @@ class RelatedReader:
 
     async def _list(
         self, kind: tuple[str, str], namespace: str, selector: str = "", metadata_only: bool = False
-    ) -> list[Raw] | KubeFailure | None:
+    ) -> list[Raw] | None:
         """Returns None if the Component may not list the objects."""
         query = kind, namespace, selector, metadata_only
         if query not in self._lists and (resource := self._resources.find(*kind)):
             found = await self._client.list(
                 resource, self._deadline, namespace=namespace, selector=selector, metadata_only=metadata_only
             )
-            if isinstance(found, KubeFailure) and not found.permanent:
-                return found
-            self._lists[query] = found if isinstance(found, list) else None
+            self._lists[query] = none_if_refused(found)
         return self._lists.get(query)
 
 
 async def prepare_rollback(
     snapshot: Snapshot, inventory: Collection[Item], resources: ApiResources, client: ClusterClient, deadline: Deadline
-) -> RollbackManifests | KubeFailure:
+) -> RollbackManifests:
     """Returns the manifests that a rollback applies.
 
     It lists the kinds of the missing objects that have a resource, and those that may take a password from a Secret.
@@ -258,7 +228,7 @@ async def prepare_rollback(
     namespaces = sorted({key.namespace for key in (*missing, *secrets)} - {""})
     wanted = {key[:2] for key in missing} | (snapshot.policies.kinds.followers if secrets else frozenset())
     others = await list_kinds(wanted, namespaces, resources, client, deadline)
-    return others if isinstance(others, KubeFailure) else adapt_to_rollback(snapshot, inventory, others.objects)
+    return adapt_to_rollback(snapshot, inventory, others.objects)
 
 
 def _is_late_workload(item: Item, snapshot: Snapshot) -> bool:

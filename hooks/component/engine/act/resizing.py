@@ -6,7 +6,7 @@ from typing import Any
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.engine.act.deletion_guards import Blocked
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.decide.ignored_fields import with_live_values
@@ -37,7 +37,7 @@ class VolumeResizer:
 
     async def check(
         self, manifest: Dependent, update: Dependent, live: Raw, resource: ApiResource, wanted: Container[Key]
-    ) -> VolumeGrowth | KubeFailure | None:
+    ) -> VolumeGrowth | None:
         """Tries every write as a dry run. `update` is the manifest with the live values that an update would keep.
 
         Returns None if the API server refuses more than the sizes. Then the usual update reports its error.
@@ -47,8 +47,11 @@ class VolumeResizer:
             return VolumeGrowth(refusal)
         same_sizes = with_live_values(update._replace(ignored=(CLAIM_SIZES,)), live)
         updated = await try_update(same_sizes, live, resource, self._client, self._deadline)
-        if not isinstance(updated, dict):
-            return None if isinstance(updated, KubeFailure) and updated.permanent else _temporary(updated)
+        if isinstance(updated, Stale):
+            raise RequestFailed(KubeFailure(updated.text))
+        if isinstance(updated, KubeFailure) and updated.permanent:
+            return None
+        updated = checked(updated)
         if holds_back_pods(updated, live):
             text = "it must be replaced for that, which would give the Pods below its partition the new revision"
             return _refusal(key, f"{text}: change the size when the rollout is finished, or set the partition to 0")
@@ -66,26 +69,27 @@ class VolumeResizer:
             await self._client.try_create(resource, update.body, self._deadline),
             await self._client.try_delete(resource, live, self._deadline),
         ):
-            if isinstance(result, KubeFailure):
-                return _refusal(key, f"it cannot be replaced: {result.text}") if result.permanent else result
+            if isinstance(result, KubeFailure) and result.permanent:
+                return _refusal(key, f"it cannot be replaced: {result.text}")
+            checked(result)
         return VolumeGrowth(carried=carried_fields(manifest.body, updated), claims=tuple(claims))
 
     async def check_claims(
         self, update: Dependent, live: Raw, has_manifest: Callable[[Raw], bool]
-    ) -> list[tuple[Key, Any]] | VolumeGrowth | KubeFailure:
+    ) -> list[tuple[Key, Any]] | VolumeGrowth:
         """Returns the PVCs to expand. A PVC that has a manifest of its own gets its size from that manifest."""
         key = update.key
         pvcs = await self._client.list(PVCS, self._deadline, namespace=key.namespace)
-        if isinstance(pvcs, KubeFailure):
-            return (
-                _refusal(key, f"its PersistentVolumeClaims cannot be listed: {pvcs.text}") if pvcs.permanent else pvcs
-            )
+        if isinstance(pvcs, KubeFailure) and pvcs.permanent:
+            return _refusal(key, f"its PersistentVolumeClaims cannot be listed: {pvcs.text}")
+        pvcs = checked(pvcs)
         own = [pvc for pvc in pvcs if not (has_manifest(pvc) or is_foreign(pvc, self._owner) or is_deleting(pvc))]
         claims = []
         for pvc, size in claims_to_expand(live, size_changes(update.body, live), own):
             result = await self._client.try_patch(PVCS, pvc, size_patch(size), self._deadline)
-            if isinstance(result, KubeFailure):
-                return _refusal(key, _describe_claim_error(pvc, result)) if result.permanent else result
+            if isinstance(result, KubeFailure) and result.permanent:
+                return _refusal(key, _describe_claim_error(pvc, result))
+            checked(result)
             claims.append((Key.of(pvc), size))
         return claims
 
@@ -132,7 +136,3 @@ def _describe_claim_error(pvc: Raw, failure: KubeFailure) -> str:
 
 def _refusal(key: Key, cause: str) -> VolumeGrowth:
     return VolumeGrowth(f"the volumes of {key} cannot grow, because {cause}")
-
-
-def _temporary(result: KubeFailure | Stale) -> KubeFailure:
-    return result if isinstance(result, KubeFailure) else KubeFailure(result.text)

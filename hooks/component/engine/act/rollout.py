@@ -12,7 +12,6 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
 from hooks.component.engine.decide.handover import NO_OFFERS, Offers
@@ -53,9 +52,9 @@ MAX_REPEATED_WRITES = 5
 """How often one pass may make the same write to an object."""
 REVERTED_MESSAGE = "is modified again after each write: exclude it from the webhook or controller that modifies it"
 
-ReadinessEvaluator = Callable[[Mapping[Key, Raw]], Awaitable[ReadinessCheck | Fault | KubeFailure]]
+ReadinessEvaluator = Callable[[Mapping[Key, Raw]], Awaitable[ReadinessCheck | Fault]]
 """Returns the readiness check for these live objects."""
-ReadOffers = Callable[[Mapping[Key, Dependent], Mapping[Key, Raw], OwnerId], Awaitable[Offers | KubeFailure]]
+ReadOffers = Callable[[Mapping[Key, Dependent], Mapping[Key, Raw], OwnerId], Awaitable[Offers]]
 """Returns what other Components offer of these dependents, given the live objects."""
 
 
@@ -95,7 +94,7 @@ class Rollout(NamedTuple):
 
     async def apply_waves(
         self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None, *, dry: bool = False
-    ) -> Plan | KubeFailure:
+    ) -> Plan:
         """Applies the waves up to and including `until`, or all and then prunes. A deletion has no `dependents`.
 
         With `dry`, it returns the first plan without its steps.
@@ -109,16 +108,16 @@ class Rollout(NamedTuple):
 
         return await self._converge(component, component.status.inventory, dependents, planner)
 
-    async def create_missing(self, component: Component, dependents: Mapping[Key, Dependent]) -> Plan | KubeFailure:
+    async def create_missing(self, component: Component, dependents: Mapping[Key, Dependent]) -> Plan:
         """Creates those of these recorded dependents that do not exist. It changes no other object."""
         records = [item for item in component.status.inventory if item.key in dependents]
         return await self._converge(component, records, dependents, plan_repair)
 
-    async def pause_deletion(self, component: Component) -> Plan | KubeFailure:
+    async def pause_deletion(self, component: Component) -> Plan:
         """Pauses the deletions of a Component's data. The plan is done if there is no data."""
         return await self._converge(component, component.status.inventory, {}, plan_paused_deletion)
 
-    async def run_hooks(self, component: Component, event: HookEvent) -> Plan | KubeFailure:
+    async def run_hooks(self, component: Component, event: HookEvent) -> Plan:
         """Runs the hooks of an event. The plan's inventory has the records of hooks."""
         hooks = {hook.key: hook for hook in event.hooks}
         # Other records are not read: the permissions for them may have been deleted with an earlier Namespace.
@@ -130,8 +129,6 @@ class Rollout(NamedTuple):
             return plan_hooks(records, event, snapshot)
 
         plan = await self._converge(component, needed, hooks, planner, for_hooks=True)
-        if isinstance(plan, KubeFailure):
-            return plan
         return plan._replace(inventory=tuple({item.key: item for item in (*component.hooks, *plan.inventory)}.values()))
 
     async def _converge(
@@ -142,13 +139,10 @@ class Rollout(NamedTuple):
         planner: Callable[[Sequence[Item], Snapshot], Plan],
         *,
         for_hooks: bool = False,
-    ) -> Plan | KubeFailure:
+    ) -> Plan:
         build_check = None if for_hooks else self.build_readiness
         client, kube, deadline, existing = self.client, self.kube, self.deadline, component.status.existingObjects
-        observed = await self._observe(component, inventory, dependents, for_hooks)
-        if isinstance(observed, KubeFailure):
-            return observed
-        snapshot, resources, adapted = observed
+        snapshot, resources, adapted = await self._observe(component, inventory, dependents, for_hooks)
         owner, kinds, spec = snapshot.owner, snapshot.policies.kinds, component.spec
         snapshot = snapshot._replace(dependents=(dependents := adapted.dependents)).with_live(snapshot.live)
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
@@ -159,8 +153,8 @@ class Rollout(NamedTuple):
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         while True:
             planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder, related)
-            if not isinstance(planned, Plan):
-                return Plan(tuple(inventory), faults=(planned.message,)) if isinstance(planned, Fault) else planned
+            if isinstance(planned, Fault):
+                return Plan(tuple(inventory), faults=(planned.message,))
             planned = _with_description_faults(planned, snapshot)._replace(remarks=(*adapted.remarks, *planned.remarks))
             if planned.faults:
                 return _with_workloads(await _note_deleted_owner(planned, snapshot, self), snapshot)
@@ -188,12 +182,9 @@ class Rollout(NamedTuple):
 
     async def _observe(
         self, component: Component, inventory: Sequence[Item], dependents: Mapping[Key, Dependent], for_hooks: bool
-    ) -> tuple[Snapshot, ApiResources, RollbackManifests] | KubeFailure:
+    ) -> tuple[Snapshot, ApiResources, RollbackManifests]:
         client, deadline, policies = self.client, self.deadline, delete_policies(component)
-        owner_and_kinds = await read_owner_and_kinds(component, client, self.kube, deadline)
-        if isinstance(owner_and_kinds, KubeFailure):
-            return owner_and_kinds
-        owner, resources = owner_and_kinds
+        owner, resources = await read_owner_and_kinds(component, client, self.kube, deadline)
         now = self.kube.now()  # before the objects are read: one that is missing may exist when they have been read
         absent = frozenset(self.absent_cache or ())
         if self.absent_cache:
@@ -202,14 +193,10 @@ class Rollout(NamedTuple):
         live = await read_live_objects(
             inventory, dependents, owner, resources, client, deadline, custom_kinds=whole, absent=absent
         )
-        if isinstance(live, KubeFailure):
-            return live
         if self.listener:
             self.listener.on_read(len(live))
         fresh = policies.rolls_back and not policies.finished
         kinds = await find_kinds(dependents, live, resources, client, deadline, fresh)
-        if isinstance(kinds, KubeFailure):
-            return kinds
         snapshot = Snapshot(
             {key: obj._replace(instructions=kinds.instructions) for key, obj in dependents.items()},
             live,
@@ -228,7 +215,7 @@ class Rollout(NamedTuple):
         if for_hooks or not policies.rolls_back:
             return snapshot, resources, RollbackManifests(with_reverted_renames(snapshot, inventory), {})
         adapted = await prepare_rollback(snapshot, inventory, resources, client, deadline)
-        return adapted if isinstance(adapted, KubeFailure) else (snapshot, resources, adapted)
+        return (snapshot, resources, adapted)
 
     async def _next_plan(
         self,
@@ -237,40 +224,31 @@ class Rollout(NamedTuple):
         build_check: ReadinessEvaluator | None,
         pvc_finder: PvcFinder,
         related_reader: RelatedReader,
-    ) -> Plan | Fault | KubeFailure:
+    ) -> Plan | Fault:
         """Returns the next plan. It is made again if its steps need the PVCs of an object, or other related objects."""
         readiness = await build_check(snapshot.live) if build_check else self.readiness
-        if isinstance(readiness, Fault | KubeFailure):
+        if isinstance(readiness, Fault):
             return readiness
         offers = await self.read_offers(snapshot.dependents, snapshot.live, snapshot.owner)
-        if isinstance(offers, KubeFailure):
-            return offers
         snapshot = snapshot._replace(readiness=readiness, owned_pvcs=pvc_finder.found, offers=offers)
         planned: Plan | None = None
         while True:
             related = await related_reader.read(snapshot, planned)
-            if isinstance(related, KubeFailure):
-                return related
             owners = _unchecked_pvc_owners(planned, snapshot) if planned else []
             if planned and not owners and related == snapshot.related:
                 return planned
-            if failure := await pvc_finder.find(owners):
-                return failure
+            await pvc_finder.find(owners)
             snapshot = snapshot._replace(related=related)
             planned = planner(snapshot)
 
-    async def find_existing(self, component: Component, new: Mapping[Key, Dependent]) -> NewDependents | KubeFailure:
+    async def find_existing(self, component: Component, new: Mapping[Key, Dependent]) -> NewDependents:
         """Reads the dependents that are new to the inventory. The next plan does not look again for missing ones."""
-        owner_and_kinds = await read_owner_and_kinds(component, self.client, self.kube, self.deadline)
-        if isinstance(owner_and_kinds, KubeFailure):
-            return owner_and_kinds
-        live = await read_live_objects((), new, *owner_and_kinds, self.client, self.deadline)
-        if isinstance(live, KubeFailure):
-            return live
+        owner, resources = await read_owner_and_kinds(component, self.client, self.kube, self.deadline)
+        live = await read_live_objects((), new, owner, resources, self.client, self.deadline)
         if self.absent_cache is not None:
             self.absent_cache.difference_update(live)
             self.absent_cache.update(new.keys() - live.keys())
-        return NewDependents(new, live, *owner_and_kinds)
+        return NewDependents(new, live, owner, resources)
 
 
 def _kinds_with_health_check(component: Component) -> list[tuple[str, str]]:

@@ -11,7 +11,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.component.engine.observe.ownership import OwnerId, is_deleting, owner_id
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -25,15 +25,13 @@ from hooks.kube.dynamic import ClusterClient
 _COMMON_DOMAINS = (SAP_OPERATOR_NAME, "kubernetes.io", "k8s.io", "helm.sh")
 
 
-async def read_kinds(
-    resources: ApiResources, client: ClusterClient, deadline: Deadline, fresh: bool = False
-) -> Kinds | KubeFailure:
+async def read_kinds(resources: ApiResources, client: ClusterClient, deadline: Deadline, fresh: bool = False) -> Kinds:
     """Without the permission to list CRDs, only the default descriptions apply."""
-    found = await client.crd_annotations(KIND_DESCRIPTION, deadline, fresh)
-    if isinstance(found, KubeFailure):
-        return default_kinds() if found.permanent else found
+    found = none_if_refused(await client.crd_annotations(KIND_DESCRIPTION, deadline, fresh))
+    if not found:
+        return default_kinds()
     names = {f"{resource.plural}.{resource.group}": (resource.group, resource.kind) for resource in resources}
-    return Kinds({names[name]: text for name, text in found.items() if name in names}) if found else default_kinds()
+    return Kinds({names[name]: text for name, text in found.items() if name in names})
 
 
 async def find_kinds(
@@ -43,7 +41,7 @@ async def find_kinds(
     client: ClusterClient,
     deadline: Deadline,
     fresh: bool = False,
-) -> Kinds | KubeFailure:
+) -> Kinds:
     """Returns the descriptions for these objects. The deletion of a custom object does not rely on cached ones."""
     if not _needs_descriptions(dependents, live):
         return default_kinds()
@@ -70,11 +68,9 @@ def _has_added_metadata(live: Raw, manifest: Raw) -> bool:
     return False
 
 
-async def read_owner(component: Component, kube: OwnCluster, deadline: Deadline) -> OwnerId | KubeFailure:
+async def read_owner(component: Component, kube: OwnCluster, deadline: Deadline) -> OwnerId:
     """Returns the Component's owner ID, which includes the cluster's ID."""
-    cluster_id = await kube.cluster_id(deadline)
-    if isinstance(cluster_id, KubeFailure):
-        return cluster_id
+    cluster_id = checked(await kube.cluster_id(deadline))
     owner = owner_id(cluster_id, component.namespace, component.name)
     if not component.former_cluster:
         return owner
@@ -83,24 +79,21 @@ async def read_owner(component: Component, kube: OwnCluster, deadline: Deadline)
 
 async def read_owner_and_kinds(
     component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
-) -> tuple[OwnerId, ApiResources] | KubeFailure:
+) -> tuple[OwnerId, ApiResources]:
     """Returns the Component's owner ID and the served kinds."""
-    if isinstance(owner := await read_owner(component, kube, deadline), KubeFailure):
-        return owner
+    owner = await read_owner(component, kube, deadline)
     resources = await _served_kinds(component, client, deadline)
-    if isinstance(resources, KubeFailure):
-        return resources
     return owner, resources
 
 
-async def _served_kinds(component: Component, client: ClusterClient, deadline: Deadline) -> ApiResources | KubeFailure:
+async def _served_kinds(component: Component, client: ClusterClient, deadline: Deadline) -> ApiResources:
     """Returns the served kinds. Only fresh discovery proves that a kind has no objects.
 
     If the Component defines kinds, they can appear and disappear at any time, so discovery is never cached.
     """
     inventory = (*component.status.inventory, *component.hooks)
     defines_kinds = bool(component.additional_types) or any(item.managedTypes for item in inventory)
-    resources = await client.resources(deadline, fresh=defines_kinds)
-    if defines_kinds or isinstance(resources, KubeFailure) or all(resources.find(*item.key[:2]) for item in inventory):
+    resources = checked(await client.resources(deadline, fresh=defines_kinds))
+    if defines_kinds or all(resources.find(*item.key[:2]) for item in inventory):
         return resources
-    return await client.resources(deadline, fresh=True)
+    return checked(await client.resources(deadline, fresh=True))

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, none_if_refused
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
@@ -50,7 +50,7 @@ async def read_live_objects(
     *,
     custom_kinds: Iterable[tuple[str, str]] = (),
     absent: Container[Key] = (),
-) -> dict[Key, Raw] | KubeFailure:
+) -> dict[Key, Raw]:
     """Returns the live objects of the inventory, and those that new dependents would replace.
 
     `custom_kinds` have a health check expression. `absent` objects did not exist a moment ago.
@@ -64,16 +64,12 @@ async def read_live_objects(
     reader = _LiveReader(client, owner, full_kinds, deadline)
     to_list = _keys_to_list(inventory, dependents, absent).items()
     lists = await gather_or_fail(reader.list_owned(served[kind], keys) for kind, keys in to_list if kind in served)
-    if isinstance(lists, KubeFailure):
-        return lists
     live = {Key.of(found): found for listing in lists for found in listing}
     missing = [key for key in _keys_to_get(inventory, dependents, absent) if key not in live and (key[:2]) in served]
-    by_name = await reader.get_by_name(missing, served)
-    if isinstance(by_name, KubeFailure):
-        return by_name
-    live |= by_name
+    live |= await reader.get_by_name(missing, served)
     unserved = {kind: version for kind, version in versions.items() if kind not in served}
-    return _check_discovery(unserved, resources, inventory, live) or live
+    _check_discovery(unserved, resources, inventory, live)
+    return live
 
 
 def _keys_to_list(
@@ -89,13 +85,12 @@ def _keys_to_list(
 
 def _check_discovery(
     unserved: Mapping[GroupKind, str], resources: ApiResources, inventory: Sequence[Item], live: Mapping[Key, Raw]
-) -> KubeFailure | None:
-    """Returns a failure if a kind may only seem to be unserved, because its API is down."""
+) -> None:
+    """Raises `RequestFailed` if a kind may only seem to be unserved, because its API is down."""
     gone_types = [entry for item in inventory if _is_deleted(item, live.get(item.key)) for entry in item.managedTypes]
     for (group, kind), version in unserved.items():
         if group in resources.unavailable and not covers_kind(gone_types, group, version, kind):
-            return KubeFailure(f"API discovery is currently unavailable for {kind} in {group}")
-    return None
+            raise RequestFailed(KubeFailure(f"API discovery is currently unavailable for {kind} in {group}"))
 
 
 def _is_deleted(item: Item, live: Raw | None) -> bool:
@@ -133,25 +128,20 @@ class _LiveReader(NamedTuple):
     """The kinds whose content is needed."""
     deadline: Deadline
 
-    async def list_owned(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
+    async def list_owned(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw]:
         """Returns at least those of these objects that have the owner label."""
         selector = f"{OWNER_ID}={self.owner.label}"
         if len(keys) <= MAX_LISTS_BY_NAME and keys[0][:2] != CRD:
             lists = await gather_or_fail(self._list(resource, key.namespace, [key], selector, key.name) for key in keys)
-            return lists if isinstance(lists, KubeFailure) else [obj for listing in lists for obj in listing]
+            return [obj for listing in lists for obj in listing]
         namespaces = sorted({key.namespace for key in keys})
         found: list[Raw] = []
         for namespace in namespaces if resource.namespaced and len(namespaces) <= MAX_NAMESPACE_LISTS else [""]:
             inside = [key for key in keys if namespace in ("", key.namespace)]
-            listing = await self._list(resource, namespace, inside, selector)
-            if isinstance(listing, KubeFailure):
-                return listing
-            found += listing
+            found += await self._list(resource, namespace, inside, selector)
         return found
 
-    async def get_by_name(
-        self, keys: Sequence[Key], served: Mapping[tuple[str, str], ApiResource]
-    ) -> dict[Key, Raw] | KubeFailure:
+    async def get_by_name(self, keys: Sequence[Key], served: Mapping[tuple[str, str], ApiResource]) -> dict[Key, Raw]:
         """Reads these objects. Where there are many in one Namespace, it reads the whole Namespace instead."""
         groups: dict[tuple[ApiResource, str], list[Key]] = {}
         for key in keys:
@@ -160,14 +150,12 @@ class _LiveReader(NamedTuple):
             self._list(resource, namespace, inside) if len(inside) > MAX_SINGLE_GETS else self._get(resource, inside)
             for (resource, namespace), inside in groups.items()
         )
-        if isinstance(lists, KubeFailure):
-            return lists
         by_key = {Key.of(found): found for listing in lists for found in listing}
         return {key: by_key[key] for key in keys if key in by_key}
 
     async def _list(
         self, resource: ApiResource, namespace: str, keys: Sequence[Key], selector: str = "", name: str = ""
-    ) -> Sequence[Raw] | KubeFailure:
+    ) -> Sequence[Raw]:
         kind = resource.group, resource.kind
         if kind == CRD and selector and kind not in self.full_kinds:  # the schemas of a chart can have many megabytes
             found = await self.client.list_with_status(resource, self.deadline, selector)
@@ -177,22 +165,21 @@ class _LiveReader(NamedTuple):
             found = await self.client.list(
                 resource, self.deadline, selector=selector, namespace=namespace, fields=by_name, metadata_only=meta_only
             )
-        return await self._get(resource, keys) if isinstance(found, KubeFailure) and found.permanent else found
+        listed = none_if_refused(found)
+        return await self._get(resource, keys) if listed is None else listed
 
-    async def _get(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw] | KubeFailure:
+    async def _get(self, resource: ApiResource, keys: Sequence[Key]) -> list[Raw]:
         found = await gather_or_fail(self.client.get(resource, key.namespace, key.name, self.deadline) for key in keys)
-        return found if isinstance(found, KubeFailure) else [obj for obj in found if obj is not None]
+        return [obj for obj in found if obj is not None]
 
 
 async def find_instance(
     types: Sequence[ManagedType], resources: ApiResources, client: ClusterClient, deadline: Deadline, selector: str = ""
-) -> Key | KubeFailure | None:
+) -> Key | None:
     """Returns an object of one of these types that matches the label selector, or None if there is none."""
     for resource in resources:
         if "list" in resource.verbs and covers_kind(types, resource.group, resource.version, resource.kind):
-            found = await client.list(resource, deadline, selector=selector, metadata_only=True, limit=1)
-            if isinstance(found, KubeFailure):
-                return found
+            found = checked(await client.list(resource, deadline, selector=selector, metadata_only=True, limit=1))
             if found:
                 return Key.of(found[0])
     return None

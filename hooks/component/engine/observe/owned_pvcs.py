@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, is_deleting, is_foreign
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import POD, PVC
@@ -27,38 +27,32 @@ class PvcFinder:
     _pvcs: dict[str, list[Raw] | KubeFailure] = field(default_factory=dict)
     _owners: dict[str, Raw | KubeFailure | None] = field(default_factory=dict)
 
-    async def find(self, owners: Iterable[Raw]) -> KubeFailure | None:
-        """Adds the PVCs of these live objects to `found`. Returns only temporary failures."""
+    async def find(self, owners: Iterable[Raw]) -> None:
+        """Adds the PVCs of these live objects to `found`. Only a temporary failure raises `RequestFailed`."""
         for live in owners:
-            owned = await self._find_owned(live)
-            if isinstance(owned, KubeFailure):
-                return owned
-            self.found[Key.of(live)] = owned
-        return None
+            self.found[Key.of(live)] = await self._find_owned(live)
 
-    async def _find_owned(self, live: Raw) -> OwnedPvcs | KubeFailure:
+    async def _find_owned(self, live: Raw) -> OwnedPvcs:
         key, resource = Key.of(live), self.resources.find(*PVC)
         if resource is None:
             return NO_PVCS
         if key.namespace not in self._pvcs:
             listed = await self.client.list(resource, self.deadline, namespace=key.namespace, metadata_only=True)
             self._pvcs[key.namespace] = listed
-        pvcs = self._pvcs[key.namespace]
-        if isinstance(pvcs, KubeFailure):
-            return OwnedPvcs(unknown=may_hold_data(key)) if pvcs.permanent else pvcs
+        pvcs = none_if_refused(self._pvcs[key.namespace])
+        if pvcs is None:
+            return OwnedPvcs(unknown=may_hold_data(key))
         owned, unknown = [], False
         for pvc in (pvc for pvc in pvcs if not is_deleting(pvc)):
-            is_owned = await self._is_owned_by(pvc, live["metadata"]["uid"])
-            if isinstance(is_owned, KubeFailure):
-                if not is_owned.permanent:
-                    return is_owned
+            is_owned = none_if_refused(await or_failure(self._is_owned_by(pvc, live["metadata"]["uid"])))
+            if is_owned is None:
                 unknown = may_hold_data(key)
             elif is_owned:
                 owned.append(pvc)
         needed = any(Key.of(pvc) in self.wanted or is_foreign(pvc, self.owner) for pvc in owned)
         return OwnedPvcs(tuple(owned), needed, unknown)
 
-    async def _is_owned_by(self, pvc: Raw, uid: str) -> bool | KubeFailure:
+    async def _is_owned_by(self, pvc: Raw, uid: str) -> bool:
         """Says whether `uid` owns the PVC, even indirectly. Pods are ignored: their PVCs are ephemeral volumes."""
         pending, visited = list(pvc["metadata"].get("ownerReferences") or ()), set()
         while pending:
@@ -67,9 +61,7 @@ class PvcFinder:
             reference = pending.pop()
             if reference["uid"] not in visited:
                 visited.add(reference["uid"])
-                owner = await self._read_owner(reference, pvc["metadata"]["namespace"])
-                if isinstance(owner, KubeFailure):
-                    return owner
+                owner = checked(await self._read_owner(reference, pvc["metadata"]["namespace"]))
                 pending += (owner["metadata"].get("ownerReferences") or ()) if owner else ()
         return False
 

@@ -9,7 +9,7 @@ from typing import TypeVar
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_refused
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations, Relatives
@@ -28,12 +28,10 @@ _DELETING_POLICIES = (DeletePolicy.DELETE, DeletePolicy.ORPHAN_ON_APPLY)
 
 async def read_relatives(
     candidates: Mapping[Key, Raw], kinds: Kinds, resources: ApiResources, client: ClusterClient, deadline: Deadline
-) -> Relatives | KubeFailure:
+) -> Relatives:
     """Reads the related kinds, the Namespaces with their settings, and the inventories of child Components."""
     components = {key: obj for key, obj in candidates.items() if key[:2] == COMPONENT_KIND}
     members = await _read_members(components, kinds, client, deadline)
-    if isinstance(members, KubeFailure):
-        return members
     keys = [key for key in (*candidates, *members) if key[:2] in kinds.related]
     deleted = {key[:2] for key in keys}
     wanted = kinds.dependents_of(deleted) | ({key[:2] for key in members} & kinds.related)
@@ -41,19 +39,12 @@ async def read_relatives(
     keys += (parent for key, obj in candidates.items() for parent in content_parents(key, obj, kinds))
     namespaces = sorted({key.namespace for key in keys} - {""})
 
-    async def get_namespace(name: str) -> list[Raw] | KubeFailure:
-        found = await client.as_itself().get(NAMESPACES, "", name, deadline)
-        if isinstance(found, KubeFailure):
-            return [] if found.permanent else found
-        return [found] if found else []
+    async def get_namespace(name: str) -> Raw | None:
+        return none_if_refused(await client.as_itself().get(NAMESPACES, "", name, deadline))
 
     listed = await list_kinds(wanted, namespaces, resources, client, deadline)
-    if isinstance(listed, KubeFailure):
-        return listed
     found = await gather_or_fail(map(get_namespace, namespaces))
-    if isinstance(found, KubeFailure):
-        return found
-    objects = {**listed.objects, **{Key.of(obj): obj for listing in found for obj in listing}}
+    objects = {**listed.objects, **{Key.of(obj): obj for obj in found if obj}}
     return listed._replace(objects=objects, members=members)
 
 
@@ -63,43 +54,42 @@ async def list_kinds(
     resources: ApiResources,
     client: ClusterClient,
     deadline: Deadline,
-) -> Relatives | KubeFailure:
+) -> Relatives:
     """Lists the kinds in all Namespaces, or without that permission in as many of the `namespaces` as possible."""
     unread: dict[GroupKind, frozenset[str]] = {}
 
-    async def list_in(resource: ApiResource, namespace: str) -> list[Raw] | KubeFailure | None:
-        found = await _try_identities(
+    async def list_in(resource: ApiResource, namespace: str) -> list[Raw] | None:
+        return await _try_identities(
             client, lambda reader: reader.list(resource, deadline, namespace=namespace, summary=_without_bulk)
         )
-        return None if isinstance(found, KubeFailure) and found.permanent else found
 
-    async def list_kind(kind: GroupKind) -> list[Raw] | KubeFailure:
+    async def list_kind(kind: GroupKind) -> list[Raw]:
         if (resource := resources.find(*kind)) is None:
             return []
         if (found := await list_in(resource, "")) is not None:
             return found
         lists = await gather_or_fail(list_in(resource, name) for name in namespaces)
-        if isinstance(lists, KubeFailure):
-            return lists
         unread[kind] = frozenset(name for name, listing in zip(namespaces, lists, strict=True) if listing is not None)
         return [obj for listing in lists for obj in listing or ()]
 
     if down := sorted({group for group, _ in wanted} & resources.unavailable):
-        return KubeFailure(f"API discovery is currently unavailable for {down[0]}")
+        raise RequestFailed(KubeFailure(f"API discovery is currently unavailable for {down[0]}"))
     lists = await gather_or_fail(map(list_kind, sorted(wanted)))
-    if isinstance(lists, KubeFailure):
-        return lists
     objects = {Key.of(obj): obj for listing in lists for obj in listing}
     return Relatives(objects, unread=unread, is_preview=client.is_preview)
 
 
 async def _try_identities(
     client: ClusterClient, read: Callable[[ClusterClient], Awaitable[T | KubeFailure]]
-) -> T | KubeFailure:
-    """Reads as the operator. A restricted operator may have fewer permissions than the Component's ServiceAccount."""
+) -> T | None:
+    """Reads as the operator. A restricted operator may have fewer permissions than the Component's ServiceAccount.
+
+    Returns None if both are refused.
+    """
     found = await read(own := client.as_itself())
-    is_refused = isinstance(found, KubeFailure) and found.permanent
-    return await read(client) if is_refused and own.transport is not client.transport else found
+    if isinstance(found, KubeFailure) and found.permanent and own.transport is not client.transport:
+        found = await read(client)
+    return none_if_refused(found)
 
 
 async def add_peers(
@@ -110,7 +100,7 @@ async def add_peers(
     resources: ApiResources,
     client: ClusterClient,
     deadline: Deadline,
-) -> Relatives | KubeFailure:
+) -> Relatives:
     """Adds the objects of the Components that are being deleted too, and would delete a user of the `candidates`."""
     access = resources, client, deadline
     objects = {**relatives.objects, **candidates}
@@ -118,41 +108,34 @@ async def add_peers(
     users = [key for key in relatives.objects if key not in candidates and relations.needed_by(key) & candidates.keys()]
     unowned = (key for key in users if not has_owner(objects[key]))
     parents = await _read_all({key for user in unowned for key in relations.parents[user]} - candidates.keys(), *access)
-    if isinstance(parents, KubeFailure):
-        return parents
     owners = (
         owner_of(obj).split("/") for obj in (*map(objects.__getitem__, users), *parents) if is_foreign(obj, owner)
     )
     names = {Key(*COMPONENT_KIND, *parts[1:]) for parts in owners if len(parts) == 3 and parts[0] == owner.cluster}
     components = await _read_all(names, *access)
-    if isinstance(components, KubeFailure):
-        return components
     peers = {Key.of(obj): obj for obj in components if dig(obj, "status", "state") == State.DELETING}
     if not peers:
         return relatives
     more = await read_relatives({**candidates, **peers}, kinds, *access)
-    if isinstance(more, KubeFailure):
-        return more
     return more._replace(members=relatives.members, peers=frozenset(more.members.keys() - relatives.members.keys()))
 
 
 async def _read_all(
     keys: Iterable[Key], resources: ApiResources, client: ClusterClient, deadline: Deadline
-) -> list[Raw] | KubeFailure:
+) -> list[Raw]:
     served = ((resources.find(*key[:2]), key) for key in sorted(keys))
     found = await gather_or_fail(_get(resource, key, client, deadline) for resource, key in served if resource)
-    return found if isinstance(found, KubeFailure) else [obj for obj in found if obj]
+    return [obj for obj in found if obj]
 
 
-async def _get(resource: ApiResource, key: Key, client: ClusterClient, deadline: Deadline) -> Raw | KubeFailure | None:
+async def _get(resource: ApiResource, key: Key, client: ClusterClient, deadline: Deadline) -> Raw | None:
     """Returns None if the object does not exist, or may not be read."""
-    found = await _try_identities(client, lambda reader: reader.get(resource, key.namespace, key.name, deadline))
-    return None if isinstance(found, KubeFailure) and found.permanent else found
+    return await _try_identities(client, lambda reader: reader.get(resource, key.namespace, key.name, deadline))
 
 
 async def _read_members(
     components: Mapping[Key, Raw], kinds: Kinds, client: ClusterClient, deadline: Deadline
-) -> dict[Key, Key] | KubeFailure:
+) -> dict[Key, Key]:
     """Follows the inventories of child Components downwards. One that cannot be read checks its objects itself."""
     members: dict[Key, Key] = {}
     pending = list(components.items())
@@ -163,9 +146,7 @@ async def _read_members(
                 continue
             members[key] = component
             child = await _get(COMPONENT, key, client, deadline) if key[:2] == COMPONENT_KIND else None
-            if isinstance(child, KubeFailure):
-                return child
-            if isinstance(child, dict):
+            if child is not None:
                 pending.append((key, child))
     return members
 

@@ -129,6 +129,7 @@ class Outcome(NamedTuple):
 
 
 Result = Outcome | KubeFailure
+"""The end of a pass: its outcome, or the failure of the request that has interrupted it."""
 
 SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, Message("Nothing is applied while spec.suspend is true"))
 _RESTARTING_MESSAGE = Message("The Component or something that it refers to has changed")
@@ -149,10 +150,8 @@ def retrying(message: Message | str, after: float) -> Outcome:
     return Outcome(State.PENDING, Reason.RETRYING, sentences(message), after)
 
 
-def fault_result(fault: Fault | KubeFailure) -> Result:
-    """Returns the result of a pass that ends at this fault."""
-    if isinstance(fault, KubeFailure):
-        return fault
+def fault_result(fault: Fault) -> Outcome:
+    """Returns the outcome of a pass that ends at this fault."""
     if fault.cause is FaultCause.REFUSED:
         return failed(fault.message, fault.code)
     if fault.cause is FaultCause.CLUSTER_UNAVAILABLE:

@@ -4,7 +4,7 @@ import pytest
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.component.engine.act.deletion_checks import find_data, find_foreign_instance
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
 from hooks.component.model.advisor import Advisor
@@ -119,6 +119,12 @@ async def test_a_kind_that_is_not_deleted_with_a_namespace_need_not_be_readable(
     assert await check_home(served=served, failures={"list View": FORBIDDEN}) is None
 
 
+async def raised_failure(check):
+    with pytest.raises(RequestFailed) as raised:
+        await check
+    return raised.value.failure
+
+
 # CRDs
 
 
@@ -132,7 +138,7 @@ async def test_a_kind_is_removed_only_if_it_provably_has_no_objects(definition):
     assert await check_definition(definition) is None
     assert isinstance(await check_definition(definition, FOREIGN_WIDGET), Blocked)
     assert isinstance(await check_definition(definition, live("Widget")), Blocked)
-    assert await check_definition(definition, failures={"list Widget": FORBIDDEN}) == FORBIDDEN
+    assert await raised_failure(check_definition(definition, failures={"list Widget": FORBIDDEN})) == FORBIDDEN
 
 
 async def test_an_established_crd_whose_kind_is_not_served_may_still_have_objects():
@@ -154,7 +160,7 @@ async def check_kustomization(entry="home_a__ConfigMap", failures=None, **spec):
 
 async def test_a_kustomization_is_kept_while_flux_may_delete_the_objects_of_a_component_with_it():
     assert isinstance(await check_kustomization(), Blocked)
-    assert await check_kustomization(failures={"list Component": FORBIDDEN}) == FORBIDDEN
+    assert await raised_failure(check_kustomization(failures={"list Component": FORBIDDEN})) == FORBIDDEN
     assert await check_kustomization(suspend=True) is None
     assert await check_kustomization(prune=False) is None
     assert await check_kustomization("home_b__ConfigMap") is None
@@ -224,7 +230,7 @@ async def test_no_failed_read_counts_as_an_empty_result(check):
     await run_check(check, complete, *objects)
     for number, request in enumerate(complete.requests, start=1):
         failing = PreparedCluster(*objects, failures={number: UNAVAILABLE})
-        assert isinstance(await run_check(check, failing, *objects), KubeFailure), request
+        assert await raised_failure(run_check(check, failing, *objects)) == UNAVAILABLE, request
 
 
 async def test_a_crd_that_another_component_has_adopted_is_not_the_data_of_this_one():

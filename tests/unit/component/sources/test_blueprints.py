@@ -8,7 +8,7 @@ from hashlib import sha256
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.faults import FaultCause
 from hooks.component.model.resources import BLUEPRINT, BLUEPRINT_VERSION
 from hooks.component.model.spec import ComponentSpec
@@ -228,25 +228,30 @@ def refusing_writes(app, code, message):
     return run
 
 
-@pytest.mark.parametrize(
-    ("code", "message", "expected_cause", "text"),
-    [
-        (500, "etcdserver: request is too large", FaultCause.REFUSED, "Blueprint default/web is too large"),
-        (413, "Request entity too large: limit is 3145728", FaultCause.REFUSED, "Blueprint default/web is too large"),
-        (403, "quota", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
-        (409, "busy", KubeFailure, "cannot store a copy of this version of Blueprint default/web"),
-    ],
-)
-async def test_no_files_are_returned_if_the_blueprint_version_cannot_be_stored(code, message, expected_cause, text):
+async def resolve_while_writes_fail(code, message):
     cluster = await FakeCluster().prepare()
     await cluster.blueprint("web", a="1")
     cluster.net.hosts[KUBE] = refusing_writes(cluster.api.app, code, message)
-    answer = await resolve_source(cluster)
-    assert getattr(answer, "cause", type(answer)) is expected_cause
-    assert text in answer.text
-    assert message in answer.text
-    if isinstance(answer, KubeFailure):
-        assert answer.permanent == (code == 403)  # the server would refuse the same call again
+    return await resolve_source(cluster)
+
+
+@pytest.mark.parametrize(
+    ("code", "message"),
+    [(500, "etcdserver: request is too large"), (413, "Request entity too large: limit is 3145728")],
+)
+async def test_a_blueprint_is_refused_if_its_version_is_too_large_to_be_stored(code, message):
+    fault = await resolve_while_writes_fail(code, message)
+    assert fault.cause is FaultCause.REFUSED
+    assert "Blueprint default/web is too large" in fault.text
+    assert message in fault.text
+
+
+@pytest.mark.parametrize(("code", "message"), [(403, "quota"), (409, "busy")])
+async def test_no_files_are_returned_if_the_blueprint_version_cannot_be_stored(code, message):
+    with pytest.raises(RequestFailed, match="cannot store a copy of this version of Blueprint default/web") as raised:
+        await resolve_while_writes_fail(code, message)
+    assert message in raised.value.failure.text
+    assert raised.value.failure.permanent == (code == 403)  # the server would refuse the same call again
 
 
 async def test_versions_of_blueprints_with_long_names_fit_the_name_limit():
