@@ -27,7 +27,7 @@ from hooks.component.engine.observe.readiness import ReadinessCheck, assess_read
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.helm_hooks import DELETE_EVENTS, HOOK_WAVE
-from hooks.component.engine.read.legacy_status import HOOKS_PENDING, convert_hook_records
+from hooks.component.engine.read.legacy_hooks import migrate_hook_records
 from hooks.component.engine.report.outcome import (
     MUST_STORE,
     Outcome,
@@ -40,7 +40,7 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import MOVED
-from hooks.component.model.status import HookResult, Key, Operation, OperationStage, State
+from hooks.component.model.status import HOOKS_PENDING, HookResult, Key, Operation, OperationStage, State
 from hooks.component.stored.release import digest_of, pack_hooks
 
 
@@ -107,7 +107,7 @@ async def _admit_new_objects(
 
 async def _run_operation(component: Component, desired: Desired, rollout: Rollout, writer: ReleaseWriter) -> Outcome:
     """Stores the release and runs the stages. The outcome has the new operation and all records."""
-    component = migrate_hook_records(component, desired)
+    component = migrate_hook_records(component, desired.hook_names, desired.objects)
     recorded = {item.key for item in component.status.inventory if item.is_needed}
     has_new = any(key not in recorded and not dependent.unmanaged for key, dependent in desired.objects.items())
     last = component.status.operation
@@ -172,19 +172,6 @@ async def _store(component: Component, desired: Desired, writer: ReleaseWriter) 
         # writes. Only the old operation says which old records have run, so they are stored together with the new one.
         return MUST_STORE._replace(inventory=component.status.inventory, hooks=component.hooks, operation=operation)
     return operation
-
-
-def migrate_hook_records(component: Component, desired: Desired) -> Component:
-    """Moves the records that SAP's operator or an older version wrote for Helm hooks to `Component.hooks`."""
-    last, inventory = component.status.operation, component.status.inventory
-    if not (last and desired.hook_names):
-        return component
-    converted = convert_hook_records(inventory, desired.hook_names, desired.objects, last)
-    if not converted:
-        return component
-    hooks = {item.key: item for item in (*converted, *component.hooks)}
-    remaining = tuple(item for item in inventory if item.key not in {hook.key for hook in converted})
-    return component.with_inventory(remaining)._replace(hooks=tuple(hooks.values()))
 
 
 def pending_hooks(component: Component, desired: Desired) -> list[str]:

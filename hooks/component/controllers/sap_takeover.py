@@ -22,11 +22,12 @@ from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.release import migrate_hook_records, pending_hooks
+from hooks.component.controllers.release import pending_hooks
 from hooks.component.engine.act.forecast import forecast_writes
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.legacy_hooks import migrate_hook_records
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.resources import COMPONENT
@@ -151,7 +152,8 @@ async def _describe_changes(target: TargetCluster, component: Component, ports: 
         desired = await render_desired(component, inputs, release, target, ports, deadline)
         if not isinstance(desired, Desired):
             return _describe_fault(desired)
-        objects, component = desired.objects, migrate_hook_records(component, desired)
+        objects = desired.objects
+        component = migrate_hook_records(component, desired.hook_names, objects)
         if inputs.digest != component.status.processingDigest:
             parts.append(f"start revision {(component.status.revision or 0) + 1}")
         if hooks := pending_hooks(component, desired):

@@ -16,6 +16,9 @@ from hooks.component.model.helm import TEST
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.spec import ApiModel, TypeSelector
 
+HOOKS_PENDING = "pending"
+"""A value of `storedHooks`: the Secret may exist, but does not have the Helm hooks of this operation yet."""
+
 
 class State(StrEnum):
     """The coarse state of a Component."""

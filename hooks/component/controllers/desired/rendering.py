@@ -37,9 +37,9 @@ from hooks.component.engine.read.helm_hooks import (
     read_objects,
     split_hooks,
 )
-from hooks.component.engine.read.legacy_status import is_legacy_hook
+from hooks.component.engine.read.legacy_digests import inherit_digests
+from hooks.component.engine.read.legacy_hooks import is_legacy_hook
 from hooks.component.engine.read.limits import check_status_size
-from hooks.component.engine.read.sap_status import inherit_digests
 from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, check_pruning, read_defaults
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError

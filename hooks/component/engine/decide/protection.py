@@ -24,7 +24,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
 from hooks.component.engine.read.handover import has_handed_over_data, keeps_data_of_handover
-from hooks.component.engine.read.legacy_status import is_legacy_hook
+from hooks.component.engine.read.legacy_hooks import is_legacy_hook
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs

@@ -11,9 +11,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_duration, parse_time
 from hooks.common.webhook_api.controller import finalizer_name
-from hooks.component.engine.read.legacy_status import infer_operation
+from hooks.component.engine.read.legacy_status import convert_status
 from hooks.component.engine.read.limits import check_spec_limits
-from hooks.component.engine.read.sap_status import convert_sap_status
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import PARENT_ROLLBACK, PRUNE, SAP_OPERATOR_NAME, TEST_AT
@@ -161,7 +160,7 @@ def creation_time(raw: Raw) -> datetime | None:
 
 
 def read_component(raw: Raw) -> Component | UnreadableComponent:
-    raw = infer_operation(convert_sap_status(raw))
+    raw = convert_status(raw)
     try:
         status = ComponentStatus.model_validate(raw.get("status") or {})
     except ValidationError as error:

@@ -1,37 +1,74 @@
-"""Migrates a status without `operation`, in which Helm hooks are waves. SAP's operator and older versions write it.
+"""Converts a status that SAP's operator (docs/apps/from-sap.md) or an older version has written.
 
-The records of Helm hooks keep the fields that such an operator expects, so that it runs no install hook after a
-downgrade.
+`read_component` calls `convert_status` at the start of a pass, so that the later steps see only the current format.
+Two things cannot be converted that early: `legacy_digests` needs the inputs, and `legacy_hooks` needs the render.
 """
 
-from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
-from hooks.component.engine.read.digest import ONCE_DIGEST, component_digest
-from hooks.component.engine.read.sap_digest import sap_digest
-from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.policies import ReconcilePolicy
-from hooks.component.model.status import (
-    HookResult,
-    HookRun,
-    Item,
-    Key,
-    Operation,
-    OperationStage,
-    OperationType,
-    Phase,
-    State,
-)
+from hooks.component.engine.read.digest import ONCE_DIGEST
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy, read_policy
+from hooks.component.model.status import HOOKS_PENDING, OperationStage, OperationType, Phase, State
 
-HOOKS_PENDING = "pending"
-"""A value of `storedHooks`: the Secret may exist, but does not have the Helm hooks of this operation yet."""
-_SUCCEEDED = (Phase.READY, Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)
-_HOOK_POLICIES = (ReconcilePolicy.ONCE, ReconcilePolicy.ON_OBJECT_OR_COMPONENT_CHANGE)
+_DEFAULT_POLICIES = {
+    "adoptionPolicy": AdoptionPolicy.IF_UNOWNED,
+    "reconcilePolicy": ReconcilePolicy.ON_OBJECT_CHANGE,
+    "updatePolicy": UpdatePolicy.SSA_OVERRIDE,
+    "deletePolicy": DeletePolicy.ORPHAN,
+}
+"""For old records without policies, until the manifests are rendered. In doubt, nothing is deleted."""
 
 
-def infer_operation(component: Raw) -> Raw:
+def convert_status(component: Raw) -> Raw:
+    """Returns the Component with a status in the current format."""
+    return _infer_operation(_convert_sap_status(component))
+
+
+def is_from_sap(component: Raw) -> bool:
+    """Says whether SAP's operator wrote the status last. It drops `releaseService`, a field that it does not know."""
+    finalizers, status = component["metadata"].get("finalizers") or (), component.get("status") or {}
+    return SAP_OPERATOR_NAME in finalizers and "releaseService" not in status
+
+
+def _convert_sap_status(component: Raw) -> Raw:
+    """Returns the Component with its status converted to our format, if SAP's operator wrote that status last."""
+    status = component.get("status") or {}
+    if not is_from_sap(component):
+        return component
+    rendered = _inventory_digest(status)
+    changes = {
+        "releaseService": SAP_OPERATOR_NAME,
+        "processingDigest": status.get("lastProcessingDigest"),  # it counts a revision later than it notes the digest
+        "revision": status.get("revision") or (1 if status.get("lastAppliedAt") else None),
+        "inventory": [_convert_record(item, rendered) for item in status.get("inventory") or ()] or None,
+    }
+    return {**component, "status": {name: value for name, value in (status | changes).items() if value is not None}}
+
+
+def _inventory_digest(status: Raw) -> str | None:
+    """Returns the digest of the Component if the inventory is certain to be from that version, not an older one."""
+    digest: str | None = status.get("processingDigest")
+    in_inventory = any(str(item.get("digest")).endswith(f"@{digest}") for item in status.get("inventory") or ())
+    return digest if in_inventory or status.get("state") == State.READY or status.get("processingSince") else None
+
+
+def _convert_record(stored: Raw, rendered: str | None) -> Raw:
+    item: Raw = {"group": "", "digest": "", "applyOrder": 0, "deleteOrder": 0}
+    item |= {name: value for name, value in stored.items() if value}
+    for name, default in _DEFAULT_POLICIES.items():
+        with suppress(ValueError):  # the caller names the field
+            item[name] = str(read_policy(type(default), item.get(name, "")) or default)
+    # An object with random content never leaves these phases there. It must agree with the objects that follow it.
+    unsettled = item.get("phase") in (Phase.CREATING, Phase.UPDATING) and item["updatePolicy"] != UpdatePolicy.RECREATE
+    if rendered and item["digest"] not in ("", ONCE_DIGEST) and not unsettled:
+        item["standsFor"] = rendered
+    return item
+
+
+def _infer_operation(component: Raw) -> Raw:
     """Adds `status.operation` for the current revision, if it is missing or outdated and anything was applied."""
     status = component.get("status") or {}
     stale = status["operation"] if _is_operation_outdated(status) else None
@@ -69,46 +106,3 @@ def _is_operation_outdated(status: Raw) -> bool:
     # Only a pass that stores the operation of a version also makes records with the digest of that version.
     inventory = status.get("inventory") or ()
     return not current and any(str(item.get("digest")).endswith(f"@{digest}") for item in inventory)
-
-
-def is_only_resumed(component: Raw, references: Mapping[str, str]) -> bool:
-    """Says whether only `spec.suspend` has changed since a migrated operation, which has no digest of its values."""
-    status, spec = component["status"], component["spec"]
-    last = status.get("operation")
-    if not last or last.get("digest") or not status.get("appliedGeneration"):
-        return False
-    meta = component["metadata"] | {"generation": status["appliedGeneration"]}
-    base = {name: value for name, value in spec.items() if name != "suspend"}
-    earlier = [component | {"metadata": meta, "spec": variant} for variant in (base, base | {"suspend": False})]
-    with suppress(RecursionError):  # from values with hundreds of levels
-        digests = (digest(variant, references) for variant in earlier for digest in (component_digest, sap_digest))
-        return last.get("processingDigest") in digests
-    return False
-
-
-def is_legacy_hook(item: Item) -> bool:
-    """Says whether a record has the policy and the wave that a legacy operator gives to Helm hooks."""
-    return item.reconcilePolicy in _HOOK_POLICIES and item.applyOrder != 0
-
-
-def convert_hook_records(
-    inventory: Iterable[Item], hooks: Container[tuple[str, str]], objects: Container[Key], last: Operation
-) -> list[Item]:
-    """Returns the records that belong to hooks, with their runs. `hooks` has the kind and the name of each."""
-    found = (item for item in inventory if (item.kind, item.name) in hooks and item.key not in objects)
-    migrated = not last.digest  # then a patch can have given a hook any policy
-    needed = (item for item in found if item.is_needed)
-    # An object with data that a new chart has turned into a hook would otherwise be pruned.
-    kept = (item for item in needed if migrated or item.reconcilePolicy in _HOOK_POLICIES or may_hold_data(item.key))
-    return [_convert_hook_record(item, last) for item in kept]
-
-
-def _convert_hook_record(item: Item, last: Operation) -> Item:
-    # An upgrade that has not been rendered yet still has the records of the installation.
-    of_install = item.digest == ONCE_DIGEST and last.type is OperationType.INSTALL
-    current = of_install or (item.standsFor or item.digest).endswith(last.processingDigest or "-")
-    result = HookResult.SUCCEEDED if item.phase in _SUCCEEDED else None
-    run = HookRun(operation=last.revision if current else 0, result=result)
-    # Such an operator obeys `hook-succeeded` only after the last wave of the event.
-    unpurged = current and item.phase is Phase.READY and last.stage is not OperationStage.DONE
-    return item.model_copy(update={"hook": run, "phase": Phase.CREATING if unpurged else item.phase})
