@@ -113,6 +113,7 @@ nav:
           - reference/component-operator/charts.md
           - reference/component-operator/upgrades.md
           - reference/component-operator/templates.md
+          - reference/component-operator/release.md
           - reference/component-operator/post-build.md
           - reference/component-operator/applying.md
           - reference/component-operator/deletion.md

@@ -705,7 +705,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.SUSPEND_FLUX, resumed_kustomization),
         Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),  # `run` runs the command
         Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
-        Row(remedies.CONFIRM_TAKEOVER, password_of_flux),
+        Row(remedies.CONFIRM_NEW_VALUES, password_of_flux),
         Row(remedies.RESTORE_KEY, lost_key, restore_key, has_text("old")),
         Row(remedies.CONFIRM_NEW_VALUES, existing_password),
         Row(remedies.CONFIRM_NEW_VALUES, lost_key, solved=has_text("old")),

@@ -9,7 +9,6 @@ import pytest
 
 from tests.process.local.reader import GuideReader
 from tests.support.component.user import blueprint, component, config_map
-from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
@@ -20,7 +19,6 @@ SECRET_TEMPLATE = (
 GET_PASSWORD = "kubectl -n shop get secret db -o jsonpath='{.data.password}'"
 GET_UIDS = "kubectl -n shop get namespace/kube-system component/db -o jsonpath='{.items[*].metadata.uid}'"
 WAIT_UNTIL_READY = "kubectl -n shop wait --for=condition=Ready components --all --timeout=60s"
-WAIT_UNTIL_ERROR = "kubectl -n shop wait --for=jsonpath='{.status.state}'=Error component/db --timeout=60s"
 
 
 def test_generated_passwords_survive_a_restore(
@@ -40,18 +38,13 @@ def test_generated_passwords_survive_a_restore(
     second_cluster.start_local_mode()
     second_cluster.run("kubectl create namespace component-system")  # as the installation does
     second_cluster.follow_page(PAGE, "2.")
-    (step,) = (step for step in steps(PAGE) if step.section.startswith("3."))
-    create, fingerprints = step.text.split("\n", 1)  # the first line, and the loop that restores the fingerprints
-    second_cluster.run(f"{create}; {WAIT_UNTIL_ERROR}")  # a Component overwrites nothing without its fingerprint
-    assert second_cluster.run(GET_PASSWORD) == password
-    second_cluster.run(fingerprints)  # each saved `status.keyFingerprint` identifies the old random key and UID
+    second_cluster.follow_page(PAGE, "3.")
     second_cluster.follow_page(PAGE, "4.")
+    second_cluster.follow_page(PAGE, "Check the result")
     assert not set(second_cluster.run(GET_UIDS).split()) & set(uids)  # it really is another cluster
     assert second_cluster.run(GET_PASSWORD) == password
 
     second_cluster.follow_page(PAGE, "If only the key")  # the section "If only the key is lost"
-    second_cluster.run(
-        "kubectl -n shop delete secret db; kubectl -n shop annotate component db component-operator.cs.sap.com/confirm-"
-    )
+    second_cluster.run("kubectl -n shop delete secret db")
     second_cluster.run("kubectl -n shop wait --for=create secret/db --timeout=60s")
     assert second_cluster.run(GET_PASSWORD) == password
