@@ -8,6 +8,7 @@ import json
 import pytest
 
 from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER  # the latter holds Jobs with unsaved results
+from hooks.component.names import KEY_SECRET
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.faults import is_write, restart_operator_after
 from tests.support.component.rollbacks import claim
@@ -134,7 +135,7 @@ async def test_the_secret_and_the_pvc_of_a_hook_are_kept(user, key) -> None:
     await user.remove()
     uids.add((await live_uid(user, "Secret", "key"), await live_uid(user, "PersistentVolumeClaim", "data")))
     assert (len(uids), all(uids.pop())) == (1, True)  # both objects exist, and were never created again
-    assert len(await user.list_secrets()) == 1  # only the Secret `key`
+    assert {secret["metadata"]["name"] for secret in await user.list_secrets()} - {KEY_SECRET} == {"key"}
 
 
 async def test_a_delete_policy_spares_the_data_that_a_pvc_had_before_it_became_a_hook(user) -> None:

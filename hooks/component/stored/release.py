@@ -27,6 +27,7 @@ from hooks.component.model.faults import Fault, invalid
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Operation
 from hooks.component.render.generated.calls import NO_CALLS, CallTable, plain_table, read_table
+from hooks.component.stored.own_writes import OwnWrites, read_own_writes
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/release"
 RECORD_KEY, OBJECTS_KEY, VALUES_KEY, SEALED_KEY = "release", "objects", "values", "sealed-values"
@@ -63,9 +64,10 @@ class PrivateState(NamedTuple):
     """What renders need besides their inputs. It is as secret as the rendered objects."""
 
     calls: CallTable = NO_CALLS
+    own_writes: OwnWrites = OwnWrites()
 
     def pack(self) -> bytes:
-        return pack_json({"calls": plain_table(self.calls)})
+        return pack_json({"calls": plain_table(self.calls), "writes": self.own_writes.plain()})
 
 
 def release_secret_name(component_name: str) -> str:
@@ -99,8 +101,9 @@ def read_items(secret: Raw | None) -> list[Item]:
 
 
 def read_private(packed: bytes | None) -> PrivateState | None:
-    with suppress(ValueError, TypeError, KeyError):
-        return PrivateState(read_table(_unpack_json(packed or b"")["calls"]))
+    with suppress(ValueError, TypeError, KeyError, AttributeError):
+        plain = _unpack_json(packed or b"")
+        return PrivateState(read_table(plain["calls"]), read_own_writes(plain["writes"]))
     return None
 
 

@@ -45,6 +45,6 @@ def test_generated_passwords_survive_a_restore(
     assert second_cluster.run(GET_PASSWORD) == password
 
     second_cluster.follow_page(PAGE, "If only the key")  # the section "If only the key is lost"
-    second_cluster.run("kubectl -n shop delete secret db")
+    second_cluster.run("kubectl -n shop delete secret db; kubectl component reconcile db -n shop")
     second_cluster.run("kubectl -n shop wait --for=create secret/db --timeout=60s")
     assert second_cluster.run(GET_PASSWORD) == password

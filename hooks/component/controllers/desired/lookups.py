@@ -12,6 +12,7 @@ from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.kube_types.tool_keys import HELM_RELEASE, MANAGED_BY
 from hooks.component.clusters.remotes import catch_malformed, no_slot_failure
 from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.desired.own_writes import OwnView
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.location import LOCAL
@@ -45,6 +46,8 @@ class QueryResolver(NamedTuple):
     """The Namespace and the name of the release, if the source is a chart."""
     read_missing: ReadMissing
     """Returns the stored manifest of a Secret that the Component has written, and that no longer exists."""
+    view: OwnView | None = None
+    """Undoes the writes of the current operation."""
     is_hidden: IsHidden | None = None
     """Selects objects that the templates do not find."""
 
@@ -83,7 +86,16 @@ class QueryResolver(NamedTuple):
         match found, query:
             case None, ("object", "v1", "Secret", namespace, name, ""):
                 found = await self.read_missing(Key("", "Secret", namespace, name))
-        return self._as_seen(found)
+        return self._as_seen(self._in_view(found, query))
+
+    def _in_view(self, found: Any, query: Query) -> Any:
+        _, api_version, kind, namespace, name, kubeconfig = query
+        if self.view is None or kubeconfig or isinstance(found, KubeFailure):
+            return found
+        if isinstance(found, list):
+            return [self.view.show(Key.of(item), item) for item in found]
+        key = Key.of(found) if found else Key(api_version.rpartition("/")[0], kind, namespace, name)
+        return self.view.show(key, found)
 
     def _as_seen(self, live: Any) -> Any:
         """Returns a result as templates see it. Charts recognize their own objects by the metadata that Helm adds."""

@@ -1,7 +1,7 @@
 """Handles templates whose lookups find the Component's own objects.
 
-Helm renders once, before its first write. The operator renders in every pass, so a lookup also sees what the operation
-has done so far. A second render, in which lookups miss some objects, shows what depends on that.
+Such templates may fail if an object exists, or render it only while it is missing. A second render, in which lookups
+miss some objects, shows what depends on that.
 """
 
 from collections.abc import Awaitable, Callable, Container, Iterator, Sequence
@@ -30,23 +30,27 @@ Render = Callable[[IsHidden | None], Awaitable[RenderResult]]
 
 
 async def render_beside_own_objects(
-    component: Component, status: ComponentStatus, owner: OwnerId, render: Render
+    component: Component, status: ComponentStatus, owner: OwnerId, render: Render, render_live: Render
 ) -> RenderResult:
-    """Renders so that no template fails, and no object disappears, only because the Component has created an object."""
+    """Renders so that no template fails, and no object disappears, only because the Component has created an object.
+
+    Unlike those of `render`, the lookups of `render_live` see the writes of the current operation, as the next one
+    will.
+    """
     rendered = await render(None)
-    if not (component.status.inventory and _lookups(rendered)):
+    if not (component.status.inventory and lookups_of(rendered)):
         return rendered
     guards: list[tuple[str, ...]] = []  # the lookups after which the installation has failed
     trips_guard, failed = partial(_trips_guard, component, owner, guards), rendered
     installs = status.operation is not None and status.operation.type is OperationType.INSTALL
     while rendered.fault and installs and len(guards) < MAX_GUARDS:
-        if not (lookups := _lookups(rendered)) or lookups[-1] in guards:
+        if not (lookups := lookups_of(rendered)) or lookups[-1] in guards:
             break
         guards.append(lookups[-1])
         rendered = await render(trips_guard)
     if rendered.fault or (guards and current_operation(status, rendered.inputs).type is not OperationType.INSTALL):
         return failed
-    return await _with_created_once(component, owner, rendered, render, trips_guard)
+    return await _with_created_once(component, owner, rendered, render_live, trips_guard)
 
 
 def _trips_guard(component: Component, owner: OwnerId, guards: Sequence[tuple[str, ...]], live: Raw) -> bool:
@@ -57,7 +61,7 @@ def _trips_guard(component: Component, owner: OwnerId, guards: Sequence[tuple[st
     key, since = Key.of(live), creation_time(component.raw)
     created = parse_time(live["metadata"].get("creationTimestamp"))
     is_own = key.kind == PVCS.kind or (is_owned_by(live, owner) and key.kind != "Secret")
-    return bool(created and since and created >= since) and is_own and any(_can_find(guard, key) for guard in guards)
+    return bool(created and since and created >= since) and is_own and any(can_find(guard, key) for guard in guards)
 
 
 def _find_created_once(component: Component, rendered: RenderResult) -> set[Key]:
@@ -65,9 +69,9 @@ def _find_created_once(component: Component, rendered: RenderResult) -> set[Key]
 
     An object without data counts only if a lookup can have found that very object. Otherwise it is pruned as usual.
     """
-    recorded, lookups = [item.key for item in component.status.inventory], _lookups(rendered)
-    looked_up = {key for key in recorded if any(_can_find(lookup, key) for lookup in lookups)}
-    in_render = {key for manifest in rendered.objects for key in _possible_keys(manifest, component)}
+    recorded, lookups = [item.key for item in component.status.inventory], lookups_of(rendered)
+    looked_up = {key for key in recorded if any(can_find(lookup, key) for lookup in lookups)}
+    in_render = {key for manifest in rendered.objects for key in possible_keys(manifest, component)}
     return {key for key in recorded if looked_up and key not in in_render and (key in looked_up or may_hold_data(key))}
 
 
@@ -85,19 +89,19 @@ async def _with_created_once(
     added = [
         manifest | {"metadata": manifest["metadata"] | {"annotations": annotations_of(manifest) | CREATE_ONLY}}
         for manifest in _without_hooks(fresh)
-        if missing.intersection(_possible_keys(manifest, component))
+        if missing.intersection(possible_keys(manifest, component))
     ]
     return rendered._replace(objects=[*rendered.objects, *added]) if added else rendered
 
 
 def _refuse_pruning(component: Component, rendered: RenderResult, required: Container[Key]) -> RenderResult:
     """Refuses to prune objects that the templates require, unless the templates also look up an object that is new."""
-    inventory, lookups = component.status.inventory, _lookups(rendered)
+    inventory, lookups = component.status.inventory, lookups_of(rendered)
     applied = {item.key for item in inventory if item.lastAppliedAt}
-    keys = (set(_possible_keys(manifest, component)) for manifest in _without_hooks(rendered))
+    keys = (set(possible_keys(manifest, component)) for manifest in _without_hooks(rendered))
     new = (key for possible in keys if applied.isdisjoint(possible) for key in possible)
     pruned = [str(item.key) for item in inventory if item.key in required and not item.deletePolicy.keeps(False)]
-    if not pruned or any(_can_find(lookup, key) for key in new for lookup in lookups):
+    if not pruned or any(can_find(lookup, key) for key in new for lookup in lookups):
         return rendered
     problem = f"the templates omit {list_first(pruned)}, but would fail after the pruning"
     return rendered._replace(fault=f"{problem}: render each object also when it exists")
@@ -110,9 +114,9 @@ async def mark_irreplaceable(
 
     Its volumes cannot grow, because the pass that creates its successor would apply manifests that nobody has checked.
     """
-    marked, lookups = {}, _lookups(rendered)
+    marked, lookups = {}, lookups_of(rendered)
     for item in component.status.inventory:
-        if item.statefulSet is None or item.key not in objects or not any(_can_find(one, item.key) for one in lookups):
+        if item.statefulSet is None or item.key not in objects or not any(can_find(one, item.key) for one in lookups):
             continue
         sizes = {name: str(size) for name, size in claim_sizes(objects[item.key].body).items()}
         if sizes != (item.statefulSet.sizes or {}):
@@ -130,17 +134,17 @@ def _without_hooks(rendered: RenderResult) -> list[Raw]:
     return [manifest for manifest in rendered.objects if HOOK not in annotations_of(manifest)]
 
 
-def _lookups(rendered: RenderResult) -> list[tuple[str, ...]]:
+def lookups_of(rendered: RenderResult) -> list[tuple[str, ...]]:
     return [query for query in rendered.queries if query[0] in ("object", "list")]
 
 
-def _can_find(lookup: tuple[str, ...], key: Key) -> bool:
+def can_find(lookup: tuple[str, ...], key: Key) -> bool:
     query_type, api_version, kind, namespace, name, _ = lookup
     in_scope = not namespace or key.namespace in (namespace, "")
     return key[:2] == (api_version.rpartition("/")[0], kind) and in_scope and (query_type == "list" or name == key.name)
 
 
-def _possible_keys(manifest: Raw, component: Component) -> Iterator[Key]:
+def possible_keys(manifest: Raw, component: Component) -> Iterator[Key]:
     """Yields the key of a manifest that is not validated yet, for a namespaced and for a cluster-scoped kind."""
     meta = manifest.get("metadata")
     if isinstance(meta, dict):

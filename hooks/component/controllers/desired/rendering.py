@@ -19,7 +19,9 @@ from hooks.common.parsing.text import normalize_text
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.lookups import IsHidden, QueryResolver, ReadSeed
+from hooks.component.controllers.desired.one_result import render_one_result
 from hooks.component.controllers.desired.own_objects import mark_irreplaceable, render_beside_own_objects
+from hooks.component.controllers.desired.own_writes import OwnView
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.jobs import PURGE_PHASES
@@ -115,7 +117,13 @@ async def render_and_validate(
     owner = await read_owner(component, ports.kube, deadline)
     status = _status_without_inventory(component.raw["status"])
     render = partial(_render_source, component, owner, request, target, ports, deadline)
-    rendered = await render_beside_own_objects(component, status, owner, render)
+    render_live = partial(render, None)
+
+    async def render_in_view(view: OwnView | None) -> RenderResult:
+        return await render_beside_own_objects(component, status, owner, partial(render, view), render_live)
+
+    stored_writes = request.release.private.own_writes
+    rendered, own_writes = await render_one_result(component, status, stored_writes, render_in_view)
     if rendered.fault:
         return invalid(Message(rendered.fault, rendered.advice))
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
@@ -138,13 +146,15 @@ async def render_and_validate(
     desired = Desired(
         rendered,
         operation,
-        await mark_irreplaceable(component, rendered, validated[0], render),
+        await mark_irreplaceable(component, rendered, validated[0], render_live),
         validated[1],
         _kinds_and_names(parts.hooks),
         hooks_from_store=stored is not None,
         namespace=defaults.namespace,
-        private=PrivateState(rendered.generated.calls),
-        stays_in_namespace=_stays_in_namespace(component, validated[0], parts.hooks, defaults.namespace),
+        private=PrivateState(rendered.generated.calls, own_writes),
+        stays_in_namespace=_stays_in_namespace(
+            component, (*validated[0], *own_writes.by_key), parts.hooks, defaults.namespace
+        ),
     )
     return await _with_other_hooks(component, desired, parts, defaults, target, deadline)
 
@@ -261,13 +271,15 @@ async def _render_source(
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
+    view: OwnView | None,
     is_hidden: IsHidden | None,
 ) -> RenderResult:
     """Renders the source in a worker."""
     source, secrets = request.inputs.source, request.inputs.secrets
     raw, now = component.raw, ports.clock.now()
     # The other renders must not displace the real one from the cache.
-    cache_key = component.uid + "/hidden" * (is_hidden is not None) + "/found" * bool(request.found_values)
+    variants = {"live": view is None, "hidden": is_hidden is not None, "found": bool(request.found_values)}
+    cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
     read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
     try:
         job = build_job(raw, source.files, secrets, now)
@@ -275,7 +287,7 @@ async def _render_source(
         job = job._replace(calls=calls, found_values=found)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
         access = target, ports, deadline, request.read_seed, component.redactor
-        resolver = QueryResolver(raw, source.files, *access, owner, release, read_missing, is_hidden)
+        resolver = QueryResolver(raw, source.files, *access, owner, release, read_missing, view, is_hidden)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
             result = checked(await ports.steps.render(cache_key, job, resolver.answer))
     except BadInput as fault:

@@ -134,10 +134,10 @@ class _Renders:
         if predecessor is None:
             return desired
         inherited = await self._ports.releases.load(predecessor, self._deadline)
-        self._release = self._release._replace(private=inherited.private, is_verified=True)
+        self._release = self._release._replace(private=PrivateState(inherited.private.calls), is_verified=True)
         if not desired.stays_in_namespace:
             verified = await self._ports.releases.verify(predecessor, inherited, self._deadline)
-            self._release = self._release._replace(private=verified.private)
+            self._release = self._release._replace(private=PrivateState(verified.private.calls))
         self._holder = predecessor
         self.seed = self._new_seed()
         is_first = not component.status.inventory
@@ -154,7 +154,7 @@ class _Renders:
             release = await self._ports.releases.verify(self._component, release, self._deadline)
         if self.seed.is_replaced_by_backup:
             existing = {position: call for position, call in release.private.calls.items() if call.value}
-            release = release._replace(private=PrivateState(existing))
+            release = release._replace(private=release.private._replace(calls=existing))
         if release.private == self._release.private:
             return desired
         self._release = release

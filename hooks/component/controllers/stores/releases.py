@@ -69,9 +69,13 @@ class ReleaseStore(NamedTuple):
         secret = none_if_refused(await or_failure(self.get_secret(component, deadline)))
         if (record := read_record(secret)) is None:
             return Release(secret)
-        if plain := read_private(read_part(secret, VALUES_KEY)):
-            return Release(secret, record, plain, is_verified=False)
-        return await self.verify(component, Release(secret, record), deadline)
+        plain = read_private(read_part(secret, VALUES_KEY))
+        trusted = plain and _only_own_secrets(plain, component.namespace)
+        if trusted and trusted == plain:
+            return Release(secret, record, trusted, is_verified=False)
+        verified = await self.verify(component, Release(secret, record), deadline)
+        is_sealed_copy_lost = verified.private == PrivateState()
+        return Release(secret, record, trusted, is_verified=False) if trusted and is_sealed_copy_lost else verified
 
     async def get_secret(self, component: Component, deadline: Deadline) -> Raw | None:
         return checked(
@@ -160,6 +164,12 @@ class ReleaseStore(NamedTuple):
     async def _unseal(self, component: Component, sealed: bytes, deadline: Deadline) -> bytes | None:
         key = await self.key.read(deadline)
         return unseal(key, _owner(component), sealed) if key else None
+
+
+def _only_own_secrets(plain: PrivateState, namespace: str) -> PrivateState:
+    """Whoever can write the release can write these Secrets too, but must not fake lookups of other kinds."""
+    writes = {key: write for key, write in plain.own_writes.by_key.items() if key[:3] == ("", SECRET.kind, namespace)}
+    return plain._replace(own_writes=plain.own_writes._replace(by_key=writes))
 
 
 def _owner(component: Component) -> str:
