@@ -94,7 +94,8 @@ class ReleaseWriter:
         status = await self._add_manifests(parts, operation)
         secret = await self._ports.releases.write(component, release, parts, self._deadline)
         if release.record is None and self.status.target:
-            text = f"The Secret {release_secret_name(component.name)} was missing or damaged, and was written again"
+            name = release_secret_name(component.name)
+            text = f"The Secret {name} was missing, damaged or outdated, and was written again"
             self._ports.kube.record_event(component.raw, COMPONENT.kind, True, "ReleaseLost", text)
         self._release, self.status = Release(secret, read_record(secret), self._desired.private), status
         if is_first_write and last and last.storedHooks:

@@ -25,6 +25,7 @@ from hooks.common.kube_types.results import (
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.read.component import Component
+from hooks.component.model.status import OperationStage
 from hooks.component.sources.secrets import SECRET
 from hooks.component.stored.manifests import StoredManifests, unpack_manifests
 from hooks.component.stored.release import (
@@ -51,7 +52,7 @@ SEALED_PREFIX = b"sealed:"
 
 
 class Release(NamedTuple):
-    """The stored release, as one pass has read it. All parts are empty if the Secret is missing or damaged."""
+    """The stored release, as one pass has read it. It is empty if the Secret is missing, damaged or outdated."""
 
     secret: Raw | None = None
     record: ReleaseRecord | None = None
@@ -69,6 +70,8 @@ class ReleaseStore(NamedTuple):
         secret = none_if_refused(await or_failure(self.get_secret(component, deadline)))
         if (record := read_record(secret)) is None:
             return Release(secret)
+        if secret and _is_outdated(record, component):
+            return Release(secret | {"data": {}})
         plain = read_private(read_part(secret, VALUES_KEY))
         trusted = plain and _only_own_secrets(plain, component.namespace)
         if trusted and trusted == plain:
@@ -170,6 +173,16 @@ def _only_own_secrets(plain: PrivateState, namespace: str) -> PrivateState:
     """Whoever can write the release can write these Secrets too, but must not fake lookups of other kinds."""
     writes = {key: write for key, write in plain.own_writes.by_key.items() if key[:3] == ("", SECRET.kind, namespace)}
     return plain._replace(own_writes=plain.own_writes._replace(by_key=writes))
+
+
+def _is_outdated(record: ReleaseRecord, component: Component) -> bool:
+    """Whether an older operator has upgraded or replaced the Component since. It may have generated other values."""
+    status = component.status
+    if record.uid != component.uid:
+        return record.fingerprint is not None and status.keyFingerprint not in (None, record.fingerprint)
+    if status.operation is None or (status.release and status.release.problem):
+        return False
+    return status.operation.stage is OperationStage.DONE and status.operation.revision > record.operation.revision
 
 
 def _owner(component: Component) -> str:
