@@ -18,6 +18,7 @@ from hooks.component.names import KEY_SECRET
 from hooks.component.stored import read_record
 from hooks.component.stored.manifests import StoredManifests, pack_manifests
 from tests.support.component.app import AppUser, deployment, manifest
+from tests.support.component.backups import back_up
 from tests.support.component.faults import refuse
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.runs import RunRecorder, hook_job, job, with_ttl
@@ -190,23 +191,6 @@ async def test_the_release_notes_when_an_older_operator_would_generate_other_val
     for revision, name, follows_positions in ((1, "a", True), (2, "b", False)):
         await user.install_files(chart(**{name: PASSWORD}), as_revision=revision)
         assert read_record(await user.live("Secret", RELEASE)).follows_positions is follows_positions
-
-
-BACKED_UP_KINDS = ("Namespace", "Secret", "ConfigMap", "PersistentVolumeClaim", "Deployment", "Blueprint", "Component")
-
-
-async def back_up(cluster: ComponentSystem) -> list[Object]:
-    """Returns the objects as Velero restores them: without statuses, UIDs and owners."""
-    found = [item for kind in BACKED_UP_KINDS for item in await cluster.list(await cluster.user()._resource(kind))]
-    copies = []
-    for item in (item for item in found if item["metadata"]["name"] not in ("default", "kube-system")):
-        metadata = {
-            name: item["metadata"][name]
-            for name in ("name", "namespace", "labels", "annotations")
-            if name in item["metadata"]
-        }
-        copies.append({name: value for name, value in item.items() if name != "status"} | {"metadata": metadata})
-    return copies
 
 
 async def restore(cluster: ComponentSystem, backup: list[Object]) -> None:

@@ -10,6 +10,7 @@ from hooks.component.model.names import API_VERSION, MOVED, OWNER_ID, UPDATE_POL
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET, NAMESPACE
+from hooks.component.stored import release_secret_name
 from tests.properties.component_campaign.chaos import OTHER_OWNER
 from tests.properties.component_campaign.inventory_observer import KEEP_ANNOTATIONS, owner_of
 from tests.properties.component_campaign.manifests import core_object, draw_manifests, key_of, path_of, without_shared
@@ -54,7 +55,6 @@ class CarelessUser(User):
 
     async def begin(self) -> None:
         """Creates the Components before the first fault, and mostly waits until there is something to lose."""
-        await self._kubectl.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         await self._set_key(RIGHT_KEY)
         for name in self._names:
             if self._rng.random() < 0.15:
@@ -186,10 +186,15 @@ class CarelessUser(User):
             await self._pause(self._rng.choice((0.0, 0.5, 5.0)))
 
     async def _change_key(self, name: str) -> None:
-        """Deletes, replaces or restores the key. A Component that starts with another key would need that key."""
+        """Deletes, replaces or restores the key. A Component that starts with another key would need that key.
+
+        This Component also loses its release, whose seeds would make it independent of the key.
+        """
         if all(item.get("status", {}).get("keyFingerprint") for item in self._observer.components.values()):
             other_keys = [key for key in (RIGHT_KEY, "x" * 32, "y" * 32, None) if key != self._key]
             await self._set_key(self._rng.choice(other_keys))
+            self._log(f"the release of {name} is lost")
+            await self._cluster.client.delete(f"/api/v1/namespaces/default/secrets/{release_secret_name(name)}")
             await self._write_manifests(name)
 
     async def _toggle_api_group(self, name: str) -> None:

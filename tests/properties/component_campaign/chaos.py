@@ -20,7 +20,7 @@ from hooks.common.clock import Random
 from hooks.common.log_fields import CONTEXT_FIELDS
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Key
-from hooks.component.names import KEY_SECRET
+from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.fakes.loopback import App
 from tests.properties.component_campaign.clusters import REMOTE, Clusters
 from tests.properties.component_campaign.faults import MAX_WRITE_DELAY, UNAVAILABLE, RestartableOperator
@@ -45,6 +45,8 @@ _OPERATOR_PATHS = re.compile(
 
 All other requests are about the objects of a Component.
 """
+_OWN_CREATES = (f"POST /api/v1/namespaces/{NAMESPACE}/secrets", "POST /api/v1/namespaces/default/secrets")
+"""These may create the random key, a release or a revision. The path does not show the name."""
 
 
 class ObservedReplicas(Replicas):
@@ -166,9 +168,9 @@ class ComponentChaos(RestartableOperator):
         if _OPERATOR_PATHS.search(scope["path"]):
             return
         name, request = CONTEXT_FIELDS.get()["name"], f"{scope['method']} {scope['path']}"
-        if self._clusters.has_upgrades and request == "POST /api/v1/namespaces/default/secrets":
-            return  # it may store a revision
         impersonated = dict(scope["headers"]).get(b"impersonate-user", b"").decode()
+        if request in _OWN_CREATES and observer is self._observer and not impersonated:
+            return
         self._clusters.check_request(name, observer, impersonated, request)
         if scope["method"] != "GET":
             self._order.check_write(name, request)

@@ -1,4 +1,4 @@
-"""Faults that the variants `component` and `transitions` must notice. Each takes one guard out of the operator."""
+"""Faults that the variants `component`, `transitions` and `releases` must notice. Each takes out one guard."""
 
 from __future__ import annotations
 
@@ -7,6 +7,8 @@ from typing import Any
 from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.protection import Verdict
 from hooks.component.model.faults import Fault
+from hooks.component.model.status import OperationStage
+from hooks.component.render.generated.matching import Matches
 from tests.properties.driver.planted import PlantedFault, always, wrong_result
 
 STILL_WANTED = "deleted .*, which is still wanted"
@@ -18,6 +20,16 @@ def _without_moved(found: Any, *_: Any) -> Any:
 
 def _propagation_from_finalizer(_result: Any, _self: Any, component: Any, *_: Any) -> Propagation:
     return Propagation.ORPHAN if "orphan" in component.foreign_finalizers else Propagation.DELETE
+
+
+def _paired_by_position(matches: Matches, _stored: Any, functions: Any, *_: Any) -> Matches:
+    free = [position for position in matches.lost if position in functions and position not in matches.pairs]
+    pairs = {**matches.pairs, **{position: position for position in free}}
+    return Matches(pairs, [position for position in matches.lost if position not in free])
+
+
+def _with_operation_from_start(outcome: Any, *_: Any) -> Any:
+    return outcome._replace(operation=outcome.operation.with_stage(OperationStage.PRE_HOOKS))
 
 
 FAULTS = {
@@ -48,7 +60,7 @@ FAULTS = {
     "an empty source is believed": PlantedFault(
         "component.controllers.desired.completeness:check_complete",
         wrong_result(lambda fault, _, rendered, *__: None if rendered.blank else fault),
-        seed=80,
+        seed=112,
         finding=STILL_WANTED,
     ),
     "two objects in one document count as one": PlantedFault(
@@ -60,10 +72,10 @@ FAULTS = {
         seed=44,
         finding="-optional, which is still wanted",
     ),
-    "a new random key counts as confirmed": PlantedFault(  # for both guards that would stop a new password
+    "a new random key counts as confirmed": PlantedFault(  # for a Component that has lost its release
         "component.engine.read.confirmation:Confirmation.is_given",
         wrong_result(lambda given, confirmation, _: given or confirmation.subject.startswith("new-")),
-        seed=10,
+        seed=26,
         finding="the password .* has changed",
     ),
     "a move is ignored": PlantedFault(
@@ -119,10 +131,36 @@ TRANSITION_FAULTS = {
         seed=21,
         finding="the upgrade has not succeeded",
     ),
+}
+RELEASE_FAULTS = {
     "an edit of a template may change passwords": PlantedFault(
         "component.controllers.desired.passwords:PasswordGuard.protect",
         wrong_result(lambda _result, _guard, desired, *_: desired),
+        seed=56,
+        finding="the password of .* has changed",
+    ),
+    "a new call continues the one that had its position": PlantedFault(
+        "component.render.generated.matching:match_calls",
+        wrong_result(_paired_by_position),
         seed=1,
-        finding="the password of",
+        finding="has got the password of",
+    ),
+    "nothing is repaired while an upgrade is blocked": PlantedFault(
+        "component.controllers.repair:_is_running",
+        always(False),
+        seed=6,
+        finding="the objects of the running version return",
+    ),
+    "a restore begins the stored operation again": PlantedFault(
+        "component.controllers.restore:restore_status",
+        wrong_result(_with_operation_from_start),
+        seed=5,
+        finding="the install hook has run again",
+    ),
+    "a restore forgets the stored operation": PlantedFault(
+        "component.controllers.restore:_is_installed",
+        always(False),
+        seed=5,
+        finding="the restore has restarted the Pods",
     ),
 }

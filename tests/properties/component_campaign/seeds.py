@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from hooks.common.clock import Random, seeded_random
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
+from hooks.component.names import NAMESPACE
 from tests.properties.component_campaign.careless_user import MAIN_ACTIONS, CarelessUser
 from tests.properties.component_campaign.chaos import ComponentChaos
 from tests.properties.component_campaign.clusters import Clusters
 from tests.properties.component_campaign.order_observer import OrderObserver
+from tests.properties.component_campaign.releases import seeds as releases
 from tests.properties.component_campaign.system import check_reapply, component_system
 from tests.properties.component_campaign.transitions import seeds as transitions
 from tests.properties.component_campaign.upgrading_user import UpgradingUser
@@ -17,16 +19,20 @@ from tests.support.component.running import ComponentSystem
 
 
 async def run_seed(seed: int) -> Result:
-    """From seed 21 on, every third seed runs `transitions`. Of the others, even seeds have a `CarelessUser`.
+    """From seed 21 on, every third seed runs `transitions`, and every sixth `releases`.
 
-    Odd seeds alternate between `UpgradingUser` and `User`, who tests the inventory, the order and the permissions.
+    Of the others, even seeds have a `CarelessUser`. Odd seeds alternate between `UpgradingUser` and `User`, who tests
+    the inventory, the order and the permissions.
     """
     if seed >= 21 and seed % 3 == 0:
         return await transitions.run_seed(seed)
+    if seed >= 21 and seed % 6 == 1:
+        return await releases.run_seed(seed)
     result, rng = Result(seed), seeded_random(seed)
     async with component_system(result) as (cluster, delivery):
         clusters = Clusters(cluster, rng, damages_sources=seed % 2 == 0, has_upgrades=seed % 4 == 3)
         result.log(f"Components: {clusters.access}")
+        await cluster.user().apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         await clusters.grant()
         await clusters.renew_kubeconfig()
         chaos = ComponentChaos(cluster, clusters, delivery, rng, result.log)

@@ -6,13 +6,17 @@ import asyncio
 from collections.abc import AsyncIterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import asynccontextmanager
+from unittest.mock import patch
 
 from hooks.common.clock import seeded_random
+from hooks.component.controllers.stores import random_key
 from hooks.component.model.names import RECONCILE_AT
+from hooks.fakes.kubernetes import KubernetesApi
 from tests.properties.driver.replicas import DelayedDelivery
 from tests.properties.driver.result import Result, ViolationError, until_no_problem
 from tests.properties.driver.traffic import Traffic
 from tests.support.component.running import ComponentSystem
+from tests.support.time import LoopClock
 
 COMPONENTS_TABLE = "components.core.cs.sap.com"  # in the store of the simulated API server
 
@@ -30,14 +34,21 @@ class _InlineExecutor(ThreadPoolExecutor):
 
 
 @asynccontextmanager
-async def component_system(result: Result) -> AsyncIterator[tuple[ComponentSystem, DelayedDelivery]]:
-    """Prepares a system. A violation ends the block, and is added to the result like the operator's errors."""
+async def component_system(
+    result: Result, cluster_number: int = 1
+) -> AsyncIterator[tuple[ComponentSystem, DelayedDelivery]]:
+    """Prepares a system. A violation ends the block, and is added to the result like the operator's errors.
+
+    Clusters with different numbers have different UIDs.
+    """
     asyncio.get_running_loop().set_default_executor(_InlineExecutor())
     delivery = DelayedDelivery(seeded_random(result.seed + 1))
-    cluster = await ComponentSystem(delivery).prepare()
+    api = KubernetesApi(LoopClock(), seeded_random(cluster_number))
+    cluster = await ComponentSystem(delivery, api=api).prepare()
     traffic = Traffic(cluster.net)
     try:
-        yield cluster, delivery
+        with patch.object(random_key, "token_bytes", seeded_random(cluster_number).randbytes):  # for a stable trace
+            yield cluster, delivery
     except ViolationError as violation:
         result.problems.append(str(violation))
     result.check_operator_log(cluster.log)

@@ -46,6 +46,7 @@ VARIANTS = {
     "together": Variant("data_campaign.components.seeds", "data_campaign.planted:COMPONENT_FAULTS", range(1, 31)),
     "component": Variant("component_campaign.seeds", "component_campaign.planted:FAULTS"),
     "transitions": Variant("component_campaign.transitions.seeds", "component_campaign.planted:TRANSITION_FAULTS"),
+    "releases": Variant("component_campaign.releases.seeds", "component_campaign.planted:RELEASE_FAULTS"),
 }
 
 

@@ -7,6 +7,7 @@ from base64 import b64decode
 from hooks.common.clock import Random
 from tests.properties.component_campaign.transitions.harness import TransitionHarness
 from tests.properties.component_campaign.transitions.source import NAMESPACE, PVC, Logins
+from tests.support.component.app import advised_confirmation
 
 ACCOUNTS = ("admin", "reader", "writer")
 
@@ -25,7 +26,7 @@ async def edit_logins(harness: TransitionHarness, rng: Random) -> None:
     await _publish_logins(harness, first._replace(accounts=draw_accounts(), label=label))
 
     def has_stopped() -> bool:
-        return "because a call of a random function" in harness.condition().get("message", "")
+        return advised_confirmation(harness.component()["status"]).startswith("new-passwords:")
 
     await harness.expect(lambda: harness.is_ready() or has_stopped(), "the upgrade ends or asks for a confirmation")
     for account, password in (after := await _read_passwords(harness)).items():

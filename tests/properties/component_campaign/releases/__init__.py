@@ -1,0 +1,1 @@
+"""The variant `releases`: edits of templates with passwords, blocked upgrades, and restores into a new cluster."""
