@@ -74,13 +74,13 @@ class UpgradeCluster(RealTimeSystem):
         }
 
     @asynccontextmanager
-    async def running(self, tree: Tree) -> AsyncIterator[None]:
-        """Runs this version of the operator during the block, with all its kinds."""
+    async def running(self, tree: Tree, keeps_crds: bool = False) -> AsyncIterator[None]:
+        """Runs this version of the operator during the block, with all its kinds. A downgrade keeps the newer CRDs."""
         async with AsyncExitStack() as stack:
             self.serve = self._start_webhooks(tree)
             stack.push_async_callback(asyncio.to_thread, self.serve.stop)
             urls = await asyncio.to_thread(self.serve.wait_until_serving)
-            for crd in tree.crds(self.operator_name):
+            for crd in () if keeps_crds else tree.crds(self.operator_name):
                 await apply(self.kube, COLLECTION_PATHS[crd["kind"]], crd)
             controllers = tree.controllers(self.operator_name)
             for webhook in webhooks_of(controllers):
