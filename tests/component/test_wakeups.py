@@ -413,7 +413,7 @@ async def test_a_deletion_removes_only_its_own_leases_and_before_the_workloads(c
     await cluster.until_gone()
     await asyncio.sleep(QUIET_AFTER)
     deleted = [path.split("/")[-2] for method, path in cluster.requests if method == "DELETE"]
-    assert deleted == ["leases", "deployments"]
+    assert deleted == ["leases", "deployments", "secrets"]  # the Secret has the stored release
     (lease,) = await list_watch_leases(cluster)
     # The Namespace and name of the Component, then the kind and name of the workload.
     assert lease["metadata"]["annotations"] == {WATCHES_DELETION: "default/other/Deployment/other"}
