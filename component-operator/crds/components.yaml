@@ -1034,6 +1034,9 @@ spec:
                             - group
                             - version
                             - kind
+                      chartCrd:
+                        description: The object is a CRD from a chart's folder crds.
+                        type: boolean
                       digest:
                         description: Digest of the manifest; empty if the manifests no longer contain the object.
                         type: string

@@ -97,6 +97,7 @@ class ClusterClient(Protocol):
     async def create(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
     async def replace(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult: ...
     async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult: ...
+    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw, deadline: Deadline) -> WriteResult: ...
     async def delete(
         self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False
     ) -> WriteResult | None: ...
@@ -286,6 +287,10 @@ class DynamicClient:
         media = MERGE_PATCH if isinstance(change, dict) else JSON_PATCH
         return await self._write(media, resource, obj, change, deadline)
 
+    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw, deadline: Deadline) -> WriteResult:
+        """Merges these fields into the status of the live object that `obj` names."""
+        return await self._write(MERGE_PATCH, resource, obj, {"status": status}, deadline, suffix="/status")
+
     async def try_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
         """Returns what a merge patch would make of the object, and changes nothing."""
         return await self._write(MERGE_PATCH, resource, obj, change, deadline, dryRun="All")
@@ -324,22 +329,37 @@ class DynamicClient:
         return to_stale(response) if is_precondition_failed(response) else _to_write_result(resource, response)
 
     async def _write(
-        self, media: str, resource: ApiResource, obj: Raw, content: Patch, deadline: Deadline, **params: str
+        self,
+        media: str,
+        resource: ApiResource,
+        obj: Raw,
+        content: Patch,
+        deadline: Deadline,
+        suffix: str = "",
+        **params: str,
     ) -> WriteResult:
         """Sends a PUT if the media type is plain JSON, and else a PATCH, to the object that `obj` names."""
         method, meta = "PUT" if media == JSON else "PATCH", obj["metadata"]
         request = {"query": {"fieldManager": self._manager, **params}, "content": content, "media": media}
-        response = await self._request(method, resource, meta.get("namespace", ""), meta["name"], deadline, **request)
+        namespace = meta.get("namespace", "")
+        response = await self._request(method, resource, namespace, meta["name"], deadline, suffix, **request)
         return _to_write_result(resource, response)
 
     async def _request(
-        self, method: str, resource: ApiResource, namespace: str, name: str | None, deadline: Deadline, **request: Any
+        self,
+        method: str,
+        resource: ApiResource,
+        namespace: str,
+        name: str | None,
+        deadline: Deadline,
+        suffix: str = "",
+        **request: Any,
     ) -> Response | KubeFailure:
         root = f"/apis/{resource.group}/{resource.version}" if resource.group else f"/api/{resource.version}"
         parts = [*(("namespaces", namespace) if namespace else ()), resource.plural, *(() if name is None else (name,))]
         if any(part in ("", ".", "..") or "/" in part for part in parts):  # such a part would lead to another path
             return KubeFailure(f"{name!r} in {namespace!r} is not a valid object name", permanent=True)
-        path = "/".join([root, *map(_quote_segment, parts)])
+        path = "/".join([root, *map(_quote_segment, parts)]) + suffix
         return await self.transport.request(method, path, deadline, resource=resource.plural, **request)
 
 

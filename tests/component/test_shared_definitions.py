@@ -1,4 +1,4 @@
-"""Tests several Components whose charts have the same CRD in the folder `crds`."""
+"""The CRDs in a chart's folder `crds` are shared with other Components, other installers, and their objects."""
 
 from __future__ import annotations
 
@@ -6,10 +6,16 @@ import asyncio
 
 import pytest
 
+from hooks.cli.deploy.bundle import PackedFiles
+from hooks.cli.shared.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, SHARED_WITH_PREFIX
 from tests.support.component.app import WIDGET_GROUP, AppUser, deployment, widget
+from tests.support.component.commands import Commands
+from tests.support.component.crds import crd_with_versions
+from tests.support.component.deploying import deploy
+from tests.support.component.plans import plan
 from tests.support.component.scenarios_protection import live_uid
-from tests.support.component.user import blueprint, component, crd_manifest
+from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import chart
 
 CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")
@@ -73,3 +79,88 @@ async def test_the_status_names_a_custom_resource_that_waits_for_the_other_objec
     await user.deploy_files(CHART_WITH_CRD | chart(web=deployment("web")))
     message = await user.until_status("Processing", "because this Component defines the kind: Widget default/app")
     assert "annotate that object with component-operator.cs.sap.com/apply-order=1" in message
+
+
+def with_crd(*versions: str, **templates: str) -> dict[str, str]:
+    return chart(a=config_map("a"), **templates) | {"crds/widgets.yaml": crd_with_versions(*versions)}
+
+
+async def versions(user: AppUser) -> list[str]:
+    return [version["name"] for version in (await user.live(*CRD))["spec"]["versions"]]
+
+
+@pytest.mark.parametrize("comes_first", [True, False], ids=["installed before", "replaced later"])
+async def test_the_crd_of_another_installer_is_neither_overwritten_nor_deleted(user, comes_first) -> None:
+    if not comes_first:
+        await user.install_files(with_crd("v1"), reapplyInterval="10s", requeueInterval="5s")
+    await user.apply(crd_with_versions("v2", "v1"))
+    await user.deploy_files(with_crd("v1"), reapplyInterval="10s", requeueInterval="5s")
+    await asyncio.sleep(30)
+    await user.until_status("Ready", f"are left as another installer has written them: {CRD[1]}")
+    await user.remove()
+    assert await versions(user) == ["v2", "v1"]
+    assert not (await user.live(*CRD))["metadata"].get("finalizers")
+
+
+async def test_an_equal_crd_of_another_installer_is_used_without_a_remark(user) -> None:
+    await user.apply(crd_with_versions("v1"))
+    await user.install_files(with_crd("v1", own=widget("own")))
+    assert "installer" not in await user.message()
+    assert OWNER_ID not in (await user.live(*CRD))["metadata"].get("labels", {})
+
+
+@pytest.mark.parametrize("instance", ["foreign", "own", None])
+async def test_a_dropped_crd_is_kept_while_it_has_objects_and_the_upgrade_finishes(user, instance) -> None:
+    own = {"own": widget("w")} if instance == "own" else {}
+    await user.install_files(with_crd("v1", **own))
+    if instance == "foreign":
+        await user.apply(widget("w"))
+    await user.install_files(chart(a=config_map("a"), **own), as_revision=2)
+    await asyncio.sleep(60)
+    assert bool(await user.get(*CRD)) == bool(instance)
+    assert CRD[0] not in [item["kind"] for item in (await user.status())["inventory"]]
+
+
+async def test_a_stored_version_without_objects_does_not_stop_an_upgrade(user) -> None:
+    await user.install_files(with_crd("v1"))
+    await user.install_files(with_crd("v2"), as_revision=2)
+    assert (await versions(user), (await user.live(*CRD))["status"]["storedVersions"]) == (["v2"], ["v2"])
+    await user.install_files(with_crd("v3", "v2"), as_revision=3)
+    assert await versions(user) == ["v3", "v2"]
+
+
+async def test_a_stored_version_with_objects_stops_an_upgrade_and_the_crd_stays_as_it_is(user) -> None:
+    await user.install_files(with_crd("v1"))
+    await user.apply(widget("w"))
+    await user.deploy_files(with_crd("v2"))
+    await user.until_status("Error", "existing objects may be stored")
+    assert await versions(user) == ["v1"]
+
+
+async def test_the_previews_say_what_happens_to_crds(user) -> None:
+    async def preview(files):
+        return await plan(user, blueprint("app") | {"spec": {"files": files}})
+
+    await user.install_files(with_crd("v1"))
+    output = await preview(with_crd("v2"))
+    assert (output.code, output.verbs) == (0, {CRD[1]: "change"})
+    assert output.says("it first forgets a stored version")
+    await user.apply(widget("w"))
+    assert (await preview(with_crd("v2"))).says("existing objects may be stored")
+    output = await preview(chart(a=config_map("a")))
+    assert (output.code, output.verbs) == (0, {CRD[1]: "orphan"})
+    assert output.says("is kept for the objects of its kind")
+    await user.apply(crd_with_versions("v2", "v1"))
+    output = await preview(with_crd("v3", "v1"))
+    assert (output.code, output.verbs) == (0, {})
+    assert output.says("are left as another installer has written them")
+
+
+async def test_remove_foresees_that_foreign_objects_block_the_deletion_of_a_crd(user) -> None:
+    files = {path: text.encode() for path, text in with_crd("v1").items()}
+    assert await deploy(user, PackedFiles("chart", files)) == 0
+    await user.apply(widget("w"))
+    for options in ("--dry-run", ""):
+        with pytest.raises(CommandError, match="nothing was deleted, because Widget default/w does not belong"):
+            await Commands(user)(f"component remove app {options}")
+    assert "deletionTimestamp" not in (await user.live("Component", "app"))["metadata"]

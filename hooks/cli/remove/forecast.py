@@ -11,6 +11,7 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import MAX_LISTED, list_first
+from hooks.component.engine.act.deletion_checks import describe_foreign_instance
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
@@ -22,6 +23,7 @@ from hooks.component.engine.decide.protection import (
     may_delete,
 )
 from hooks.component.engine.decide.pruning import is_container_of
+from hooks.component.engine.decide.shared_crds import is_replaced_by_other_installer
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
@@ -107,7 +109,10 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
         "cannot check what depends on the objects, so nothing was deleted",
     )
     forecasts = list(_keep_containers(list(_with_relations(forecasts, related)), inventory))
-    return Deletion(forecasts, related.obstacles, related.deleted_objects)
+    # The user may lack the right to list these kinds. The operator then still checks them.
+    instance = await or_failure(describe_foreign_instance(component, owner, resources, client, deadline))
+    obstacles = instance if isinstance(instance, Message) else related.obstacles
+    return Deletion(forecasts, obstacles, related.deleted_objects)
 
 
 def describe_loss(component: Component, keys: Sequence[Key]) -> Message:
@@ -137,9 +142,10 @@ def _forecast_live(item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedP
     verdict = may_delete(DeleteReason.DELETE, item, live, policies, pvcs=pvcs)
     if verdict in (Verdict.NO, Verdict.SHARED):
         is_protected = verdict is Verdict.NO
-        yield Forecast(
-            item.key, False, _PROTECTED if is_protected else "another Component uses it", is_protected=is_protected
-        )
+        remark = _PROTECTED if is_protected else "another Component uses it"
+        if item.chartCrd and is_replaced_by_other_installer(live):
+            remark = "another installer has replaced it"
+        yield Forecast(item.key, False, remark, is_protected=is_protected)
         return
     remarks = [describe_pvcs(live, pvcs), "the operator will ask for a confirmation" * (verdict is not Verdict.YES)]
     # The operator deletes no CRD while objects of its kind exist.

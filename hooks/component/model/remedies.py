@@ -121,9 +121,22 @@ KEEP_STORED_VERSION = Remedy(
 SKIP_CRDS = Remedy(
     "skip-crds",
     "A chart's `crds` drop a stored version",
-    "To leave the CRDs as they are, like Helm",
+    "To continue like Helm, and no longer create or update any CRD of the chart",
     _MERGE,
     edits_spec=True,
+)
+UPDATE_CRDS = Remedy(
+    "update-crds",
+    "Another installer has written a chart's CRD",
+    "If the chart needs newer ones, update them with that installer",
+)
+OVERWRITE_CRDS = Remedy(
+    "overwrite-crds",
+    "The same",
+    "To overwrite them, which removes the fields that the chart's copies lack from all objects of these kinds",
+    _MERGE,
+    edits_spec=True,
+    destroys_data=True,
 )
 SKIP_HOOKS = Remedy("skip-hooks", "A hook does not succeed", "To {verb} without hooks", _MERGE, edits_spec=True)
 KEEP_OBJECTS = Remedy("keep-objects", "A deletion may be meant to orphan", "To keep the objects", _MERGE)

@@ -205,6 +205,8 @@ class Item(ApiModel):
     """Delete wave."""
     managedTypes: tuple[ManagedType, ...] = ()
     """Kinds that this object defines."""
+    chartCrd: bool = False
+    """The object is a CRD from a chart's folder crds."""
     digest: str
     """Digest of the manifest; empty if the manifests no longer contain the object."""
     standsFor: str | None = None

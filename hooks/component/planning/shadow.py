@@ -14,6 +14,7 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.dry_run import try_removing_reclaimed
+from hooks.component.engine.act.stored_versions import is_kind_empty, is_refused_for_stored_version
 from hooks.component.engine.decide.exclusive_fields import find_displaced
 from hooks.component.engine.decide.managed_fields import REMOVED_VERSION_ERROR
 from hooks.component.model.kinds import CRD
@@ -175,6 +176,9 @@ class ShadowCluster:
             self.state.objects[key] = None if is_released else result
         return result
 
+    async def patch_status(self, resource: ApiResource, obj: Raw, status: Raw, deadline: Deadline) -> WriteResult:
+        return obj | {"status": (obj.get("status") or {}) | status}
+
     async def _before_adoption(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> Raw:
         """Returns the whole object, because the engine may have read only its metadata."""
         key = Key.of(obj)
@@ -226,6 +230,8 @@ class ShadowCluster:
         else:
             version = stored["metadata"]["resourceVersion"]
             result = await send(resource, _with_metadata(obj, resourceVersion=version), deadline)
+        if is_refused_for_stored_version(result) and await is_kind_empty(body, self.real, deadline):
+            self.state.unchecked[key], result = "it first forgets a stored version, which has no objects", body
         if not isinstance(result, dict):
             if not (explanation := await self._explain_refusal(resource, result, deadline)):
                 return result

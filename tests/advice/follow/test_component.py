@@ -27,6 +27,7 @@ from tests.support.component import deploying
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.cloud_objects import cloud_manifest
 from tests.support.component.commands import Commands
+from tests.support.component.crds import crd_with_versions
 from tests.support.component.flux_objects import flux_object, installed_by_flux
 from tests.support.component.rollbacks import claim
 from tests.support.component.runs import hook_job, with_helm_annotations
@@ -257,22 +258,30 @@ async def kept_replicas(problem: Problem) -> None:  # the manifest still says 1 
     await problem.set_manifests(database_stateful_set(**DELETES_CLAIMS, replicas=1, minReadySeconds=1))
 
 
-def crd_with_versions(*names: str) -> str:
-    """Returns the CRD of Widgets with these versions. The last one is the storage version."""
-    crd = yaml.safe_load(crd_manifest(WIDGET_GROUP))
-    (version,) = crd["spec"]["versions"]
-    crd["spec"]["versions"] = [version | {"name": name, "storage": name == names[-1]} for name in names]
-    return yaml.safe_dump(crd)
-
-
 async def dropped_version_in_crds(problem: Problem) -> None:
     await problem.install(OLD, files={"crds/widgets.yaml": crd_with_versions("v1")})
     await problem.user.apply(widget("w"))
     await problem.set_manifests(NEW, files={"crds/widgets.yaml": crd_with_versions("v2")})
 
 
+async def crd_of_another_installer(problem: Problem) -> None:
+    await problem.user.apply(crd_with_versions("v1"))
+    await problem.install(OLD, files={"crds/widgets.yaml": crd_with_versions("v2", "v1")})
+
+
+async def install_newer_crd(problem: Problem) -> None:
+    await problem.user.apply(crd_with_versions("v2", "v1"))
+
+
+async def has_crd_of_chart(problem: Problem) -> bool:
+    return (
+        len((await problem.user.live("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}"))["spec"]["versions"]) == 2
+    )
+
+
 async def dropped_version(problem: Problem) -> None:
     await problem.install(crd_with_versions("v1"))
+    await problem.user.apply(widget("w"))
     await problem.set_manifests(crd_with_versions("v2"))
 
 
@@ -661,6 +670,8 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.DELETE_OBJECT, shrinking_widget),
         Row(remedies.DELETE_OBJECT, foreign_widget, solved=Problem.is_gone),
         Row(remedies.SKIP_CRDS, dropped_version_in_crds, solved=has_text("new")),
+        Row(remedies.UPDATE_CRDS, crd_of_another_installer, install_newer_crd, has_crd_of_chart),
+        Row(remedies.OVERWRITE_CRDS, crd_of_another_installer, solved=has_crd_of_chart),
         Row(remedies.KEEP_STORED_VERSION, dropped_version, publishes(crd_with_versions("v1", "v2"))),
         Row(remedies.CREATE_NAMESPACE, missing_namespace),
         Row(remedies.SET_ORDER, object_before_its_namespace),

@@ -143,10 +143,13 @@ async def render_and_validate(
     validated = await _validate(component, parts._replace(hooks=hooks), events, rendered, defaults, target, deadline)
     if isinstance(validated, Fault):
         return validated
+    objects = await mark_irreplaceable(component, rendered, validated[0], render_live)
+    if operation.takeover:
+        objects = objects | {key: obj._replace(continues_helm=True) for key, obj in objects.items() if obj.is_chart_crd}
     desired = Desired(
         rendered,
         operation,
-        await mark_irreplaceable(component, rendered, validated[0], render_live),
+        objects,
         validated[1],
         _kinds_and_names(parts.hooks),
         hooks_from_store=stored is not None,

@@ -16,6 +16,7 @@ from hooks.common.text import list_first, one_line
 from hooks.component.engine.act.dry_run import is_invalid, try_update
 from hooks.component.engine.act.replacement_advice import explain_replacement
 from hooks.component.engine.act.resizing import VolumeResizer
+from hooks.component.engine.act.stored_versions import is_refused_for_stored_version
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -91,10 +92,10 @@ class RefusalExplainer(NamedTuple):
         dependent, live = step.dependent, step.live
         assert dependent is not None
         assert live is not None
-        if any(cause.field.startswith("status.storedVersions") for cause in failure.causes):
+        if is_refused_for_stored_version(failure):
             remedy = remedies.SKIP_CRDS if dependent.is_chart_crd else remedies.KEEP_STORED_VERSION
             advice = self.advisor.for_component(remedy, {"spec": {"skipCrds": True}})
-            return explain("the CRD drops a version in which objects may still be stored", advice)
+            return explain("the CRD drops a version in which existing objects may be stored", advice)
         if not any(phrase in failure.server_message for phrase in IMMUTABLE_ERRORS):
             if failure.code != 422 or not await self._is_valid(dependent, resource):
                 return Message()

@@ -15,6 +15,7 @@ from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, RefusalExplai
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
 from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement, has_removed_version
 from hooks.component.engine.act.resizing import VolumeResizer
+from hooks.component.engine.act.stored_versions import forget_stored_versions, is_refused_for_stored_version
 from hooks.component.engine.decide.exclusive_fields import without_displaced
 from hooks.component.engine.decide.managed_fields import prepare_managed_fields
 from hooks.component.engine.decide.steps import Step, WriteAction
@@ -143,6 +144,9 @@ class DependentWriter:
         if step.action is WriteAction.UPDATE:
             assert step.dependent is not None
             result = await self._update(step.dependent, step.live, resource)
+            if is_refused_for_stored_version(result):
+                live = await forget_stored_versions(step.dependent.body, resource, self.client, self.deadline)
+                return await self._update(step.dependent, live, resource) if live else result
             replaces = step.item.updatePolicy is UpdatePolicy.REPLACE
             if replaces and isinstance(result, KubeFailure) and DUPLICATE_KEY_ERROR in result.server_message:
                 # Drift is corrected with server-side apply, which rejects such a manifest.
@@ -246,7 +250,8 @@ class DependentWriter:
                 text = f"it is kept, because its new manifest failed a dry run: {dry_run.text}"
                 return dry_run._replace(text=text)
         if item.managedTypes:
-            return await check_crd(item, live, self.resources, self.advisor, self.client, self.deadline)
+            blocked = await check_crd(item, live, self.resources, self.advisor, self.client, self.deadline)
+            return Kept(blocked.text, needed_by="the objects of its kind") if blocked and step.may_keep else blocked
         if item.key[:2] in APPLIED_KINDS:
             flux = FluxObject(live)
             return await check_flux_object(flux, self.resources, self.advisor, self.client, self.deadline)
@@ -293,7 +298,9 @@ def _record_result(applied: ApplyResult, step: Step, result: StepResult) -> None
         applied.faults.append(about(key, cause, refusal.message.with_cause("")))
         applied.error_code = applied.error_code or refusal.failure.code
     elif isinstance(result, Kept):
-        applied.items[key] = step.item.model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
+        applied.items[key] = step.item.model_copy(
+            update={"deletePolicy": DeletePolicy.ORPHAN, "keptFor": result.needed_by or step.item.keptFor}
+        )
         if result.live:
             applied.live[key] = result.live
     elif isinstance(result, StaleObject):

@@ -11,6 +11,7 @@ from hooks.component.engine.observe.live import find_instance, read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import (
     NO_PVCS,
+    OwnerId,
     is_owned_by,
 )
 from hooks.component.engine.read.component import Component
@@ -44,6 +45,12 @@ async def find_foreign_instance(
 ) -> Message | None:
     """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
     owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
+    return await describe_foreign_instance(component, owner, resources, client, deadline)
+
+
+async def describe_foreign_instance(
+    component: Component, owner: OwnerId, resources: ApiResources, client: ClusterClient, deadline: Deadline
+) -> Message | None:
     crds = [item for item in component.status.inventory if item.managedTypes]
     live = await read_live_objects(crds, {}, owner, resources, client, deadline)
     owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
@@ -54,12 +61,10 @@ async def find_foreign_instance(
         if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):
             cause = f"the server behind {item.key} cannot list its objects"
             return about(item.key, f"{cause}: repair the server, or delete {item.key}")
-    return await _describe_foreign_instance(
-        component, deleted, f"{OWNER_ID}!={owner.label}", resources, client, deadline
-    )
+    return await _search_instances(component, deleted, f"{OWNER_ID}!={owner.label}", resources, client, deadline)
 
 
-async def _describe_foreign_instance(
+async def _search_instances(
     component: Component,
     deleted: list[Item],
     selector: str,

@@ -43,6 +43,7 @@ class Kept(NamedTuple):
     text: str
     live: Raw | None = None
     """The object after a change of its metadata."""
+    needed_by: str = ""
 
 
 async def check_namespace(

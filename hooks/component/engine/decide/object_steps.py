@@ -1,7 +1,8 @@
 """Decides the next step of one object that the manifests ask for. `waves` decides when it is its turn."""
 
+from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
-from hooks.common.text import one_line
+from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.children import with_rollback_label
 from hooks.component.engine.decide.drift import due_correction, is_controller, without_fields_of_controllers
 from hooks.component.engine.decide.ignored_fields import drops_stored_version
@@ -22,7 +23,13 @@ from hooks.component.engine.decide.reapply import is_exempt_from_reapply, reappl
 from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.restarts import has_new_config
 from hooks.component.engine.decide.reverts import describe_needed_deletion
-from hooks.component.engine.decide.shared_crds import is_shared_with, join_patch, uses_shared_crd, with_users
+from hooks.component.engine.decide.shared_crds import (
+    is_shared_with,
+    join_patch,
+    may_differ,
+    uses_shared_crd,
+    with_users,
+)
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
 from hooks.component.engine.decide.volume_growth import carried_fields, handover_patch
 from hooks.component.engine.observe.kstatus import CURRENT, MAX_QUOTE_LENGTH
@@ -62,6 +69,17 @@ class ObjectPlanner(PlanBuilder):
         self._conflicts: list[Raw] = []
         self._unready: list[Item] = []
         self._has_failed_job = False
+        self._crds_of_others: list[Key] = []
+
+    def describe_crds_of_others(self) -> list[Message]:
+        """Names the CRDs that are not as in the chart, because another installer has written them."""
+        if not self._crds_of_others:
+            return []
+        names = list_first([key.name for key in self._crds_of_others])
+        cause = f"These CRDs are not the chart's copies, and are left as another installer has written them: {names}"
+        change = {"spec": {"adoptionPolicy": "Always"}}
+        advise = self._snapshot.advisor.for_component
+        return [explain(cause, advise(remedies.UPDATE_CRDS), advise(remedies.OVERWRITE_CRDS, change))]
 
     def _plan_kept(self, dependent: Dependent) -> None:
         """Plans an object with its kept fields. A workload that restarts follows the writes of its configuration."""
@@ -181,7 +199,10 @@ class ObjectPlanner(PlanBuilder):
         return may_recreate(dependent, due, live, snapshot.owner, snapshot.policies) is Verdict.YES
 
     def _use_shared_crd(self, dependent: Dependent, item: Item, live: Raw) -> None:
-        if is_shared_with(live, self._snapshot.owner):
+        if not is_foreign(live, self._snapshot.owner):
+            self._record_readiness(live)
+            self._crds_of_others += [item.key] * may_differ(dependent, live)
+        elif is_shared_with(live, self._snapshot.owner):
             self._correct_or_assess(dependent, live)
         else:
             self._patch_metadata(item, live, join_patch(self._snapshot.owner))

@@ -17,7 +17,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.operation import RULES_VERSION
-from hooks.component.engine.decide.shared_crds import user_annotations
+from hooks.component.engine.decide.shared_crds import is_replaced_by_other_installer, user_annotations
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
@@ -139,6 +139,8 @@ def _is_kept(
     if explicit and kind in RUN_KINDS:  # otherwise `deletePolicy: Orphan` would keep it from running again
         return False
     if item.deletePolicy.keeps(deleting) or (policies.orphan and not says_delete):
+        return True
+    if item.chartCrd and is_replaced_by_other_installer(live):
         return True
     if _is_kept_as_preexisting(reason, item, live, policies, says_delete):
         return True

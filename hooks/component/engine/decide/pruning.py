@@ -183,6 +183,8 @@ class PrunePlanner(PlanBuilder):
             self._waits.append(about(item.key, f"{item.key} is deleted after {inner}"))
         else:
             self._delete(item, Phase.DELETING, live)
+            if item.chartCrd and not self._snapshot.deleting:  # Helm leaves it too, so it must not stop the upgrade
+                self._steps[-1] = self._steps[-1]._replace(may_keep=True)
 
     def _find_mounting(self, key: Key) -> Key | None:
         """Returns a workload in the manifests whose Pods mount this PVC.

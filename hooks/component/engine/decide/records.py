@@ -97,6 +97,7 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
         applyOrder=dependent.apply_order,
         deleteOrder=dependent.delete_order,
         managedTypes=dependent.managed_types,
+        chartCrd=dependent.is_chart_crd,
         digest=dependent.digest,
         standsFor=dependent.stands_for,
         phase=previous.phase if previous and unchanged else Phase.SCHEDULED_FOR_APPLICATION,

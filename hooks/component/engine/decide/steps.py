@@ -51,6 +51,8 @@ class Step(NamedTuple):
     """Tells the user how to confirm a re-creation that would lose data, if this update is tried in its place."""
     growth: VolumeGrowth | None = None
     """The PVCs for `RESIZE`."""
+    may_keep: bool = False
+    """A CRD that cannot be deleted yet is kept for good, instead of being waited for."""
 
 
 class RelatedState(NamedTuple):

@@ -58,7 +58,7 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     if planner.stops_for_hooks:
         return planner.build()._replace(waves_ready=True)
     pruner = PrunePlanner(records if snapshot.policies.rolls_back else without_rollback_marks(records), snapshot)
-    pruner.remarks += planner.remarks
+    pruner.remarks += (*planner.remarks, *planner.describe_crds_of_others())
     return pruner.plan_pruning()._replace(waves_ready=True)
 
 

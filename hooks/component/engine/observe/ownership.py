@@ -109,9 +109,12 @@ def refuses_adoption(live: Raw, owner: OwnerId, policy: AdoptionPolicy) -> bool:
     """Says whether the Component may not adopt an existing object that is new to its inventory."""
     if is_owned_by(live, owner) or policy is AdoptionPolicy.ALWAYS:
         return False
-    if owner.former_label and _owner_value(live, "labels") == owner.former_label:
-        return False
-    return has_owner(live) or policy is AdoptionPolicy.NEVER
+    return not has_former_label(live, owner) and (has_owner(live) or policy is AdoptionPolicy.NEVER)
+
+
+def has_former_label(live: Raw, owner: OwnerId) -> bool:
+    """Says whether the object was the Component's own in the cluster from which it was restored."""
+    return bool(owner.former_label) and _owner_value(live, "labels") == owner.former_label
 
 
 def describe_conflicts(

@@ -37,7 +37,9 @@ class Dependent(NamedTuple):
     unmanaged: bool = False
     """The manifest is never applied, and its object is not managed: another Component has it, or it is skipped."""
     is_chart_crd: bool = False
-    """The object is a CRD from a chart's folder `crds`. If another Component owns it, this Component only uses it."""
+    """The object is a CRD from a chart's folder `crds`. If somebody else has installed it, it is only used."""
+    continues_helm: bool = False
+    """The Component has taken over from Helm, so a chart's CRD that Helm has installed counts as its own."""
     tracks_result: bool = False
     """The object is a Job or Pod that gets a finalizer, so that nothing removes it before its result is stored."""
     ignored: tuple[Pointer, ...] = ()

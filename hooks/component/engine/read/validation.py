@@ -150,7 +150,7 @@ def check_pruning(
     index = _MemberIndex(dependents)
     faults: list[Message | str] = []
     for item in dropped:
-        if item.deletePolicy.keeps(deleting=False):
+        if item.deletePolicy.keeps(deleting=False) or item.chartCrd:  # such a CRD is kept while it has objects
             continue
         members = [str(member.key) for member in index.members_of(item.key, item.managedTypes)]
         if item.key == (*NAMESPACE, "", own_namespace):

@@ -233,7 +233,8 @@ def test_a_user_of_a_shared_crd_removes_only_its_own_annotation():
     [
         (True, "if-unowned", live(CRD, owner=OTHER), True),
         (False, "if-unowned", live(CRD, owner=OTHER), False),
-        (True, "if-unowned", live(CRD, owner=None), False),
+        (True, "if-unowned", live(CRD, owner=None), True),
+        (True, "always", live(CRD, owner=None), False),
         (True, "never", live(CRD, owner=OTHER), False),
         (True, "always", live(CRD, owner=OTHER), False),
         (True, "always", live(CRD, "a", SHARED_WITH_US, owner=OTHER), True),
