@@ -22,6 +22,11 @@ def one_line(text: str, limit: int = MAX_LINE_LENGTH) -> str:
     return line if len(line) <= limit else line[: limit - 1].rstrip() + "…"
 
 
+def printable(text: str) -> str:
+    """Returns the lines without escape sequences and control characters."""
+    return "".join(map(_to_printable, _ESCAPES.sub("", text).replace("\r", "")))
+
+
 def _to_printable(char: str) -> str:
     """Replaces a control character by a space and removes invisible format characters."""
     if char.isspace():

@@ -600,3 +600,16 @@ async def test_a_rollback_request_abandons_an_upgrade_that_waits_for_a_dependenc
     await user.until_status("Processing/RollingBack", "Deployment default/web is not ready")
     await until_rolled_back(user, to=1, state="Pending")
     assert await config_map_text(user) == "1"
+
+
+@pytest.mark.parametrize("kind", ["Deployment", "StatefulSet"])
+async def test_the_preview_of_a_rollback_names_an_immutable_field(user, kind) -> None:
+    old = deployment("web", ready_after="0s").replace("kind: Deployment", f"kind: {kind}")
+    await user.install(old, rollback={"history": 3})
+    await user.patch("Component", "app", {"spec": {"suspend": True}})
+    await user.delete(kind, "web")
+    await user.deploy(old.replace("app: web", "app: other"), suspend=False, rollback={"history": 3})
+    await user.until_live(kind, "web", lambda live: "other" in json.dumps(live))
+    await user.until_status("Ready")
+    preview = await Commands(user)("component rollback app --dry-run")
+    assert "STOPS here until you replace it, because spec.selector cannot change" in " ".join(preview.split())

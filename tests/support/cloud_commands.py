@@ -21,6 +21,7 @@ ENTRY_POINTS = {  # for each command, its function in the module hooks.cli.<comm
     "test": "run_tests",
     "graph": "print_graph",
     "history": "print_history",
+    "notes": "print_notes",
     "reconcile": "request_reconcile",
     "remove": "remove_component",
     "resume": "resume_objects",

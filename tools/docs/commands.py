@@ -13,7 +13,7 @@ INDEX = "reference/commands.md"
 COMMON = "reference/commands/common-options.md"
 END = "<!-- Generated-above -->\n"
 _PROGRAMS = {
-    **dict.fromkeys(("deploy", "remove", "history", "rollback", "test", "render"), "kubectl component"),
+    **dict.fromkeys(("deploy", "remove", "history", "notes", "rollback", "test", "render"), "kubectl component"),
     **dict.fromkeys(("completion", *HIDDEN_COMMANDS), "aruba-hooks"),
 }
 """The name that suits a command best, unless it is `kubectl aruba`."""

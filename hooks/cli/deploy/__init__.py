@@ -27,12 +27,13 @@ from hooks.cli.deploy.charts import describe_chart, has_tests
 from hooks.cli.deploy.earlier_values import find_dropped, reuses_values, with_earlier_values
 from hooks.cli.deploy.git import build_git_bundle, is_git, read_fetched
 from hooks.cli.deploy.remote import find_remote_chart, pull_chart
-from hooks.cli.deploy.secret_scan import find_secrets, has_private_key
+from hooks.cli.deploy.secret_scan import find_secrets, has_private_key, without_examples
 from hooks.cli.deploy.values import merge_values, note_large_numbers
 from hooks.cli.deploy.verdict import default_timeout
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.deploy.writes import DeployError, get_named
 from hooks.cli.render import as_yaml
+from hooks.cli.shared.chart_notes import read_notes
 from hooks.cli.shared.cluster import ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
@@ -120,7 +121,9 @@ def _read_inputs(args: Namespace) -> DeployInputs:
         source = pack_files(Path(args.source), args.templates, [Path(name) for name in args.values])
     _print_stderr(*(f"note: {note}" for note in source.notes))
     _warn_of_other_namespaces(source, args.namespace)
-    secrets = find_secrets(source.files, templates=not source.literal)
+    is_published = bool(chart) or Path(args.source).is_file()
+    scanned = without_examples(source.files) if is_published else source.files
+    secrets = find_secrets(scanned, templates=not source.literal)
     build = partial(build_bundle, args.name, source, values, fields)
     return DeployInputs(build(secrets if args.secret_files else ()), secrets, partial(build, secrets))
 
@@ -238,12 +241,25 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
         return code
     live = await cluster.get(component_path(namespace, bundle.name))
     edits = await find_live_edits(cluster, live) if isinstance(live, dict) else LiveEdits()
+    if not args.hide_notes and (bundle.git or "templates/NOTES.txt" in bundle.files):
+        await _print_notes(cluster, component)
     _print_result(message, edits, args)
     if isinstance(live, dict) and (note := history.describe_unstored(live)):
         _print_stderr(f"note: {note}")
     if has_tests(bundle.files):
         _print_stderr(for_cluster(Message("note: the chart has tests", (key.advise(RUN_TESTS),)), args))
     return 0
+
+
+async def _print_notes(cluster: ApiClient, component: Raw) -> None:
+    """The notes come before the result, so that a script still finds that in the last line."""
+    try:
+        notes = await read_notes(cluster, component)
+    except CommandError as error:
+        _print_stderr(f"note: {error.message.cause}")
+        return
+    if notes:
+        print(f"NOTES:\n{notes}\n")
 
 
 def _print_result(message: Message, found: LiveEdits, args: Namespace) -> None:

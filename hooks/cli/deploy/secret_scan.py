@@ -22,6 +22,7 @@ ENV_FILE = "is an .env file"
 MAX_NESTING = 3
 """Levels of archives in archives, and of documents in values, that are searched."""
 
+_EXAMPLE_PATH = re.compile(r"((?!templates/)[^/]+/)?(charts/[^/]+/)*(ci|tests?|unittests|examples?|docs)/")
 _PEM_BEGIN = r"-{4,5} ?BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY(?: BLOCK)? ?-{4,5}"
 _PEM_FILE = re.compile(rf"\s*{_PEM_BEGIN}")
 _PEM_BODY = re.compile(rf"{_PEM_BEGIN}(.{{0,20000}}?)-{{4,5}} ?END", re.DOTALL)
@@ -68,6 +69,11 @@ def find_secrets(files: Mapping[str, bytes], templates: bool, levels: int = MAX_
     return dict(sorted(found.items()))
 
 
+def without_examples(files: Mapping[str, bytes]) -> dict[str, bytes]:
+    """Leaves out the test values and examples of a packaged chart, which are its publisher's and are never applied."""
+    return {path: content for path, content in files.items() if not _EXAMPLE_PATH.match(path)}
+
+
 def has_private_key(text: str) -> bool:
     """Whether the text has a private key, also inside a document. Examples with a shortened body do not count."""
     bodies = (re.sub(r"\\[nr]|[\s#]", "", body) for body in _PEM_BODY.findall(text))
@@ -88,7 +94,7 @@ def _decoded_pems(text: str) -> Iterator[str]:
 def _scan_archive(content: bytes, levels: int) -> str | None:
     """Searches a packed subchart."""
     files = unpack(content) if levels and content.startswith(b"\x1f\x8b") else ""
-    found = {} if isinstance(files, str) else find_secrets(files, True, levels - 1)
+    found = {} if isinstance(files, str) else find_secrets(without_examples(files), True, levels - 1)
     return next((f"contains {path}, which {finding}" for path, finding in found.items()), None)
 
 

@@ -9,6 +9,7 @@ from hooks.cli.plan.cloud import plan_writes
 from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.rendered import is_cloud_object
 from hooks.cli.rollback.forecast import RollbackForecast, forecast_rollback
+from hooks.cli.rollback.immutable import ImmutableFields
 from hooks.cli.rollback.served_versions import check_versions
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.owned_objects import OwnedObjectReader
@@ -88,6 +89,7 @@ class _Preview:
         self._cluster = cluster
         self._component = component
         self._reader = OwnedObjectReader(cluster)
+        self._immutable = ImmutableFields(cluster)
         self._is_local = _is_local(component)
         self._kinds = default_kinds()
         self._secrets: dict[Key, Raw] = {}
@@ -168,6 +170,9 @@ class _Preview:
             return None
         if key[:2] in RUN_KINDS and (has_ttl(body) or self._is_recreated(body)):
             return Effect("run", str(key), "it runs again, with its older manifest")
+        may_stop = live and key[:2] not in _REMARKS and not self._is_recreated(body)
+        if may_stop and (obstacle := await self._immutable.describe(key, body, live)):
+            return Effect("restore", str(key), obstacle)
         if is_secret(body):
             return Effect("restore", str(key), _describe_secret(self._secrets.get(key, body), live))
         return Effect("restore", str(key), _REMARKS.get(key[:2], kept))

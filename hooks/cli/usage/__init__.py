@@ -24,6 +24,7 @@ COMMAND_GROUPS = MappingProxyType(
             "suspend": "pause the reconciliation of objects",
             "resume": "resume the reconciliation of suspended objects",
             "history": "list the revisions that a Component can be rolled back to",
+            "notes": "print the notes of a Component's chart",
             "rollback": "roll a Component back to an earlier revision",
             "test": "run the tests of a Component's chart, and print their logs",
             "undelete": "cancel the deletion of a Component, or one that has not reached the cloud yet",

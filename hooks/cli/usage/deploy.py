@@ -52,6 +52,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_more_value_options(parser)
     parser.add_argument("--devel", action="store_true", help="without --version, also consider a chart's pre-releases")
     parser.add_argument("--create-namespace", action="store_true", help="create the namespace if it does not exist")
+    parser.add_argument("--hide-notes", action="store_true", help="do not print the chart's notes")
     add_reuse_options(parser)
     add_helm_options(parser)
 

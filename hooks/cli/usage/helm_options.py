@@ -10,7 +10,7 @@ _DOWNLOAD_FIRST = "download the chart with Helm and this option, and deploy the 
 
 EQUIVALENTS = MappingProxyType(
     {
-        "-i --install --wait --wait=true --wait=watcher --wait=legacy --wait-for-jobs --hide-notes": _ALWAYS,
+        "-i --install --wait --wait=true --wait=watcher --wait=legacy --wait-for-jobs": _ALWAYS,
         "--wait=false --wait=hookOnly": "use --timeout 0s, which waits for nothing",
         "--atomic --rollback-on-failure": "use --auto-rollback, which is remembered for later runs",
         "--cleanup-on-fail": "use --auto-rollback. Otherwise the next upgrade prunes what a failed one has left",

@@ -9,6 +9,7 @@ from collections.abc import Iterable
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
+from hooks.component.controllers.desired.notes import may_store_notes
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
@@ -23,6 +24,7 @@ from hooks.component.model.status import Operation, OperationStage, Phase, Store
 from hooks.component.stored.manifests import StoredManifests, pack_manifests
 from hooks.component.stored.release import (
     MAX_SECRET_BYTES,
+    NOTES_KEY,
     OBJECTS_KEY,
     RECORD_KEY,
     SEALED_KEY,
@@ -83,6 +85,8 @@ class ReleaseWriter:
             operation = finished
         is_first_write = release.record is None or component.status.release is None
         parts = {RECORD_KEY: await self._pack_record(operation)} | await self._pack_private()
+        if self._desired.rendered.notes and may_store_notes(component, self._desired):
+            parts[NOTES_KEY] = pack_json([self._desired.rendered.notes])
         # The hooks of the last operation stay until the status names the new ones.
         digests = [operation.storedHooks, last.storedHooks if last and operation.storedHooks else None]
         for hooks_digest in filter(None, digests):
@@ -118,6 +122,7 @@ class ReleaseWriter:
             fingerprint=desired.seed_fingerprint or component.status.keyFingerprint,
             operation=lasting,
             follows_positions=old.follows_positions if old and operation.rollback else follows_positions,
+            withholds_notes=bool(desired.rendered.notes) and not may_store_notes(component, desired),
         )
         return record.pack()
 

@@ -138,6 +138,7 @@ class RenderContext:
         self.unavailable: list[str] = []
         self.inputs = self.values = ""
         self.crds: list[str] | None = None
+        self.notes = ""
         self.secrets: list[str] = []
         """For the redactor: the secret values that the server cannot find in the result."""
         self.seeds = Seeds({})

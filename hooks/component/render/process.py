@@ -68,6 +68,8 @@ class RenderResult(NamedTuple):
     advice: tuple[Advice, ...] = ()
     """What to do about `fault`."""
     generated: GeneratedValues = GeneratedValues()
+    notes: str = ""
+    """The chart's NOTES.txt. It can contain passwords."""
 
 
 class WorkerStopped(NamedTuple):
@@ -255,6 +257,7 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             values = str(message.get("values", ""))
             crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
             advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
+            result = result._replace(notes=str(message.get("notes", "")))
             if "generated" in message:
                 result = result._replace(generated=read_generated(message["generated"]))
             return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds, advice=advice)

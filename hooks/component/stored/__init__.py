@@ -10,6 +10,7 @@ from hooks.component.stored.release import (
     ReleaseRecord,
     legacy_hooks_secret_name,
     read_record,
+    read_stored_notes,
     release_secret_name,
 )
 
@@ -18,6 +19,7 @@ __all__ = [
     "StoredManifests",
     "legacy_hooks_secret_name",
     "read_record",
+    "read_stored_notes",
     "release_secret_name",
     "unpack_manifests",
     "verified_content",

@@ -5,6 +5,7 @@
 | `release` | `ReleaseRecord` |
 | `objects` | the records of the objects, for a restore |
 | `values`, `sealed-values` | `PrivateState`. The plain copy exists only if all objects are in this Namespace |
+| `notes` | the chart's notes, compressed |
 | a digest | compressed manifests: of the running version, of the version being applied, or of the Helm hooks |
 
 Anybody who can write Secrets can change all of this. So manifests count only if the status has their digest, and plain
@@ -31,6 +32,7 @@ from hooks.component.stored.own_writes import OwnWrites, read_own_writes
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/release"
 RECORD_KEY, OBJECTS_KEY, VALUES_KEY, SEALED_KEY = "release", "objects", "values", "sealed-values"
+NOTES_KEY = "notes"
 MAX_SECRET_BYTES = 1000 * 2**10
 MAX_HOOK_BYTES = 500 * 2**10
 MAX_UNPACKED_BYTES = 16 * 2**20
@@ -55,6 +57,8 @@ class ReleaseRecord(BaseModel):
     operation: Operation
     follows_positions: bool = True
     """An operator that does not know this Secret would generate the same values."""
+    withholds_notes: bool = False
+    """The chart has notes, but the Secret's readers must not see them."""
 
     def pack(self) -> bytes:
         return self.model_dump_json(exclude_defaults=True).encode()
@@ -98,6 +102,12 @@ def read_items(secret: Raw | None) -> list[Item]:
     with suppress(ValueError, TypeError):
         return [Item.model_validate(item) for item in _unpack_json(read_part(secret, OBJECTS_KEY))]
     return []
+
+
+def read_stored_notes(secret: Raw | None) -> str:
+    with suppress(ValueError, TypeError, LookupError):
+        return str(_unpack_json(read_part(secret, NOTES_KEY))[0])
+    return ""
 
 
 def read_private(packed: bytes | None) -> PrivateState | None:

@@ -183,3 +183,11 @@ def test_a_private_key_in_the_values_gets_a_warning(deploy):
 
 def test_files_that_do_not_fit_into_a_secret_are_refused(deploy):
     assert "move the secrets of big.key" in deploy(CHART | {"big.key": "x" * 800_000}, "--secret-files", code=2).err
+
+
+@pytest.mark.parametrize(("path", "warns"), [("ci/secret-values.yaml", False), ("files/secret.yaml", True)])
+def test_deploy_does_not_warn_about_the_examples_in_a_packaged_chart(tmp_path, capsys, path, warns) -> None:
+    archive = tmp_path / "demo-1.0.0.tgz"
+    archive.write_bytes(pack({f"demo/{name}": text for name, text in (CHART | {path: SECRET}).items()}))
+    assert main(["deploy", "web", str(archive), "-o", "yaml"]) == 0
+    assert ("warning" in capsys.readouterr().err) is warns

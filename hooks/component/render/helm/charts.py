@@ -36,6 +36,7 @@ _FIRST_TEMPLATE_PATH = "templates/" + "~/" * 3 * MAX_SUBCHART_DEPTH + "operator"
 _NOTES_WRAPPER = b"""{{ $__was := .Release.IsUpgrade }}{{ $_ := set .Release "IsUpgrade" false }}%b
 {{ $_ := set .Release "IsUpgrade" $__was }}"""
 """Renders NOTES.txt as for an install. Some notes fail an upgrade without passwords, lest Helm generate new ones."""
+MAX_NOTES_LENGTH = 32_000
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
 """The templates that can render an object."""
 _CRDS = re.compile(r"(charts/[^/]+/)*crds/")
@@ -80,6 +81,7 @@ def render_chart(
     if job.service:
         files[_FIRST_TEMPLATE_PATH] = b'{{ $_ := set .Release "Service" %b }}' % json.dumps(job.service).encode()
     texts = engine.render({**files, _VERSION_CHECK_PATH: _VERSION_CHECK_TEMPLATE}, values, options, dialect, origin)
+    context.notes = texts.get("templates/NOTES.txt", "").strip()[:MAX_NOTES_LENGTH]
     outputs = {path: text for path, text in texts.items() if not path.endswith("NOTES.txt")}
     crd_texts = {f"the output of {origin(path)}": f"{text}\n" for path, text in outputs.items() if _CRDS.match(path)}
     templates = {path: text for path, text in outputs.items() if not _CRDS.match(path)}

@@ -1,0 +1,24 @@
+"""`notes`: prints the notes of a Component's chart."""
+
+from argparse import Namespace
+
+from hooks.cli.shared.arguments import run_with_objects
+from hooks.cli.shared.chart_notes import read_notes
+from hooks.cli.shared.components import find_component
+from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.shared.object_client import ObjectClient
+
+
+def run(args: Namespace) -> int:
+    return run_with_objects("notes", args, print_notes)
+
+
+async def print_notes(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    component = await find_component(objects.cluster, args.names, namespace)
+    if notes := await read_notes(objects.cluster, component):
+        print(notes)
+    else:
+        print_stderr(
+            "notes", "the Component has no notes: its chart has none, it is not applied yet, or it is rolled back"
+        )
+    return 0
