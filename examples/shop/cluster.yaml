@@ -1,4 +1,5 @@
 # Apply this file once. The cluster then follows the folder `environments` of your repository.
+# `aruba-hooks install` creates the Namespaces. Do not add them here: deleting this file would then delete their data.
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: GitRepository
 metadata:
@@ -22,19 +23,11 @@ rules:
   - {apiGroups: [core.cs.sap.com], resources: [components], verbs: [get, list, create, patch, delete]}
   - {apiGroups: [""], resources: [namespaces], verbs: [get]}
 ---
-apiVersion: v1
-kind: Namespace
-metadata: {name: shop-dev}
----
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: environments, namespace: shop-dev}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: shop-environments}
 subjects: [{kind: ServiceAccount, name: environments, namespace: default}]
----
-apiVersion: v1
-kind: Namespace
-metadata: {name: shop-prod}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -13,6 +13,8 @@ from hooks.cli.usage.options import BOTH
 from hooks.common.text import list_first
 
 SHOP_EXAMPLE = "examples/shop"
+CLUSTER_FILE = "cluster.yaml"
+"""The file of the example that makes a cluster follow its repository."""
 _IMAGE_FILES = (
     "Containerfile .dockerignore pyproject.toml README.md LICENSE hooks/**/* "
     "crds/README.md helm/README.md component-operator/**/README.md "

@@ -10,6 +10,9 @@ from pathlib import Path
 from subprocess import DEVNULL
 from tempfile import TemporaryDirectory
 
+import yaml
+
+from hooks.common.parsing.documents import merge_values
 from tests.bench.figures import Figure
 from tests.bench.shipped import PYTHON, ROOT
 from tests.support.waiting import until
@@ -30,12 +33,17 @@ async def plan_checkout() -> list[Figure]:
 
 
 def copy_example(folder: Path, times: int) -> Path:
-    """Copies the example, with each of its environments that many times."""
+    """Copies the example, with each of its environments that many times, each with its RoleBinding."""
     shutil.copytree(ROOT / "examples/shop", folder)
+    cluster = list(yaml.safe_load_all((folder / "cluster.yaml").read_text()))
+    binding = next(item for item in cluster if item["kind"] == "RoleBinding")
     for file in list((folder / "environments").iterdir()):
         for number in range(1, times):
-            text = file.read_text().replace(f"shop-{file.stem}", f"shop-{file.stem}{number}")
+            namespace = f"shop-{file.stem}{number}"
+            text = file.read_text().replace(f"shop-{file.stem}", namespace)
             file.with_stem(f"{file.stem}{number}").write_text(text)
+            cluster.insert(-1, merge_values(binding, {"metadata": {"namespace": namespace}}))
+    (folder / "cluster.yaml").write_text(yaml.safe_dump_all(cluster))
     return folder
 
 

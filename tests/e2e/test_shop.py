@@ -54,7 +54,8 @@ async def install(env: InstallEnvironment, stack: AsyncExitStack) -> None:
     shutil.copytree(REPO_ROOT / "examples/shop", env.folder / "shop")
     write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})  # writes settings.yaml
     instead = {"flux install": install_flux, "aruba-hooks install": install_operators}  # run in place of these commands
-    await follow_page(env, PAGE, ["2. Move it to a cluster", "Check the result"], instead)
+    output = await follow_page(env, PAGE, ["2. Move it to a cluster", "Check the result"], instead)
+    assert "last-applied-configuration" not in output  # kubectl's warning about objects that `install` has created
 
 
 async def assert_operator_is_denied_other_secrets(env: InstallEnvironment) -> None:
@@ -112,6 +113,7 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
     async with install_environment(tmp_path) as env, AsyncExitStack() as stack:
         await install(env, stack)
         await assert_operator_is_denied_other_secrets(env)
+        assert "delete these bindings" not in await env.sh("aruba-hooks doctor --operator component")
         await env.sh("kubectl -n shop-dev annotate backupschedule nightly arubacloud.com/run-at=now")
         [project] = await resource_ids(env, "shop-prod", "projects")
         created, writes = await resources_of(env, project), await env.cloud_writes()
@@ -157,5 +159,9 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
         in_cloud = (await env.simulator_client.get(f"resources/{user}/password")).json()["password"]
         for secret in ("shop-password", "shop-database"):
             assert in_cloud == await env.secret_value("shop-prod", secret, "password") != old_password
+
+        await follow_page(env, PAGE, ["Stop following the repository"])
+        assert await env.sh("kubectl get components -A -o jsonpath='{..deletionTimestamp}'") == ""
+        assert await resources_of(env, project) == created | {backup: "DBaaSBackup"}
 
         assert "kindGroups lacks databases, but the cluster has objects" in await env.sh(DISABLE_DATABASES, fails=True)

@@ -4,6 +4,7 @@ metadata:
   name: shop
   namespace: shop-prod
   annotations:
+    component-operator.cs.sap.com/delete-policy: orphan-on-delete  # is kept if the Component `environments` is deleted
     component-operator.cs.sap.com/prune: confirm-data  # asks before it deletes data that the chart no longer has
     component-operator.cs.sap.com/restart-policy: on-config-change  # for a new password
 spec:

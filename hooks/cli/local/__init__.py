@@ -7,7 +7,7 @@ import os
 from argparse import Namespace
 from pathlib import Path
 
-from hooks.cli.manifests import SHOP_EXAMPLE, find_packaged_files
+from hooks.cli.manifests import CLUSTER_FILE, SHOP_EXAMPLE, find_packaged_files
 from hooks.cli.shared.cluster_guard import ForeignClusterError
 from hooks.cli.shared.formatting import print_stderr, report_failure
 from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
@@ -50,7 +50,7 @@ def _prepare_repository(args: Namespace) -> Path | None:
             copy.parent.mkdir(parents=True, exist_ok=True)
             copy.write_bytes(file.read_bytes())
         print(f"Copied the example to {folder}.")
-    elif args.example and not (folder / "cluster.yaml").is_file():
+    elif args.example and not (folder / CLUSTER_FILE).is_file():
         raise ValueError(f"{folder} has other files than the example: pass a new folder to --example")
     if not folder.is_dir():
         raise ValueError(f"{folder} is not a folder: pass the top folder of your repository to --repository")

@@ -5,7 +5,7 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from functools import partial
 from typing import Any
 
-from hooks.cli.local.repository import serve_repository
+from hooks.cli.local.repository import create_namespaces, serve_repository
 from hooks.cli.local.stack import LocalOptions, install_operator, load_settings, open_cluster
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import clients
@@ -41,6 +41,7 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
         )
         if options.repository:
             await serve_repository(stack, cluster, options.repository, options.state_dir)
+            await create_namespaces(cluster, options.repository)
         names_of = partial(names, flux_plurals=(source_controller.PLURAL,) if options.repository else ())
         yield await install_operator(stack, cluster, operator, crds(), names_of, options)
         await operator.limiter.drain(2.0)

@@ -7,8 +7,12 @@ from pathlib import Path
 
 from hooks.cli.deploy.folder import MAX_READ_BYTES
 from hooks.cli.local.stack import LocalCluster, serve_app, start_task
+from hooks.cli.manifests import CLUSTER_FILE
 from hooks.cli.shared.cluster_guard import CRDS_PATH
 from hooks.cli.shared.source_folder import SourceFolder
+from hooks.common.kube_types.objects import dig
+from hooks.common.parsing.documents import read_objects
+from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.render.fault import BadInput
 from hooks.fakes.source_controller import SourceController, git_repository_crd
 
@@ -22,6 +26,18 @@ async def serve_repository(stack: AsyncExitStack, cluster: LocalCluster, folder:
         raise ValueError(f"the CRD of GitRepository was rejected: {response.text[:500]}")
     controller = SourceController(partial(read_repository, folder, state_dir), cluster.kube, cluster.clock)
     start_task(stack, controller.run(await serve_app(stack, controller)))
+
+
+async def create_namespaces(cluster: LocalCluster, folder: Path) -> None:
+    """Creates the Namespaces that the objects of the cluster file are in. In a real cluster, `install` does that."""
+    try:
+        objects = read_objects({CLUSTER_FILE: (folder / CLUSTER_FILE).read_bytes()}, lambda _: None)
+        names = {dig(item, "metadata", "namespace") for _, item in objects}
+    except (OSError, InvalidFileError):  # the file is optional, and kubectl reports its mistakes
+        return
+    for name in filter(None, names):
+        namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
+        await cluster.kube.post("/api/v1/namespaces", json=namespace)
 
 
 def read_repository(folder: Path, state_dir: Path) -> dict[str, bytes]:

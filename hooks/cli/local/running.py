@@ -16,6 +16,7 @@ from typing import Any
 import uvloop
 
 from hooks.cli.local.stack import LocalOptions, publish_endpoints
+from hooks.cli.manifests import CLUSTER_FILE
 from hooks.cli.shared.local_cluster import Variables, default_state_dir
 from hooks.cli.shared.operators import OperatorInfo, operator_info
 from hooks.cli.usage.options import BOTH
@@ -127,7 +128,7 @@ def _link_commands(folder: Path) -> Path:
 
 def _first_steps(info: OperatorInfo, repository: Path | None) -> list[str]:
     """Returns the commands for a first try: with the repository if it is laid out like the example."""
-    if repository and (file := repository.absolute() / "cluster.yaml").is_file():
+    if repository and (file := repository.absolute() / CLUSTER_FILE).is_file():
         return [f"kubectl apply -f {quote(str(file))}", "kubectl get components --all-namespaces --watch"]
     folder = quote(str(Path(__file__).parents[1]))
     return [command.format(folder=folder) for command in info.first_steps]

@@ -32,6 +32,21 @@ def test_the_shop_becomes_ready_and_edits_of_its_files_are_deployed(new_reader: 
     new_reader.follow_page(PAGE, "Promote")
 
 
+@pytest.mark.sweep
+def test_deleting_the_cluster_file_keeps_the_environments(new_reader: GuideReader) -> None:
+    start, apply = (step for step in steps(PAGE) if step.section.startswith("1."))
+    new_reader.start(start.text)
+    new_reader.follow(apply)
+    new_reader.export(apply.text.splitlines()[0])
+    new_reader.run("kubectl delete -f shop/cluster.yaml --wait=false")
+    new_reader.run("kubectl apply -f shop/cluster.yaml")
+    new_reader.follow_page(PAGE, "Stop following")
+    listed = new_reader.run(
+        "kubectl get components -A -o jsonpath='{..deletionTimestamp}{.items[*].metadata.namespace}'"
+    )
+    assert listed == "shop-dev shop-prod"
+
+
 def test_check_accepts_the_shop_and_finds_misspelt_values(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check", str(EXAMPLE)]) == 0
     copy = shutil.copytree(EXAMPLE, tmp_path / "shop")
