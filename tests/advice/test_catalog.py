@@ -28,7 +28,12 @@ TEXTS_WITHOUT_ADVICE = {
     "hooks/__main__.py": ("kubectl ", "aruba-hooks "),
     "hooks/cli/completion/__init__.py": ("function __aruba_hooks",),
     "hooks/cli/doctor/installation.py": ("`kubectl get {}` shows only one",),
-    "hooks/cli/import_/next_steps.py": ("kubectl create namespace", "kubectl annotate namespace", " -f {}"),
+    "hooks/cli/import_/next_steps.py": (
+        "kubectl create namespace",
+        "kubectl annotate",
+        "kubectl apply",
+        "kubectl wait",
+    ),
     "hooks/cli/install/manifests.py": ("create secret generic",),
     "hooks/cli/local/running.py": (
         "aruba-hooks finds this cluster",

@@ -305,7 +305,7 @@ async def test_no_command_writes_as_a_field_manager_that_flux_takes_over(tmp_pat
     # `import` prints commands for a Namespace that Flux applies.
     namespaces = {"shop": {"metadata": {"labels": {"kustomize.toolkit.fluxcd.io/name": "teams"}}}}
     grants = [Grant("shop", "arubacloud.com/grant", "a")]  # a Namespace, its annotation, and an entry to add there
-    lines = format_commands(SimpleNamespace(imported=()), "shop", grants, namespaces, "shop.yaml")
+    lines = format_commands(SimpleNamespace(imported=()), "shop", grants, namespaces, ("-f", "shop.yaml"))
     assert next(lines).endswith(" --field-manager=flux-client-side-apply")
 
 

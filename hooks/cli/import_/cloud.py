@@ -20,10 +20,10 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.wire import Listing, Reading
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.existing import read_existing, read_namespaces
-from hooks.cli.import_.next_steps import format_commands, needed_grants, secret_notes
-from hooks.cli.import_.output import format_stream, write_files
-from hooks.cli.import_.writing import SUGGESTED_FILE, write_stdout
+from hooks.cli.import_.existing import read_existing, read_installed_settings, read_namespaces
+from hooks.cli.import_.next_steps import STRICT_SETTINGS, format_commands, needed_grants, secret_notes
+from hooks.cli.import_.output import file_name, format_stream, write_files
+from hooks.cli.import_.writing import SUGGESTED_FILE, select_manifests, write_stdout
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.cluster import path_name
 from hooks.cli.shared.formatting import print_line, print_stderr, report_failure
@@ -32,6 +32,7 @@ from hooks.cli.usage.import_ import STDOUT
 from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL, clients
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first, one_line
 from hooks.kube import KubeconfigError
@@ -132,13 +133,19 @@ async def _print_steps(
     if not result.imported:
         _log("no manifests were generated, so there is nothing to apply")
         return
-    grants, notes = needed_grants(result, args.project, settings), list(secret_notes(result))
+    installed = await read_installed_settings(args)
+    if isinstance(installed, KubeFailure):
+        _log(f"the steps assume a strict installation, because the operator's settings are unknown: {installed.text}")
+        installed = STRICT_SETTINGS
+    grants = needed_grants(result, args.project, settings, installed)
+    notes = list(secret_notes(result))
     if not (to_files or grants or notes):
         return
     namespaces = await read_namespaces({namespace, *(grant.namespace for grant in grants)}, args)
     count = len(result.imported)
     intro = f"{count} manifests are in {args.output}" if to_files else f"Save the manifests as {SUGGESTED_FILE}"
-    lines = format_commands(result, namespace, grants, namespaces, args.output if to_files else SUGGESTED_FILE)
+    files = select_manifests(args.output, {file_name(resource) for resource in result.imported})
+    lines = format_commands(result, namespace, grants, namespaces, files)
     print(f"{intro}. To adopt the resources, run:", *(f"  {line}" for line in lines), *notes, sep="\n", file=sys.stderr)
 
 

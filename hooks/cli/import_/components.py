@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from hooks.cli.import_.writing import LEFT_OUT_FILE, SUGGESTED_FILE, write_folder, write_stdout
+from hooks.cli.import_.writing import LEFT_OUT_FILE, SUGGESTED_FILE, select_manifests, write_folder, write_stdout
 from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster_flags import cluster_flags, for_cluster
 from hooks.cli.shared.formatting import print_line, print_stderr
@@ -39,11 +39,16 @@ def select(keys: Iterable[Key], selectors: Sequence[str]) -> list[Key] | str:
 
 def apply_step(results: Sequence[ImportedComponent], args: Namespace) -> SwitchStep:
     """Returns the step that creates the Components and waits for those that take over."""
+    written = {_file_name(Key.of(result.component)) for result in results if result.component}
     # The server keeps null values, which `kubectl apply` would otherwise remove.
-    apply = "kubectl", "apply", "--server-side", "--force-conflicts", "-f", _output_name(args)
+    apply = "kubectl", "apply", "--server-side", "--force-conflicts", *select_manifests(args.output, written)
     keys = (Key.of(result.component) for result in results if result.component and result.takes_over)
     waits = commands_for(keys, "wait", "--for=condition=Ready", "--timeout=15m")
     return SwitchStep("Create the Components, and wait until they are Ready", [apply, *waits])
+
+
+def _file_name(key: Key) -> str:
+    return f"{key.namespace}_{key.name}.yaml"
 
 
 def commands_for(keys: Iterable[Key], verb: str, *options: str) -> Iterator[Command]:
@@ -67,7 +72,7 @@ def write_components(
     if args.output == STDOUT:
         write_stdout(left_out + "".join(written.values()))
     else:
-        texts = {f"{key.namespace}_{key.name}.yaml": text for key, text in written.items()}
+        texts = {_file_name(key): text for key, text in written.items()}
         texts |= {LEFT_OUT_FILE: left_out} if left_out else {}
         has_secret = any(item["kind"] == "Secret" for result in results for item in result.inputs)
         write_folder(Path(args.output), texts, force=args.force, private=has_secret)

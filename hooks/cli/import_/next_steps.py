@@ -1,7 +1,7 @@
 """Lists the steps that make imported manifests Ready: the commands to run, and what to know about Secrets."""
 
 import shlex
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
@@ -17,6 +17,8 @@ from hooks.common.text import list_first
 
 Namespaces = Mapping[str, Raw | None]
 """Namespaces of the cluster by name; None for one that does not exist. One that could not be read is left out."""
+STRICT_SETTINGS: Raw = {"adoption-scope": "namespace", "reference-policy": "granted"}
+"""The settings of the operator with which every kind needs grants."""
 
 
 class Grant(NamedTuple):
@@ -27,23 +29,31 @@ class Grant(NamedTuple):
     entry: str
 
 
-def needed_grants(result: ImportResult, project: str, settings: Settings) -> list[Grant]:
-    """Returns what the Namespaces must allow, so that the objects may adopt and may refer to existing objects."""
+def needed_grants(result: ImportResult, project: str, settings: Settings, installed: Raw) -> list[Grant]:
+    """Returns what the Namespaces must allow, so that the objects may adopt and may refer to existing objects.
+
+    `settings` are those of this command, and `installed` are the known settings of the operator.
+    """
+    limits_adoption = "namespace" in (settings.adoption_scope, installed.get("adoption-scope"))
+    limits_references = "granted" in (settings.reference_policy, installed.get("reference-policy"))
     grants = []
     for resource in result.imported:
         kind, namespace = resource.found.kind, resource.manifest["metadata"]["namespace"]
-        if kind.privileged or settings.adoption_scope == "namespace":
+        if kind.privileged or limits_adoption:
             grants.append(Grant(namespace, ADOPTION_GRANTS, project.lower()))
-        if kind.privileged or settings.reference_policy == "granted":
+        if kind.privileged or limits_references:
             targets = (ref.namespace for _, ref in named_references(kind, resource.manifest["spec"], namespace))
             grants += [Grant(other, REFERENCE_GRANTS, namespace) for other in targets if other != namespace]
     return list(dict.fromkeys(grants))
 
 
 def format_commands(
-    result: ImportResult, namespace: str, grants: list[Grant], namespaces: Namespaces, path: str
+    result: ImportResult, namespace: str, grants: list[Grant], namespaces: Namespaces, files: Sequence[str]
 ) -> Iterator[str]:
-    """Yields the lines of a shell script that ends when the objects are Ready. Comments begin with `#`."""
+    """Yields the lines of a shell script that ends when the objects are Ready. Comments begin with `#`.
+
+    `files` are the options of kubectl that name the manifests.
+    """
     groups = sorted({resource.found.kind.group for resource in result.imported} - {""})
     if groups and namespace not in namespaces:
         switches = ",".join(f"enableGroups.{group}=true" for group in groups)
@@ -55,8 +65,8 @@ def format_commands(
     for grant in grants:
         yield from _annotate_commands(grant, namespaces)
     yield "# If a Component or Flux delivers this Namespace, commit the file instead of applying it."
-    yield f"kubectl apply -f {shlex.quote(path)}"
-    yield f"kubectl wait --for=condition=Ready --timeout=5m -f {shlex.quote(path)}"
+    yield f"kubectl apply {shlex.join(files)}"
+    yield f"kubectl wait --for=condition=Ready --timeout=5m {shlex.join(files)}"
 
 
 def _annotate_commands(grant: Grant, namespaces: Namespaces) -> Iterator[str]:

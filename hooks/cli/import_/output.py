@@ -22,15 +22,15 @@ def write_files(result: ImportResult, contents: ProjectContents, project: str, f
 
     Raises OutputError, before the first write if a file already exists.
     """
-    texts = {f"{_file_stem(resource)}.yaml": _format_document(resource) for resource in result.imported}
+    texts = {file_name(resource): _format_document(resource) for resource in result.imported}
     left_out = [*_left_out_lines(result, contents)]
     if left_out:
         texts[LEFT_OUT_FILE] = "".join(f"{line}\n" for line in [*_header_lines(result, project), *left_out])
     write_folder(folder, texts, force=force)
 
 
-def _file_stem(resource: ImportedResource) -> str:
-    return f"{resource.found.kind.names.singular}-{resource.manifest['metadata']['name']}"
+def file_name(resource: ImportedResource) -> str:
+    return f"{resource.found.kind.names.singular}-{resource.manifest['metadata']['name']}.yaml"
 
 
 def _format_document(resource: ImportedResource) -> str:

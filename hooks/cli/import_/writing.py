@@ -2,11 +2,17 @@
 
 import os
 import sys
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from pathlib import Path
+
+from hooks.cli.shared.formatting import print_stderr
+from hooks.cli.usage.import_ import STDOUT
+from hooks.common.text import list_first
 
 SUGGESTED_FILE = "imported.yaml"
 LEFT_OUT_FILE = "left-out.txt"
+_MANIFEST_SUFFIXES = (".yaml", ".yml", ".json")
+"""Those of the files that kubectl reads in a folder."""
 
 
 class OutputError(Exception):
@@ -38,3 +44,19 @@ def write_folder(folder: Path, texts: Mapping[str, str], *, force: bool, private
             (folder / LEFT_OUT_FILE).unlink(missing_ok=True)
     except OSError as error:
         raise OutputError(f"--output {folder}: {error.strerror or error}") from error
+
+
+def select_manifests(output: str, written: Collection[str]) -> tuple[str, ...]:
+    """Returns the options of kubectl for exactly the `written` files. Warns if the folder has other manifests."""
+    if output == STDOUT:
+        return "-f", SUGGESTED_FILE
+    folder = Path(output)
+    present = (file.name for file in folder.glob("*") if file.suffix in _MANIFEST_SUFFIXES)
+    if not (others := sorted(name for name in present if name not in written)):
+        return "-f", output
+    print_stderr(
+        "import",
+        f"warning: {output} also has other manifests ({list_first(others)}). Applying or deleting the whole folder "
+        "would include them, so name only the imported files",
+    )
+    return tuple(word for name in sorted(written) for word in ("-f", str(folder / name)))

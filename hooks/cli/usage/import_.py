@@ -10,7 +10,7 @@ EXAMPLES = """
 %(prog)s --flux -f clusters/production
 %(prog)s --helm -n shop > imported.yaml
 %(prog)s --list
-%(prog)s --project 66a10244f62b99c686572a9f -n shop --output shop/
+%(prog)s --project 66a10244f62b99c686572a9f -n shop --output imported/
 %(prog)s --project 66a10244f62b99c686572a9f --resource elasticip/spare-ip
 """
 STDOUT = "-"

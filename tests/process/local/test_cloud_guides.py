@@ -150,8 +150,8 @@ def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: GuideR
         reader.follow(step._replace(text=f"PROJECT_ID={foreign.project}\n{step.text}"))
     assert reader.resource_ids() == before
 
-    reader.follow(Step("", "kubectl apply -f shop/\nkubectl wait --for=condition=Ready -f shop/ --timeout=1m"))
+    reader.follow(Step("", "kubectl apply -f imported/\nkubectl wait --for=condition=Ready -f imported/ --timeout=1m"))
     reader.follow_page("docs/cloud/from-terraform.md")
     assert set(reader.run(GET_RESOURCE_IDS).split()) == before
-    reader.follow(Step("", "kubectl delete -f shop/elasticip-spare-ip.yaml"))  # a command without a section
+    reader.follow(Step("", "kubectl delete -f imported/elasticip-spare-ip.yaml"))  # a command without a section
     assert before - reader.resource_ids() == {foreign.id("ElasticIP", "Spare-Ip")}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import io
+import json
 from typing import NamedTuple
 
 import pytest
@@ -12,12 +13,13 @@ import yaml
 from hooks.__main__ import main
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS  # annotations of a Namespace
 from hooks.aruba.model.annotations import owner_tag
+from hooks.cli.shared.recorded_restrictions import RESTRICTIONS
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, clients
 from hooks.fakes.aruba_cloud import Simulator
 from hooks.fakes.loopback import Loopback
 from tests.support.foreign_project import make_foreign_project
-from tests.unit.cli.installed import ARUBA_API, InstalledCluster
+from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error
 
 SECRET = "aruba-local-secret"
 
@@ -108,6 +110,16 @@ def test_each_object_gets_its_own_file(cloud, capsys, tmp_path):
     assert len(files) == 19
     assert {"project-shop-prod.yaml", "vpc-shop-net.yaml", "securityrule-any-out.yaml"} <= set(files)
     assert yaml.safe_load((folder / "vpc-shop-net.yaml").read_text())["kind"] == "VPC"
+
+
+def test_in_a_folder_with_other_manifests_the_commands_name_only_the_imported_files(cloud, capsys, tmp_path):
+    (tmp_path / "cluster.yaml").write_text("mine")
+    code, _, err = run_import(capsys, "--project", cloud.project, "--output", str(tmp_path))
+    assert (code, "also has other manifests (cluster.yaml)" in err) == (0, True)
+    imported = {str(file) for file in tmp_path.iterdir() if file.name != "cluster.yaml"}
+    apply, wait = printed_commands(err)
+    for command in (apply, wait):
+        assert set(command.split(" -f ")[1:]) == imported
 
 
 def test_existing_files_are_overwritten_only_with_force(cloud, capsys, tmp_path):
@@ -262,6 +274,19 @@ def test_the_printed_steps_keep_the_existing_grants_of_the_namespaces(cloud, cap
     references = f"kubectl annotate namespace team {REFERENCE_GRANTS}=blue,shop --overwrite"
     assert printed_commands(err)[:-2] == [*adoption, references]  # the last two are apply and wait
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
+
+
+@pytest.mark.parametrize(("scope", "needs_grant"), [("namespace", True), ("any", False), (None, True)])
+def test_a_strict_installation_gets_the_command_that_allows_adoption(cloud, capsys, monkeypatch, scope, needs_grant):
+    """`scope` is the operator's setting adoption-scope. None means that the user may not read it."""
+    cluster = InstalledCluster()
+    crd = {"metadata": {"annotations": {RESTRICTIONS: json.dumps({"settings": {"adoption-scope": scope}})}}}
+    path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/projects.arubacloud.com"
+    cluster.paths[path] = crd if scope else api_error(403, "forbidden")
+    monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
+    err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err
+    grant = f"kubectl annotate namespace shop {ADOPTION_GRANTS}={cloud.project}"
+    assert (grant in printed_commands(err)) is needs_grant
 
 
 def test_an_import_that_yields_no_manifests_prints_no_kubectl_command(cloud, capsys, tmp_path):
