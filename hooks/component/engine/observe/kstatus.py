@@ -204,7 +204,8 @@ def _assess_service(live: _LiveObject) -> ReadinessResult:
 
 def _assess_pvc(live: _LiveObject) -> ReadinessResult:
     phase = live.text("status.phase", "unknown")
-    return _require_all((phase == "Bound", f"no volume is bound to it (phase {phase})"))
+    hint = ", perhaps because its StorageClass waits until a Pod mounts it" if phase == "Pending" else ""
+    return _require_all((phase == "Bound", f"no volume is bound to it (phase {phase}){hint}"))
 
 
 def _assess_pod(live: _LiveObject) -> ReadinessResult:

@@ -154,7 +154,12 @@ CHANGES: list[tuple[str, dict[str, Any], Readiness, str]] = [
     ("PodDisruptionBudget", {"status.observedGeneration": 2}, IN_PROGRESS, "has not yet seen the latest change"),
     ("Service", {"spec.clusterIP": ...}, IN_PROGRESS, "it has no cluster IP yet"),
     ("Service", {"spec.clusterIP": ..., "spec.type": "ExternalName"}, CURRENT, ""),
-    ("PersistentVolumeClaim", {PHASE: "Pending"}, IN_PROGRESS, "no volume is bound to it (phase Pending)"),
+    (
+        "PersistentVolumeClaim",
+        {PHASE: "Pending"},
+        IN_PROGRESS,
+        "no volume is bound to it (phase Pending), perhaps because its StorageClass waits until a Pod mounts it",
+    ),
     ("Pod", {PHASE: "Succeeded", STATUS_1: "False"}, CURRENT, ""),
     ("Pod", {PHASE: "Failed", STATUS_1: "False"}, CURRENT, ""),
     ("Pod", {STATUS_1: "False"}, IN_PROGRESS, "it is not ready"),
