@@ -5,6 +5,8 @@ from argparse import Namespace
 from collections import Counter
 from collections.abc import Iterator
 
+from hooks.aruba.engine.decide.failures import WRITE_RULES
+from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import describe_scope, is_component_plugin, run_with_objects
@@ -28,6 +30,7 @@ from hooks.component.model.status import Phase
 
 MAX_HISTORIES = 20
 """With more Components, their histories are not read, because each needs a request."""
+_NO_CREDENTIALS = WRITE_RULES[Cause.CREDENTIALS].reason
 GAP = 2
 
 
@@ -212,8 +215,10 @@ def _format_rows(nodes: list[TreeNode], facts: dict[ObjectKey, ObjectFacts], nam
         for index, node in enumerate(nodes, 1)
         if node.item.ready and lines[index - 1]
     }
+    # The message about a missing or refused API key names the cause at its end.
+    uncut = {index: "    " for index, node in enumerate(nodes, 1) if node.item.reason == _NO_CREDENTIALS} | indents
     shown = [row[1:] if in_one_namespace else row for row in rows]
-    return format_table(shown, gap=GAP, movable=2, brief=ready - indents.keys(), cut=True, uncut=indents)
+    return format_table(shown, gap=GAP, movable=2, brief=ready - indents.keys(), cut=True, uncut=uncut)
 
 
 def _draw_lines_below(node: TreeNode, *, has_children: bool) -> str:

@@ -203,6 +203,8 @@ class PlanSimulation:
         warnings = [*RESIZE_WARNINGS, *record.get("losses", ())]
         if any(kind.by_name[field].exclusive for field in rebuilt):
             warnings.append("the new server starts from the other boot volume, without the files on the old one")
+        elif "keyPairReference" in rebuilt:
+            warnings.append("the old SSH key stays on the boot volume, and still works until you remove it there")
         path = f"{key[1]}/{key[2]}"
         remark = f"{call.path.rpartition('/')[2]}, replaced for a {'rebuild' if rebuilt else 'resize'}"
         self.planned.append(

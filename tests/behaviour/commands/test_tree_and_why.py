@@ -128,3 +128,11 @@ async def test_why_says_that_the_namespace_of_a_protected_object_is_being_delete
             text = await output_of(system, "why prj-a")
         assert "Its Namespace is being deleted" in text
         assert "delete-policy=orphan" in text
+
+
+async def test_tree_does_not_cut_the_cause_of_a_credentials_error(capsys):
+    async with running_system(environ={"ARUBA_CLIENT_SECRET": "wrong"}) as system:
+        await system.apply(project("shop"))
+        await system.until_reason("Project", "shop", "CredentialsUnavailable")
+        await run_command(system, "tree")
+        assert "check client-id and client-secret (unauthorized_client" in capsys.readouterr().out

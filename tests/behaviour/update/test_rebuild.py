@@ -273,6 +273,13 @@ async def test_a_server_of_an_earlier_release_gets_its_record_and_applies_an_edi
         assert built_from(await until_rebuilt(system, old_id))[0] == "shop-next"
 
 
+async def test_plan_says_that_another_key_pair_leaves_the_old_key_on_the_disk() -> None:
+    async with running_server() as (system, _):
+        items = stack(rebuildPolicy="Replace", keyPairReference={"name": "shop-next"})
+        result = await plan_report(system, copy_of_part("KeyPair", "shop-next"), *items)
+        assert any("the old SSH key stays on the boot volume" in line for line in result.lines)
+
+
 async def test_plan_shows_the_rebuild_and_what_the_new_server_does_not_get() -> None:
     async with running_server() as (system, old_id):
         await system.admin("POST", f"resources/{old_id}", {"metadata": {"name": "old-name"}})
