@@ -22,6 +22,7 @@ from hooks.cli.doctor import remedies as doctor
 from hooks.cli.shared import remedies as shared
 from hooks.cli.shared.setup import remedies
 from hooks.common.advice import Advice, Message, Remedy, Tool
+from hooks.component.model.remedies import ALLOW_NAMESPACE
 from tests.advice.harness import Case, follow
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.e2e.install_environment import InstallEnvironment, install_environment
@@ -43,6 +44,12 @@ DEPLOY_SHOP = f"""kubectl apply -f - <<'END'
 {yaml.safe_dump_all([blueprint("shop", config_map("shop")), component("shop")])}END
 kubectl wait --for=condition=Ready component/shop --timeout=90s
 """
+DEPLOY_ELSEWHERE = f"""kubectl create namespace blog && kubectl -n blog apply -f - <<'END'
+{yaml.safe_dump_all([blueprint("shop", config_map("shop")), component("shop")])}END
+kubectl -n blog wait --for=jsonpath={{.status.state}}=Error component/shop --timeout=90s
+"""
+EXPLAIN_ELSEWHERE = "kubectl -n blog get component shop -o jsonpath='{.status.conditions[*].message}' && false"
+RECONCILE_ELSEWHERE = "aruba-hooks reconcile component/shop -n blog --timeout 2m"
 GET_APPLICATION_UIDS = (
     "kubectl get cm/shop crd/components.core.cs.sap.com --ignore-not-found -o jsonpath='{..metadata.uid} '"
 )
@@ -229,6 +236,9 @@ SEQUENCES = {  # each row: the advice to follow, a title, and the arguments of `
         finding(doctor.RESTRICT, "unrestricted Components", "", "are not restricted"),  # advises `install` with limits
         finding(doctor.ADD_QUOTA, "no quota", "", "no quota limits"),
         finding(remedies.RUN_INSTALL, "unserved group", UNSERVED_GROUP, "does not serve it", flags="--operator aruba"),
+        refusal(ALLOW_NAMESPACE, "other Namespace", DEPLOY_ELSEWHERE, EXPLAIN_ELSEWHERE, RECONCILE_ELSEWHERE),
+        finding(doctor.TRY_STRICT, "default", "", "Everybody who has the role edit", flags="--operator aruba",
+                shows="rbac.aggregateToEdit: false", repair="aruba-hooks install --strict"),
     ],
 }  # fmt: skip
 CASES = [case for sequence in SEQUENCES.values() for case in sequence]

@@ -183,6 +183,36 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         assert "settings." not in planned
 
 
+async def test_no_reinstallation_lifts_a_restriction_unasked(tmp_path: Path) -> None:
+    async with install_environment(tmp_path) as env:
+        write_settings_file(env)
+        install = f"aruba-hooks install --registry registry.example --values settings.yaml {API_KEY_FLAGS}"
+        await env.sh(f"{install} --strict --restrict-to blue --restrict-to green --databases-in blue")
+        await env.sh("kubectl -n green delete rolebinding deployer-cloud")
+        await env.sh("aruba-hooks install --strict --restrict-to red")
+        releases = {"component-operator": "component-system", "aruba": "aruba-system"}
+        uninstall = " && ".join(f"helm uninstall {name} -n {place} --no-hooks" for name, place in releases.items())
+        await env.sh(uninstall)
+
+        plain = "--dry-run=server --set image.repository=a,hookAuth.mode=none,metacontroller.enabled=true"
+        aruba = f"helm install aruba helm/aruba-cloud-operator -n aruba-system {plain},config.existingSecret=key"
+        components = f"helm install component-operator helm/component-operator -n component-system {plain}"
+        for command, value in ((aruba, "aggregateToEdit=false"), (components, 'namespaces=["blue","green","red"]')):
+            refusal = await env.sh(command, fails=True)
+            keep, drop = (line for line in refusal.splitlines() if line.startswith("  "))
+            assert f"--set-json 'rbac.{value}'" in keep
+            await env.sh(f"{command} {keep}")
+
+        await env.sh(f"{install} --strict --set component.options.remoteClusters=true")  # lifts only this restriction
+        assert await env.sh("kubectl -n green get rolebinding deployer-cloud --ignore-not-found") == ""
+        await env.sh("kubectl -n red get rolebinding deployer-cloud")
+        await env.sh("kubectl get compositecontroller dbaases.arubacloud.com")
+
+        await env.sh(uninstall)
+        await env.sh(components, fails=True)
+        await env.sh(f"{drop} && {components}")
+
+
 async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path) -> None:
     """The Helm releases and the Secret of the API key have custom names. Metacontroller is installed separately."""
     old = extract_release(BEFORE_INSTALL_COMMAND, tmp_path / "old", "helm") / "helm"
@@ -205,7 +235,7 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
         assert "Components are not restricted" in output
         assert "Everybody who has the role edit or admin in any Namespace can use the API key" in output
         refusal = await env.sh("aruba-hooks install --strict --dry-run", fails=True)
-        assert "would stop the Components default/shop, because their Namespaces have no ServiceAccount" in refusal
+        assert "- Because their Namespaces have no ServiceAccount deployer:\n    Component default/shop\n" in refusal
         assert "Nothing was changed" in await env.sh("aruba-hooks install --strict --restrict-to default --dry-run")
         assert (await env.sh(LIST_RELEASES)).split() == ["apps", "cloud"]
         pods = await env.sh(f"{GET_POD_UIDS} --field-selector status.phase=Running")

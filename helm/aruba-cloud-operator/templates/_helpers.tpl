@@ -111,3 +111,18 @@ role-secret: {{ $auth.multi.vault.roleSecret | quote }}
   {{- include "aruba.caVolume" .Values.config.auth.multi.vault.ca | nindent 2 }}
 {{- end }}
 {{- end }}
+
+{{/* The values that can restrict users, each with its default. The CRD of Project records them. */}}
+{{- define "aruba.unrestricted" -}}
+settings:
+  tenant-policy: any
+  reference-policy: any
+  adoption-scope: any
+  database-consent: false
+  blocked-prune-policy: resume
+rbac:
+  aggregate: true
+  aggregateToEdit: true
+admission:
+  tenants: {enabled: false}
+{{- end }}

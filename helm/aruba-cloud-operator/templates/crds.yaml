@@ -1,11 +1,10 @@
 {{- include "aruba.defaults" . -}}
 {{- /* The CRDs are templates because Helm never upgrades the folder crds/. `helm uninstall` keeps them. */}}
 {{- if .Values.crds.enabled }}
-{{- $settings := pick (.Values.settings | default dict) "tenant-policy" "reference-policy" "adoption-scope" "database-consent" "blocked-prune-policy" }}
-{{- $restrictions := dict "settings" $settings "rbac" (pick .Values.rbac "aggregate" "aggregateToEdit") "admission" (pick .Values.admission "tenants") }}
+{{- if .Release.IsInstall }}{{ include "aruba.checkRestrictions" (list . "projects.arubacloud.com") }}{{ end }}
 {{- range (include "aruba.withGroups" (list . "kinds") | fromYaml).plurals }}
 ---
 {{- $crd := $.Files.Get (printf "generated/crds/%s.yaml" .) }}
-{{ eq . "projects" | ternary (include "aruba.withRestrictions" (list $crd $restrictions)) $crd }}
+{{ eq . "projects" | ternary (include "aruba.withRestrictions" (list $ $crd)) $crd }}
 {{- end }}
 {{- end }}

@@ -115,3 +115,19 @@
 {{- fail (printf "\n\n- %s\n" (join "\n- " $wrong)) -}}
 {{- end -}}
 {{- end }}
+
+{{/* The values that decide what users may do, each with its default. The CRD of Component records them. */}}
+{{- define "component.unrestricted" -}}
+options:
+  defaultServiceAccount: ""
+  prune: automatic
+  crossNamespaceSources: true
+  sharedSources: false
+  crossNamespaceDependencies: true
+  httpSources: [any]
+  artifactServers: [any]
+  remoteClusters: true
+rbac:
+  namespaces: []
+  aggregate: false
+{{- end }}

@@ -1,11 +1,10 @@
 {{- include "component.defaults" . -}}
 {{- /* The CRDs are templates because Helm never upgrades the folder crds/. `helm uninstall` keeps them. */}}
 {{- if .Values.crds.install }}
-{{- $options := pick .Values.options "defaultServiceAccount" "prune" "crossNamespaceSources" "sharedSources" "crossNamespaceDependencies" "httpSources" "artifactServers" "remoteClusters" }}
-{{- $restrictions := dict "options" $options "rbac" (pick .Values.rbac "namespaces" "aggregate") }}
+{{- if .Release.IsInstall }}{{ include "component.checkRestrictions" (list . "components.core.cs.sap.com") }}{{ end }}
 {{- range $path, $_ := .Files.Glob "generated/crds/*.yaml" }}
 ---
 {{- $crd := $.Files.Get $path }}
-{{ hasSuffix "/components.yaml" $path | ternary (include "component.withRestrictions" (list $crd $restrictions)) $crd }}
+{{ hasSuffix "/components.yaml" $path | ternary (include "component.withRestrictions" (list $ $crd)) $crd }}
 {{- end }}
 {{- end }}

@@ -289,7 +289,7 @@ CONTINUE_SCHEDULE = Remedy(
 
 GRANT = Remedy(
     "grant",
-    "The Namespace may not use a tenant, or adopt in a project",
+    "A Namespace may not use a tenant or adopt in a project, or `install --strict` finds a missing consent",
     "To allow it as a cluster administrator",
     annotations={"{key}": "{value}"},
 )

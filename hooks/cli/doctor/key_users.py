@@ -9,7 +9,7 @@ from typing import NamedTuple
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.doctor.finding import Finding, not_checked, ok, warn
 from hooks.cli.doctor.settings_sources import SettingsSources
-from hooks.cli.doctor.teams import RBAC_API, TOPIC, advise_strict
+from hooks.cli.doctor.teams import RBAC_API, TOPIC, accounts_of, advise_strict
 from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.common.kube_types.objects import Raw, dig
@@ -53,18 +53,31 @@ async def check_key_users(
 
 
 def describe_key_users(setup: KeySetup) -> list[Finding]:
-    return [finding._replace(topic=TOPIC) for finding in (_describe_users(setup), *_describe_consent(setup))]
+    return [finding._replace(topic=TOPIC) for finding in (*_describe_users(setup), *_describe_consent(setup))]
 
 
-def _describe_users(setup: KeySetup) -> Finding:
+def _describe_users(setup: KeySetup) -> Iterator[Finding]:
+    """Yields one finding for each subject of a binding, so that the list is complete however long it is."""
     roles = [item for item in setup.objects if item["kind"] in ("ClusterRole", "Role") and _creates_cloud_objects(item)]
     if any(dig(role, "metadata", "labels", _AGGREGATED) == "true" for role in roles):
         text = "Everybody who has the role edit or admin in any Namespace can use the API key, through cloud objects"
-        return warn(text, advise_strict(setup.installation))
-    users = ["cluster administrators", f"whoever can read Secrets or create Pods in {setup.namespace}"]
-    if bindings := sorted(path_name(item) for item in setup.objects if _binds_any(item, roles)):
-        users.append(f"the subjects of the bindings {list_first(bindings)}")
-    return ok(f"Only these can use the API key: {'; '.join(users)}")
+        yield warn(text, advise_strict(setup.installation))
+        return
+    administrators = f"cluster administrators, and whoever can read Secrets or create Pods in {setup.namespace}"
+    yield ok(f"The API key can be used by {administrators}")
+    for binding in sorted((item for item in setup.objects if _binds_any(item, roles)), key=path_name):
+        for user in _describe_subjects(binding):
+            yield ok(f"The API key can also be used by {user} ({binding['kind']} {path_name(binding)})")
+
+
+def _describe_subjects(binding: Raw) -> Iterator[str]:
+    for subject in binding.get("subjects") or ():
+        if accounts := accounts_of(binding | {"subjects": [subject]}):
+            namespace, name = accounts[0]
+            account = "any ServiceAccount" if name == "*" else f"the ServiceAccount {name}"
+            yield f"everybody with the role edit in {namespace}, as {account}"
+        else:
+            yield f"the {subject['kind'].lower()} {subject['name']}"
 
 
 def _creates_cloud_objects(role: Raw) -> bool:

@@ -98,6 +98,14 @@ class TeamSetup(NamedTuple):
     installation: OperatorSetup
 
 
+class _OutsideAccess(NamedTuple):
+    """A permission that a team's ServiceAccount has outside its Namespace."""
+
+    text: str
+    scope: str | None
+    """The Namespace that has granted it to this team. None if it is for all Namespaces, or for all teams."""
+
+
 async def check_teams(
     cluster: ApiClient,
     settings: Settings,
@@ -119,7 +127,7 @@ async def check_teams(
 
 
 def describe_teams(setup: TeamSetup) -> list[Finding]:
-    """Returns what is in effect, and then what remains open. A way from one team to another is a warning."""
+    """Returns what is in effect, and then what remains open. Access to a team without its consent is a warning."""
     return [finding._replace(topic=TOPIC) for finding in _describe(setup)]
 
 
@@ -175,8 +183,13 @@ def _restrict(setup: TeamSetup) -> Step:
 def _describe_open(setup: TeamSetup, teams: list[str]) -> Iterator[Finding]:
     """Yields what no setting of the operator closes."""
     yield ok("Still open: a Component can use every ServiceAccount and Secret of its own Namespace")
-    if outside := sorted(set(_permissions_outside(setup.objects, teams))):
-        text = f"Still open: Components can use ServiceAccounts with permissions elsewhere: {list_first(outside)}"
+    privileged = {None, "kube-system", setup.operator[0], *(chart.namespace for chart in CHARTS.values())}
+    outside = sorted(set(_permissions_outside(setup.objects, teams)), key=lambda item: item.text)
+    if granted := [item.text for item in outside if item.scope not in privileged]:
+        text = f"Other Namespaces have granted permissions to ServiceAccounts of teams: {list_first(granted)}"
+        yield ok(f"{text}. Everybody with the role edit in the Namespace of such an account has them too")
+    if unsafe := [item.text for item in outside if item.scope in privileged]:
+        text = f"Still open: Components can use ServiceAccounts with permissions elsewhere: {list_first(unsafe)}"
         yield warn(text, "delete these bindings, unless the team is meant to have them")
     limited = {meta(item).get("namespace") for item in setup.objects if _QUOTA in (dig(item, "spec", "hard") or ())}
     if unlimited := [team for team in teams if team not in limited]:
@@ -191,7 +204,7 @@ def _find_teams(setup: TeamSetup) -> list[str]:
         found = [item for item in bindings if _binds_default_account(setup, item)]
         found += [item for item in setup.objects if item.get("kind") == "Component"]
     else:
-        own = (item for item in bindings if setup.operator in _accounts_of(item))
+        own = (item for item in bindings if setup.operator in accounts_of(item))
         found = [item for item in own if item["roleRef"]["name"].endswith("-components")]
     return sorted({meta(item)["namespace"] for item in found})
 
@@ -212,23 +225,23 @@ def _describe_roles(setup: TeamSetup, teams: list[str]) -> str:
 
 
 def _binds_default_account(setup: TeamSetup, item: Raw) -> bool:
-    return (meta(item).get("namespace"), setup.settings.default_service_account) in _accounts_of(item)
+    return (meta(item).get("namespace"), setup.settings.default_service_account) in accounts_of(item)
 
 
-def _permissions_outside(objects: Sequence[Raw], teams: list[str]) -> Iterator[str]:
+def _permissions_outside(objects: Sequence[Raw], teams: list[str]) -> Iterator[_OutsideAccess]:
     for item in objects:
         scope = meta(item).get("namespace")
         binding = f"{'' if scope else 'Cluster'}RoleBinding {path_name(item)}"
-        for namespace, name in _accounts_of(item):
+        for namespace, name in accounts_of(item):
             if namespace in teams and namespace != scope:
-                yield f"{namespace}/{name} ({binding})"
+                yield _OutsideAccess(f"{namespace}/{name} ({binding})", scope)
         groups = {subject["name"] for subject in item.get("subjects") or () if subject["kind"] == "Group"}
         # Every cluster grants these groups some harmless roles of its own.
         if groups & _GROUPS_OF_ALL and item["roleRef"]["name"] in _USER_ROLES and set(teams) - {scope}:
-            yield f"all ({binding})"
+            yield _OutsideAccess(f"all ({binding})", None)
 
 
-def _accounts_of(binding: Raw) -> list[tuple[str, str]]:
+def accounts_of(binding: Raw) -> list[tuple[str, str]]:
     """Returns the ServiceAccounts that a binding names in any way. The name is `*` for all those of a Namespace."""
     found = []
     for subject in binding.get("subjects") or ():

@@ -8,6 +8,7 @@ import os
 import sys
 from argparse import Namespace
 from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from importlib.util import find_spec
 
 from hooks.cli import doctor
@@ -15,10 +16,11 @@ from hooks.cli.deploy.values import merge_values
 from hooks.cli.doctor import teams
 from hooks.cli.doctor.finding import Finding
 from hooks.cli.install.api_key import read_offered_key
+from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.install.values import Choices, choose_values, split_choices
 from hooks.cli.shared.arguments import report_errors
 from hooks.cli.shared.cluster import ApiClient, cluster_access, with_cluster
-from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.cluster_flags import for_cluster, with_cluster_flags
 from hooks.cli.shared.formatting import print_message, print_stderr, report_failure
 from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.object_client import CommandError
@@ -82,7 +84,13 @@ def _install(args: Namespace, choices: Choices) -> int:
     )
 
     async def install(cluster: ApiClient) -> int:
-        targets = await Installer(cluster, Helm(cluster_access(args)), request, print_message).run()
+        try:
+            targets = await Installer(cluster, Helm(cluster_access(args)), request, print_message).run()
+        except StopsObjectsError as error:
+            print_stderr("install", str(error))
+            for line in error.format_list(partial(with_cluster_flags, args=args), lists_all=args.dry_run):
+                print(line, file=sys.stderr)
+            return 1
         if args.dry_run:
             print_message("No check has failed. Nothing was changed.")
             return 0
@@ -94,8 +102,8 @@ def _install(args: Namespace, choices: Choices) -> int:
             raise CommandError("a check failed. Apply the fix that it names, and run the command again")
         for chart in charts:
             print_message(f"The {chart.title} is ready.")
-        for line in _as_sentences(dict.fromkeys(finding for finding in findings if finding.topic == teams.TOPIC)):
-            print_message(line)
+        for message in _as_sentences(dict.fromkeys(finding for finding in findings if finding.topic == teams.TOPIC)):
+            print_message(message)
         return 0
 
     return with_cluster("install", args, install)

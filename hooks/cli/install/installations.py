@@ -10,16 +10,18 @@ from base64 import b64encode
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
+from hooks.aruba.kinds import discover
 from hooks.cli.install import api
 from hooks.cli.install.helm import Helm, Release, effective_values, has_webhooks
-from hooks.cli.shared.cluster import CRD_API, METACONTROLLER_API, ApiClient, meta
+from hooks.cli.shared.cluster import ARUBA_API, CRD_API, METACONTROLLER_API, ApiClient, meta
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import OperatorChart
+from hooks.cli.shared.recorded_restrictions import RESTRICTIONS, recorded_restrictions
 from hooks.cli.shared.setup.detection import decode_release, release_of
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE
+from hooks.common.parsing.documents import merge_values
 
-RESTRICTIONS = "arubacloud.com/restrictions"
 ABANDONED_AFTER = timedelta(minutes=5)
 """Helm's default timeout. A release that is pending for longer belongs to a process that was killed."""
 
@@ -43,10 +45,15 @@ class ChartInstallation(NamedTuple):
     owns_crds: bool = False
     restrictions: Raw | None = None
     """The values that restrict users, as the chart has recorded them in its CRD. They outlast `helm uninstall`."""
+    kept_groups: tuple[str, ...] = ()
+    """The groups of kinds whose CRDs `helm uninstall` has left."""
 
     @property
     def values(self) -> Raw:
-        return self.release.values if self.release else self.saved_values or self.restrictions or {}
+        if self.release:
+            return self.release.values
+        groups = {"enableGroups": dict.fromkeys(self.kept_groups, True)} if self.kept_groups else {}
+        return self.saved_values or (self.restrictions or {}) | groups
 
     @property
     def has_lost_values(self) -> bool:
@@ -77,7 +84,8 @@ async def find_installation(cluster: ApiClient, helm: Helm, chart: OperatorChart
     if "values" not in saved and release:
         return found._replace(saved_values=release.values, saved_version=release.version)
     if "values" not in saved:
-        return found._replace(restrictions=_read_restrictions(chart, crd))
+        groups = await _find_kept_groups(cluster) if chart.has_kind_groups and found.owns_crds else ()
+        return found._replace(restrictions=_read_restrictions(chart, crd), kept_groups=groups)
     return found._replace(
         saved_values=_parse_values(found, saved["values"]),
         saved_version=saved.get("version", b"").decode(errors="replace"),
@@ -88,6 +96,19 @@ async def find_installation(cluster: ApiClient, helm: Helm, chart: OperatorChart
 async def save_values(cluster: ApiClient, installation: ChartInstallation, values: Raw, command: str) -> None:
     data = {"values": json.dumps(values).encode(), "version": installation.version.encode(), "by": command.encode()}
     await api.write_secret(cluster, installation.namespace, installation.values_secret, data)
+
+
+async def forget_changed_restrictions(cluster: ApiClient, chart: OperatorChart, values: Raw) -> None:
+    """Removes the record of restrictions if the user has changed one, which the chart might otherwise refuse.
+
+    The saved values have the others, and the new release records them again.
+    """
+    path = f"{CRD_API}/customresourcedefinitions/{chart.main_kind}"
+    recorded = _read_restrictions(chart, await api.read(cluster, path)) or {}
+    effective = effective_values(chart, values)
+    if dig(effective, "crds", chart.crd_switch) and merge_values(effective, recorded) != effective:
+        # If this fails, the chart refuses the values with its own message.
+        await cluster.patch(path, {"metadata": {"annotations": {RESTRICTIONS: None}}}, api.MANAGER)
 
 
 async def unlock_release(cluster: ApiClient, installation: ChartInstallation, release: Release) -> None:
@@ -127,18 +148,23 @@ def _find_other_manager(found: ChartInstallation, controller: Raw | None, releas
 
 def _read_restrictions(chart: OperatorChart, crd: Raw | None) -> Raw | None:
     """Returns the recorded values that differ from the chart's defaults. Older charts have recorded none."""
-    if not (recorded := dig(crd, "metadata", "annotations", RESTRICTIONS)):
+    try:
+        recorded = recorded_restrictions(crd)
+    except ValueError as error:
+        raise CommandError(f"{error}: correct it") from None
+    if recorded is None:
         return None
     defaults = effective_values(chart, {})
-    try:
-        sections = {
-            section: {key: value for key, value in values.items() if value != dig(defaults, section, key)}
-            for section, values in json.loads(recorded).items()
-        }
-    except (ValueError, AttributeError):
-        cause = f"the annotation {RESTRICTIONS} of the CRD {chart.main_kind} does not contain chart values"
-        raise CommandError(f"{cause}: correct it") from None
+    sections = {
+        section: {key: value for key, value in values.items() if value != dig(defaults, section, key)}
+        for section, values in recorded.items()
+    }
     return {section: values for section, values in sections.items() if values}
+
+
+async def _find_kept_groups(cluster: ApiClient) -> tuple[str, ...]:
+    served = {resource["kind"] for resource in dig(await api.read(cluster, ARUBA_API), "resources") or ()}
+    return tuple(sorted({kind.group for kind in discover() if kind.group and str(kind) in served}))
 
 
 def _parse_values(installation: ChartInstallation, content: bytes) -> Raw:

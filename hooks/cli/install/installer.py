@@ -13,7 +13,13 @@ from hooks.cli.install import api, metacontroller, secret_access, team_namespace
 from hooks.cli.install.api_key import choose_key, from_secret, to_secret
 from hooks.cli.install.checks import check_cluster, check_installation, check_namespaces
 from hooks.cli.install.helm import Helm, chart_metadata, effective_values, render_chart
-from hooks.cli.install.installations import ChartInstallation, find_installation, save_values, unlock_release
+from hooks.cli.install.installations import (
+    ChartInstallation,
+    find_installation,
+    forget_changed_restrictions,
+    save_values,
+    unlock_release,
+)
 from hooks.cli.install.manifests import cloud_binding, operator_namespace, team_objects
 from hooks.cli.install.restrictions import ValueChange, check_restrictions, find_cloud_accounts
 from hooks.cli.install.rollout import wait_for_rollout
@@ -71,7 +77,7 @@ class Installer:
         self._cloud_accounts: Sequence[tuple[str, str]] = ()
 
     async def run(self) -> list[PlannedInstallation]:
-        """Returns the installations when their Pods are ready. Raises `CommandError`."""
+        """Returns the installations when their Pods are ready. Raises `CommandError` or `StopsObjectsError`."""
         self._report(f"Cluster: {self._cluster.server}, Kubernetes {await check_cluster(self._cluster)}")
         targets = await self._plan()
         if self._request.dry_run:
@@ -126,7 +132,7 @@ class Installer:
         planned = {item.chart: values for item, values in targets}
         changes = {item.chart: ValueChange.of(item, planned.get(item.chart)) for item in found}
         self._cloud_accounts = await find_cloud_accounts(self._cluster, changes, request.choices.restrict_to)
-        await check_restrictions(self._cluster, changes, request.choices, self._cloud_accounts, request.dry_run)
+        await check_restrictions(self._cluster, changes, request.choices, self._cloud_accounts)
         objects = [
             obj for item, values in targets for obj in render_chart(item.chart, item.name, item.namespace, values)
         ]
@@ -159,6 +165,8 @@ class Installer:
         """Keeps a reinstallation from lifting restrictions. Without a record of them, it looks for their traces."""
         if not installation.has_lost_values:
             return
+        if installation.kept_groups:
+            self._report(f"The groups of kinds that have CRDs stay enabled: {', '.join(installation.kept_groups)}")
         if installation.restrictions:
             self._report(f"The {installation.chart.title} keeps the restrictions of its earlier release")
         if installation.restrictions is not None:
@@ -265,6 +273,7 @@ class Installer:
             await unlock_release(self._cluster, installation, release)
             await self._helm.upgrade(chart, name, namespace, values, force_conflicts=self._request.force_conflicts)
         else:
+            await forget_changed_restrictions(self._cluster, chart, values)
             await self._helm.install(chart, name, namespace, values)
         await api.delete_secret(self._cluster, namespace, installation.values_secret)
 

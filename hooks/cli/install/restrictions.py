@@ -7,7 +7,7 @@ from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
 from hooks.cli.install import team_namespaces
 from hooks.cli.install.helm import effective_values
 from hooks.cli.install.installations import ChartInstallation
-from hooks.cli.install.stopped import refuse_to_stop
+from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.install.stopped_cloud_objects import find_components_without_cloud_role, find_stopped_cloud_objects
 from hooks.cli.install.stopped_components import Restriction, find_stopped_components
 from hooks.cli.install.strict import cloud_needs_binding
@@ -29,12 +29,14 @@ class ValueChange(NamedTuple):
     is_planned: bool
     """Whether this run installs or upgrades the operator."""
     was_installed: bool
+    has_crds: bool
+    """Without them, `before` has only the chart's defaults, which nobody has ever used."""
 
     @classmethod
     def of(cls, installation: ChartInstallation, planned: Raw | None) -> Self:
         before = effective_values(installation.chart, installation.values)
         after = before if planned is None else effective_values(installation.chart, planned)
-        return cls(before, after, planned is not None, installation.release is not None)
+        return cls(before, after, planned is not None, installation.release is not None, installation.has_crds)
 
     @property
     def is_present(self) -> bool:
@@ -47,26 +49,29 @@ Changes = Mapping[OperatorChart, ValueChange]
 async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to: Sequence[str]) -> list[Account]:
     """Returns the default ServiceAccounts that need a binding for cloud objects, because admin lacks those kinds.
 
-    Each account gets it only once, so that an administrator can remove it again.
+    An administrator may have removed that binding. A Namespace that was allowed before therefore gets it only when it
+    loses the cloud kinds of the role admin, or when it is named while the Aruba operator is added.
     """
     aruba, component = changes[ARUBA], changes[COMPONENT]
     if not (aruba.is_present and cloud_needs_binding(aruba.after)):
         return []
     account, teams = component.after["options"]["defaultServiceAccount"], component.after["rbac"]["namespaces"]
     begins = not cloud_needs_binding(aruba.before)
+    had_cloud_kinds = aruba.was_installed or aruba.has_crds
     found = []
     for team in teams:
         is_listed = team in component.before["rbac"]["namespaces"]
         is_new = team in restrict_to and not (is_listed and await team_namespaces.has_account(cluster, team, account))
-        if is_new or (begins and await team_namespaces.is_administrator(cluster, team, account)):
+        is_due = begins and (had_cloud_kinds or team in restrict_to)
+        if is_new or (is_due and await team_namespaces.is_administrator(cluster, team, account)):
             found.append((team, account))
     return found
 
 
 async def check_restrictions(
-    cluster: ApiClient, changes: Changes, choices: Choices, cloud_accounts: Sequence[Account], lists_all: bool
+    cluster: ApiClient, changes: Changes, choices: Choices, cloud_accounts: Sequence[Account]
 ) -> None:
-    """Raises `CommandError` if `--strict` or `--restrict-to` would stop existing objects."""
+    """Raises `StopsObjectsError` if `--strict` or `--restrict-to` would stop existing objects."""
     aruba, component = changes[ARUBA], changes[COMPONENT]
     stopped = []
     if component.is_planned and (choices.strict or choices.restrict_to):
@@ -78,4 +83,5 @@ async def check_restrictions(
         if cloud_needs_binding(aruba.after) and not cloud_needs_binding(aruba.before):
             account = component.after["options"]["defaultServiceAccount"]
             stopped += await find_components_without_cloud_role(cluster, account, [team for team, _ in cloud_accounts])
-    refuse_to_stop(stopped, "--strict" if choices.strict else "--restrict-to", lists_all=lists_all)
+    if stopped:
+        raise StopsObjectsError("--strict" if choices.strict else "--restrict-to", stopped)

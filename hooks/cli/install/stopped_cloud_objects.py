@@ -1,7 +1,7 @@
 """Finds the existing cloud objects that new restrictions would stop, and the Components that could not write them."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, ALLOWED_TENANTS, Grants
@@ -15,9 +15,11 @@ from hooks.cli.doctor.key_users import CLOUD_ROLE
 from hooks.cli.doctor.permissions import Permission, review_access
 from hooks.cli.doctor.teams import RBAC_API
 from hooks.cli.install import api
-from hooks.cli.install.stopped import Stopped
+from hooks.cli.install.remedies import BIND_CLOUD_ROLE
+from hooks.cli.install.stopped import Stopped, advise_consent
 from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.object_client import require
+from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import API_VERSION
 
@@ -30,6 +32,18 @@ class _Cluster(NamedTuple):
 
     def grants(self, namespace: str) -> Grants:
         return Grants(self.namespaces.get(namespace))
+
+    def subject(self, namespace: str) -> Subject:
+        return Subject.of("", "Namespace", dig(self.namespaces.get(namespace), "metadata") or {"name": namespace})
+
+
+class _Consent(NamedTuple):
+    """An entry that the list in an annotation of `subject` lacks."""
+
+    subject: Subject
+    annotation: str
+    entry: str
+    cause: str
 
 
 async def find_stopped_cloud_objects(cluster: ApiClient, before: Raw, after: Raw) -> list[Stopped]:
@@ -45,33 +59,56 @@ async def find_stopped_cloud_objects(cluster: ApiClient, before: Raw, after: Raw
     }
     namespaces = await api.read_all(cluster, f"{api.CORE_API}/namespaces")
     state = _Cluster(catalog, {meta(item)["name"]: item for item in namespaces}, objects)
-    names: dict[tuple[str, str], dict[str, None]] = defaultdict(dict)
+    missing: dict[tuple[ObjectName, str], list[tuple[str, _Consent]]] = defaultdict(list)
     for (kind, _, _), item in objects.items():
-        for problem in _find_problems(catalog[kind], item, changed, state):
-            names[problem][f"{kind} {path_name(item)}"] = None
-    return [Stopped("objects", tuple(found), cause, step) for (cause, step), found in names.items()]
+        for consent in _find_missing_consents(catalog[kind], item, changed, state):
+            missing[consent.subject.key, consent.annotation].append((f"{kind} {path_name(item)}", consent))
+    return [_describe(needs) for needs in missing.values()]
 
 
-def _find_problems(kind: Kind, item: Raw, changed: Mapping[str, str], state: _Cluster) -> Iterator[tuple[str, str]]:
-    """Yields the cause and the next step for each rule that the object would break."""
+def _describe(needs: Sequence[tuple[str, _Consent]]) -> Stopped:
+    """Returns one step for all objects that need the same annotation. A second command would undo the first."""
+    first = needs[0][1]
+    names = tuple(dict.fromkeys(name for name, _ in needs))
+    entries = [consent.entry for _, consent in needs]
+    return Stopped(names, first.cause, advise_consent(first.subject, first.annotation, entries))
+
+
+def _find_missing_consents(kind: Kind, item: Raw, changed: Mapping[str, str], state: _Cluster) -> Iterator[_Consent]:
     own, annotations = meta(item)["namespace"], meta(item).get("annotations") or {}
     for field, ref in named_references(kind, item.get("spec") or {}, own, item.get("status")):
         if ref.namespace == own or field.to is None:
             continue
         if changed.get("reference-policy") == "granted" and own not in state.grants(ref.namespace).grants:
-            yield f"they refer to Namespace {ref.namespace}", f"Add {own} to its annotation {REFERENCE_GRANTS}"
+            cause = f"they refer to Namespace {ref.namespace}"
+            yield _Consent(state.subject(ref.namespace), REFERENCE_GRANTS, own, cause)
         target = state.objects.get((field.to.kind, ref.namespace, ref.name))
         needs_consent = changed.get("database-consent") == "true" and state.catalog[field.to.kind].own_consent
         if needs_consent and target and own not in Grants(target).grants:
-            cause = f"they refer to {field.to.kind} {path_name(target)}"
-            yield cause, f"Add {own} to its annotation {REFERENCE_GRANTS}"
+            subject = Subject.of(GROUP, field.to.kind, meta(target))
+            yield _Consent(subject, REFERENCE_GRANTS, own, f"they refer to {subject.key}")
     is_adopting = RESOURCE_ID in annotations and not dig(item, "status", "resourceID")
-    if changed.get("adoption-scope") == "namespace" and is_adopting and not state.grants(own).adoptable:
-        step = f"Add the ID of the project to the annotation {ADOPTION_GRANTS} of Namespace {own}"
-        yield "they have not adopted their resources yet", step
+    if changed.get("adoption-scope") == "namespace" and is_adopting:
+        project = _find_project_id(kind, item, state) or "PROJECT_ID"
+        if project not in state.grants(own).adoptable:
+            yield _Consent(state.subject(own), ADOPTION_GRANTS, project, "they have not adopted their resources yet")
     tenant = dig(item, "spec", "tenant") or annotations.get(RESOURCE_TENANT)
     if changed.get("tenant-policy") == "namespace" and tenant and tenant not in state.grants(own).tenants:
-        yield f"they use the tenant {tenant}", f"Add it to the annotation {ALLOWED_TENANTS} of Namespace {own}"
+        yield _Consent(state.subject(own), ALLOWED_TENANTS, tenant, f"Namespace {own} does not list their tenant")
+
+
+def _find_project_id(kind: Kind, item: Raw, state: _Cluster) -> str:
+    """Follows the references of an object up to its Project. Returns an empty text if they lead to none."""
+    pending = [(str(kind), meta(item)["namespace"], meta(item)["name"])]
+    for name, namespace, object_name in pending:
+        raw = state.objects[name, namespace, object_name]
+        if name == "Project":
+            requested = dig(raw, "metadata", "annotations", RESOURCE_ID)
+            return str(dig(raw, "status", "resourceID") or requested or "").lower()
+        references = named_references(state.catalog[name], raw.get("spec") or {}, namespace, raw.get("status"))
+        keys = {(field.to.kind, ref.namespace, ref.name) for field, ref in references if field.to}
+        pending += sorted(key for key in keys if key in state.objects and key not in pending)
+    return ""
 
 
 async def find_components_without_cloud_role(
@@ -91,10 +128,9 @@ async def find_components_without_cloud_role(
             targets.discard(namespace)
         for target in sorted(targets):
             if not await _keeps_cloud_kinds(cluster, (namespace, account), target, bindings):
-                command = f"create rolebinding {account}-cloud --clusterrole={CLOUD_ROLE}"
-                step = f"Run `kubectl -n {target} {command} --serviceaccount={namespace}:{account}`"
+                step = BIND_CLOUD_ROLE.advise(target=target, namespace=namespace, account=account, role=CLOUD_ROLE)
                 cause = f"the ServiceAccount {account} could no longer write cloud objects in {target}"
-                found.append(Stopped("Components", (path_name(item),), cause, step))
+                found.append(Stopped((f"Component {path_name(item)}",), cause, step))
     return found
 
 

@@ -6,9 +6,10 @@ from typing import NamedTuple
 
 from hooks.cli.doctor.teams import GUIDE, RBAC_API, TEAM_OPTIONS
 from hooks.cli.install import api
-from hooks.cli.install.stopped import Stopped
+from hooks.cli.install.stopped import Stopped, advise_consent
 from hooks.cli.install.team_namespaces import has_account
 from hooks.cli.shared.cluster import ApiClient, meta, path_name
+from hooks.common.advice import Advice, Subject
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import API_VERSION, GROUP, SOURCE_USERS
 from hooks.component.sources import flux
@@ -46,8 +47,8 @@ async def find_stopped_components(cluster: ApiClient, restriction: Restriction) 
     return [item for item in found if item.names]
 
 
-def _stopped(components: Sequence[Raw], cause: str, step: str) -> Stopped:
-    return Stopped("Components", tuple(map(path_name, components)), cause, step)
+def _stopped(components: Sequence[Raw], cause: str, step: Advice | str) -> Stopped:
+    return Stopped(tuple(f"Component {path_name(item)}" for item in components), cause, step)
 
 
 async def _lose_operators_permissions(
@@ -111,10 +112,11 @@ async def _use_closed_options(
         if not restriction.changes(option.name) or options[option.name] != option.closed:
             continue
         users = [item for item in components if option.is_used_by(item)]
-        step = f"Change them first, or set the Component operator's value options.{option.name} yourself ({GUIDE})"
         if option.name == "crossNamespaceSources" and options["sharedSources"]:
-            users = [item for item in users if not await _has_shared_source(cluster, item)]
-            step = f"Add their Namespaces to the annotation {SOURCE_USERS} of each Flux source, and copy Blueprints"
+            for stopped in await _use_unshared_sources(cluster, list(filter(_flux_source, users))):
+                yield stopped
+            users = [item for item in users if not _flux_source(item)]
+        step = f"Change them first, or set the Component operator's value options.{option.name} yourself ({GUIDE})"
         yield _stopped(users, f"they {option.feature}", step)
 
 
@@ -123,15 +125,32 @@ def _flux_source(component: Raw) -> tuple[flux.FluxKind, Raw] | None:
     return next(((kind, references[kind.field]) for kind in flux.KINDS if kind.field in references), None)
 
 
-async def _has_shared_source(cluster: ApiClient, component: Raw) -> bool:
-    if not (found := _flux_source(component)):
-        return False
-    kind, ref = found
+async def _use_unshared_sources(cluster: ApiClient, components: Sequence[Raw]) -> list[Stopped]:
+    """Checks Components whose Flux source is in another Namespace."""
+    users: dict[tuple[flux.FluxKind, str, str], list[Raw]] = defaultdict(list)
+    for item in components:
+        if found := _flux_source(item):
+            kind, ref = found
+            users[kind, ref["namespace"], ref["name"]].append(item)
+    stopped = []
+    for (kind, namespace, name), all_users in users.items():
+        source = await _read_source(cluster, kind, namespace, name)
+        if source is None:
+            stopped.append(_stopped(all_users, f"their source {namespace}/{name} does not exist", "Create it first"))
+            continue
+        refused = [item for item in all_users if not flux.is_shared_with(source, meta(item)["namespace"])]
+        subject = Subject.of(flux.GROUP, source["kind"], meta(source))
+        step = advise_consent(subject, SOURCE_USERS, [meta(item)["namespace"] for item in refused])
+        stopped.append(_stopped(refused, f"they use {subject.key}", step))
+    return stopped
+
+
+async def _read_source(cluster: ApiClient, kind: flux.FluxKind, namespace: str, name: str) -> Raw | None:
     for version in dig(await api.read(cluster, f"/apis/{flux.GROUP}"), "versions") or ():
-        path = f"/apis/{version['groupVersion']}/namespaces/{ref['namespace']}/{kind.plural}/{ref['name']}"
+        path = f"/apis/{version['groupVersion']}/namespaces/{namespace}/{kind.plural}/{name}"
         if source := await api.read(cluster, path):
-            return flux.is_shared_with(source, meta(component)["namespace"])
-    return False
+            return source
+    return None
 
 
 def _use_other_servers(components: Sequence[Raw], restriction: Restriction) -> Iterator[Stopped]:

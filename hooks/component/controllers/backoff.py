@@ -19,7 +19,14 @@ from hooks.common.times import format_time
 from hooks.common.webhook_api.replies import RetryLater
 from hooks.common.webhook_api.requests import Parent
 from hooks.component.engine.read.digest import digest
-from hooks.component.engine.report.outcome import RETRY_DELAY, Outcome, Result, deletion_pending, failed, retrying
+from hooks.component.engine.report.outcome import (
+    RETRY_DELAY,
+    Outcome,
+    Result,
+    deletion_pending,
+    request_refused,
+    retrying,
+)
 
 REPORT_AFTER = 30.0
 """Seconds after which a temporary failure appears in the status. A longer wait appears at once."""
@@ -61,7 +68,8 @@ class BackoffTracker:
 
     def to_outcome(self, parent: Parent, result: Result) -> Outcome | RetryLater:
         """Returns the outcome for the status, or only a retry if a temporary failure has not lasted long yet."""
-        result = failed(result.text, result.code) if isinstance(result, KubeFailure) and result.permanent else result
+        if isinstance(result, KubeFailure) and result.permanent:
+            result = request_refused(result, parent.metadata.namespace or "")
         if isinstance(result, Outcome):
             if not result.throttled:
                 self._backoffs.pop(parent.metadata.uid, None)

@@ -74,6 +74,7 @@ from hooks.component.engine.report.outcome import (
     check_cluster_change,
     failed,
     fault_result,
+    request_refused,
     undeleting,
     with_stale_source,
 )
@@ -252,7 +253,7 @@ async def _continue_release(
     except RequestFailed as error:
         if not error.failure.permanent:
             raise
-        result = failed(error.failure.text, error.failure.code)._replace(cannot_start=True)
+        result = request_refused(error.failure, component.namespace)._replace(cannot_start=True)
     if not result.cannot_start or result.state is State.PROCESSING:
         return result
     repair = partial(repair_running_version, component, result, release, target, ports, deadline)

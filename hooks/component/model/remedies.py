@@ -282,6 +282,17 @@ MINIFY_KUBECONFIG = Remedy(
     "kubectl config view --minify --flatten",
     first="switch kubectl to that cluster",
 )
+ALLOW_NAMESPACE = Remedy(
+    "allow-namespace",
+    "A restricted operator may not act in the Component's Namespace",
+    "To allow Components in this Namespace as a cluster administrator",
+    "aruba-hooks install --operator component --restrict-to {namespace}",
+)
+SHARE_SOURCE = Remedy(
+    "share-source",
+    "A Flux source in another Namespace has not allowed this one",
+    "Ask its owner to add {namespace} to its annotation {key}",
+)
 
 MANIFEST_EDITS = (
     *(ANNOTATE_MANIFEST, SET_UPDATE_POLICY, SET_ORDER, ADOPT, TAKE_OWNERSHIP, KEEP_OWN_NAMESPACE, CHANGE_WAVE),

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from hooks.common.advice import ObjectName
+from hooks.common.advice import Message, ObjectName
 from hooks.common.deadline import Deadline
 from hooks.common.http import URL
 from hooks.common.kube_types.api_resources import ApiResource
@@ -14,6 +14,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.names import SOURCE_USERS
+from hooks.component.model.remedies import SHARE_SOURCE
 from hooks.component.model.spec import ObjectRef
 from hooks.component.model.status import Artifact, SourceStatus
 from hooks.component.sources.download import ArchiveAddress
@@ -100,10 +101,8 @@ class FluxSource(Source):
         live = checked(await client.get(resource, self.namespace, self.name, request.deadline))
         if live is not None and is_shared_with(live, request.namespace):
             return None
-        return refused(
-            f"{self} does not exist, or does not allow Namespace {request.namespace} to use it: ask its owner to add "
-            f"{request.namespace} to its annotation {SOURCE_USERS}"
-        )
+        cause = f"{self} does not exist, or does not allow Namespace {request.namespace} to use it"
+        return refused(Message(cause, (SHARE_SOURCE.advise(namespace=request.namespace, key=SOURCE_USERS),)))
 
     async def load(self, request: SourceRequest, version: SourceStatus, artifact: Artifact) -> ResolveResult:
         url, servers = artifact.url or "", request.access.artifact_servers()

@@ -168,8 +168,40 @@ securityContext:
 {{- end }}
 {{- end }}
 
-{{/* A CRD with the values that restrict users. `helm uninstall` keeps it, so `install` can apply them again. */}}
+{{/* A CRD with the values that restrict users. `helm uninstall` keeps it, so a new release can keep them too. */}}
 {{- define "@operator@.withRestrictions" -}}
-{{- $annotation := printf "    arubacloud.com/restrictions: %s\n" (last . | toJson | quote) -}}
-{{ first . | replace "\n  annotations:\n" (print "\n  annotations:\n" $annotation) }}
+{{- $root := first . -}}
+{{- $restrictions := dict -}}
+{{- range $section, $unrestricted := include "@operator@.unrestricted" $root | fromYaml -}}
+{{- $values := dict -}}
+{{- range $name, $value := get $root.Values $section | default dict -}}
+{{- if hasKey $unrestricted $name }}{{ $_ := set $values $name $value }}{{ end -}}
+{{- end -}}
+{{- $_ := set $restrictions $section $values -}}
+{{- end -}}
+{{- $annotation := printf "    arubacloud.com/restrictions: %s\n" (toJson $restrictions | quote) -}}
+{{ last . | replace "\n  annotations:\n" (print "\n  annotations:\n" $annotation) }}
+{{- end }}
+
+{{/* Refuses a first installation that lacks a recorded restriction. Takes the chart's context and the CRD's name. */}}
+{{- define "@operator@.checkRestrictions" -}}
+{{- $root := first . -}}
+{{- $crd := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" (last .) -}}
+{{- $recorded := dig "metadata" "annotations" "arubacloud.com/restrictions" "{}" $crd | fromJson -}}
+{{- $flags := list -}}
+{{- range $section, $unrestricted := include "@operator@.unrestricted" $root | fromYaml -}}
+{{- range $name, $open := $unrestricted -}}
+{{- $openTexts := list (toString $open) "" "<nil>" -}}
+{{- $before := dig $section $name $open $recorded -}}
+{{- $after := get (get $root.Values $section | default dict) $name -}}
+{{- if and (has (toString $after) $openTexts) (not (has (toString $before) $openTexts)) -}}
+{{- $flags = append $flags (printf "--set-json '%s.%s=%s'" $section $name (toJson $before)) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- if $flags -}}
+{{- $keep := printf "To keep them, add these values:\n  %s" (join " " $flags) -}}
+{{- $drop := printf "To drop them on purpose, first run:\n  kubectl annotate crd %s arubacloud.com/restrictions-" (last .) -}}
+{{- fail (printf "\n\nAn earlier release has restricted its users, and these values would drop its restrictions (docs/reference/strict.md).\n%s\n%s\n" $keep $drop) -}}
+{{- end -}}
 {{- end }}

@@ -446,6 +446,21 @@ async def grant_references(problem: CloudProblem) -> None:
     await problem.system.annotate("Namespace", "team-blue", allow_references_from="default")
 
 
+async def database_has_not_consented(system):
+    await system.ensure_namespace("default")
+    await databases.set_password(system, databases.valid_password())
+    await kinds.create_prerequisites(system, "DBaaSGrant")
+    await system.annotate("Namespace", "default", allow_references_from="team")
+    await system.annotate("DBaaSUser", "shop", allow_references_from="team")
+    spec = {"databaseReference": ref("shop", "default"), "userReference": ref("shop", "default")}
+    await system.apply(cloud_object("DBaaSGrant", "guest", spec, "team"))
+    return "DBaaSGrant", "guest", "team"
+
+
+async def grant_database(problem: CloudProblem) -> None:
+    await problem.system.annotate("DBaaSDatabase", "shop", allow_references_from="team")
+
+
 async def secret_of_other_type(system):
     await system.ensure_namespace("default")
     await databases.set_password(system, databases.valid_password(), kind="Opaque")  # `kind` is the Secret's type
@@ -671,6 +686,15 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         is_ready,
         grant_references,
         environ={"ARUBA_REFERENCE_POLICY": "granted"},
+    ),
+    CloudCase(
+        remedies.GRANT_OBJECT,
+        "database",
+        database_has_not_consented,
+        is_ready,
+        grant_database,
+        kinds=DATABASE_KINDS,
+        environ={"ARUBA_DATABASE_CONSENT": "true"},
     ),
     CloudCase(remedies.BIND_SECRETS_ROLE, "password", secrets_are_forbidden, is_ready, kinds=DATABASE_KINDS),
     CloudCase(remedies.RETYPE_SECRET, "password", secret_of_other_type, is_ready, kinds=DATABASE_KINDS),

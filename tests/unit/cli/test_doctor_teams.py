@@ -51,15 +51,19 @@ def test_a_setting_that_does_not_separate_teams_gives_a_warning_with_the_value_t
 def test_every_binding_of_a_teams_service_account_outside_its_namespace_is_named():
     others = [
         binding("b", "edit", "ServiceAccount", "ci", namespace="a"),
+        binding("kube-system", "edit", "ServiceAccount", "ci", namespace="a"),
         binding(None, "view", "User", "system:serviceaccount:a:bot"),
         binding("b", "view", "Group", "system:serviceaccounts:a"),
         binding("b", "admin", "User", "somebody"),
         binding("b", "admin", "Group", "system:serviceaccounts"),
         binding(None, "system:discovery", "Group", "system:authenticated"),
     ]
-    [warning] = (line for line in team_findings([*team_bindings("a"), *others]) if line.startswith("warn"))
-    assert "a/* (RoleBinding b/view), a/bot (ClusterRoleBinding view), a/ci (RoleBinding b/edit), all" in warning
-    assert "all (RoleBinding b/admin)  —" in warning  # the dash ends the list, and begins the advice
+    findings = team_findings([*team_bindings("a"), *others])
+    [granted] = (line for line in findings if line.startswith("ok    Other Namespaces have granted"))
+    assert ": a/* (RoleBinding b/view), a/ci (RoleBinding b/edit). Everybody" in granted
+    [warning] = (line for line in findings if line.startswith("warn"))
+    listed = "a/bot (ClusterRoleBinding view), a/ci (RoleBinding kube-system/edit), all (RoleBinding b/admin)"
+    assert f": {listed}  —" in warning  # the dash ends the list, and begins the advice
 
 
 def test_namespaces_without_a_quota_are_named():

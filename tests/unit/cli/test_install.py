@@ -21,6 +21,7 @@ from hooks.cli.install.helm import Release, effective_values, render_chart
 from hooks.cli.install.installations import ChartInstallation, find_installation  # the state of an operator
 from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
+from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.install.team_namespaces import check_namespaces_usable
 from hooks.cli.install.values import Choices, choose_values, raise_memory
 from hooks.cli.shared.object_client import CommandError
@@ -243,8 +244,11 @@ async def test_options_that_separate_teams_are_refused_if_they_would_stop_existi
     cluster = FakeCluster(
         {**NO_WORKLOADS, "/components": [{"metadata": {"name": "web", "namespace": "shop"}, "spec": spec}]}
     )
-    with pytest.raises(CommandError, match=f"would stop the Components shop/web.* options.{option} "):
+    with pytest.raises(StopsObjectsError) as refusal:
         await plan_restricted_options(cluster, FakeHelm())
+    (stopped,) = refusal.value.found
+    assert stopped.names == ("Component shop/web",)
+    assert f"options.{option} " in stopped.step
     await plan_restricted_options(cluster, FakeHelm(), **{option: ["any"] if option == "httpSources" else True})
 
 

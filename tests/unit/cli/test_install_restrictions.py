@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import json
+import re
 
 import pytest
 import yaml
 
 from hooks.__main__ import main
 from hooks.cli.install.helm import render_chart
-from hooks.cli.install.installations import RESTRICTIONS
 from hooks.cli.install.installer import Installer, Request
+from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.install.values import Choices, choose_values
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import ARUBA, COMPONENT
+from hooks.cli.shared.recorded_restrictions import RESTRICTIONS
 from tests.support.manifests import cloud_object
 from tests.unit.cli.test_install import EXPORT, HELM_RELEASE, NO_WORKLOADS, OWNED_BY_HELM, FakeCluster, FakeHelm
 
@@ -30,11 +32,18 @@ class Cluster(FakeCluster):
         return {str(kind): [item for item in self.cloud if item["kind"] == str(kind)] for kind in kinds}
 
 
-async def plan(cluster, charts=(ARUBA, COMPONENT), helm=None, values=None, dry_run=False, **choices):
+async def plan(cluster, charts=(ARUBA, COMPONENT), helm=None, values=None, **choices):
     """Returns the installer after its checks, and the values of each chart."""
     chosen = Choices(values or {}, registry="registry.example", **choices)
-    installer = Installer(cluster, helm or FakeHelm(), Request(charts, chosen, "", None, 0, dry_run=dry_run), print)
+    installer = Installer(cluster, helm or FakeHelm(), Request(charts, chosen, "", None, 0), print)
     return installer, {target.installation.chart: target.values for target in await installer._plan()}
+
+
+async def refusal(cluster, *arguments, lists_all=True, **options):
+    """Returns the list of objects that the installation would stop."""
+    with pytest.raises(StopsObjectsError) as error:
+        await plan(cluster, *arguments, **options)
+    return "\n".join(error.value.format_list(lambda advice: advice, lists_all=lists_all))
 
 
 def component(namespace="blog", *inventory, spec=None, **metadata):
@@ -75,21 +84,20 @@ def test_the_strict_export_gives_the_cloud_kinds_only_to_the_listed_teams(capsys
         key for key in objects["ClusterRole", "aruba-cloud-operator-edit"]["metadata"]["labels"] if "aggr" in key
     ]
     assert objects["RoleBinding", "deployer-cloud"]["metadata"]["namespace"] == "blue"
-    assert "the subjects of the bindings blue/deployer-cloud" in printed.err
+    assert "everybody with the role edit in blue, as the ServiceAccount deployer (RoleBinding blue/" in printed.err
     assert "without its consent" in printed.err
 
 
 @pytest.mark.parametrize(
     ("item", "cause"),
     [
-        (component("other"), "other/web, because their Namespaces are not allowed"),
+        (component("other"), "their Namespaces are not allowed:\n    Component other/web"),
         (component("blog", {"kind": "ClusterRole"}), "objects outside their Namespace"),
         (component(deletionTimestamp="now"), "they are being deleted"),
     ],
 )
 async def test_the_first_restriction_is_refused_if_it_would_stop_a_component(item, cause):
-    with pytest.raises(CommandError, match=cause):
-        await plan(Cluster({"/components": [item]}), (COMPONENT,), restrict_to=("blog",))
+    assert cause in await refusal(Cluster({"/components": [item]}), (COMPONENT,), restrict_to=("blog",))
 
 
 async def test_components_are_not_allowed_in_the_namespace_of_an_operator():
@@ -108,10 +116,9 @@ async def test_a_kind_counts_as_writable_if_the_role_admin_has_it_or_the_same_ru
     await plan(cluster_with("", "Secret"), (COMPONENT,), **blog)
     await plan(cluster_with("arubacloud.com", "Project"), **blog)
     await plan(cluster_with("core.cs.sap.com", "Blueprint"), (COMPONENT,), **blog, **STRICT)
-    with pytest.raises(CommandError, match=r"blog/web, because the role admin cannot write the kind Project\."):
-        await plan(cluster_with("arubacloud.com", "Project"), (COMPONENT,), **blog)
-    with pytest.raises(CommandError, match=r"--set rbac\.aggregate=true"):
-        await plan(cluster_with("core.cs.sap.com", "Blueprint"), (COMPONENT,), **blog)
+    listed = await refusal(cluster_with("arubacloud.com", "Project"), (COMPONENT,), **blog)
+    assert "the role admin cannot write the kind Project:\n    Component blog/web" in listed
+    assert "rbac.aggregate=true" in await refusal(cluster_with("core.cs.sap.com", "Blueprint"), (COMPONENT,), **blog)
 
 
 async def test_a_dry_run_lists_all_objects_that_strict_would_stop():
@@ -122,31 +129,39 @@ async def test_a_dry_run_lists_all_objects_that_strict_would_stop():
         cloud_object("DBaaSDatabase", "shared", {}, "blue"),
         cloud_object("DBaaSBackup", "copy", {"databaseReference": shared}, "red"),
         cloud_object("Project", "old", {}, "green", resource_id="0" * 24),
+        cloud_object("VPC", "old", {"projectReference": {"name": "old"}}, "green", resource_id="1" * 24),
+        cloud_object("VPC", "guest", {"projectReference": shared}, "yellow"),
     ]
     elsewhere = component("blog", spec={"sourceRef": {"fluxBucket": {"name": "files"}}})
     elsewhere["status"]["sourceRef"] = {"artifact": {"url": "http://flux.example:9090/bucket/blog/files/1.tgz"}}
     objects = {"/namespaces": [namespace("blue", allow_references_from="red")], "/components": [elsewhere]}
-    with pytest.raises(CommandError) as refusal:
-        await plan(Cluster(objects, cloud), dry_run=True, restrict_to=("blog",), **STRICT)
-    text = str(refusal.value.message)
-    assert "VPC green/vpc-8, because they refer to Namespace blue. Add green to its annotation" in text
-    assert "DBaaSBackup red/copy, because they refer to DBaaSDatabase blue/shared" in text
-    assert "Project green/old, because they have not adopted" in text
-    assert "--set 'component.options.artifactServers={http://flux.example:9090}'" in text
+    text = await refusal(Cluster(objects, cloud), restrict_to=("blog",), **STRICT)
+    lines = [line.strip() for line in text.splitlines()]
+    assert {"- Because they refer to Namespace blue:", "VPC green/vpc-8", "DBaaSBackup red/copy"} <= set(lines)
+    assert {line.removeprefix("kubectl annotate ") for line in lines if line.startswith("kubectl")} == {
+        "namespace/blue --overwrite arubacloud.com/allow-references-from=red,green,yellow",
+        "dbaasdatabase.arubacloud.com/shared -n blue --overwrite arubacloud.com/allow-references-from=red",
+        f"namespace/green --overwrite arubacloud.com/allow-adoption-in={'0' * 24}",
+    }
+    assert "'component.options.artifactServers={http://flux.example:9090}'" in text
+    brief = await refusal(Cluster(objects, cloud), lists_all=False, restrict_to=("blog",), **STRICT)
+    assert "and 5 more, which --dry-run lists" in brief
     assert "invited" not in text
 
 
 @pytest.mark.parametrize("listed", ["blog", "shop"])
 async def test_strict_accepts_a_source_in_another_namespace_only_if_it_is_shared(listed):
     web = component(spec={"sourceRef": {"fluxGitRepository": {"name": "all", "namespace": "git"}}})
-    source = {"metadata": {"annotations": {"component-operator.cs.sap.com/allow-references-from": listed}}}
+    annotations = {"component-operator.cs.sap.com/allow-references-from": listed}
+    source = {"kind": "GitRepository", "metadata": {"name": "all", "namespace": "git", "annotations": annotations}}
     group = {"versions": [{"groupVersion": "source.toolkit.fluxcd.io/v1"}]}
     cluster = Cluster({"/components": [web], "/source.toolkit.fluxcd.io": group, "/gitrepositories/all": source})
     if listed == "blog":
         await plan(cluster, restrict_to=("blog",), **STRICT)
     else:
-        with pytest.raises(CommandError, match="Add their Namespaces to the annotation"):
-            await plan(cluster, restrict_to=("blog",), **STRICT)
+        text = await refusal(cluster, restrict_to=("blog",), **STRICT)
+        assert "kubectl annotate gitrepository.source.toolkit.fluxcd.io/all -n git --overwrite" in text
+        assert text.endswith("allow-references-from=shop,blog")
 
 
 class Releases:
@@ -155,6 +170,8 @@ class Releases:
 
     async def read(self, name, _namespace):
         (chart,) = (chart for chart in self.values if chart.release == name)
+        if self.values[chart] is None:
+            return None
         return HELM_RELEASE._replace(chart=chart.name, values={"hookAuth": {"mode": "none"}, **self.values[chart]})
 
 
@@ -175,10 +192,16 @@ async def test_a_team_gets_the_cloud_role_once_and_only_if_it_is_still_the_admin
     assert installer._cloud_accounts == [("new", "deployer")]
 
 
+@pytest.mark.parametrize("named", [(), ("blog",)])
+async def test_a_new_aruba_operator_gives_the_cloud_role_only_to_the_named_teams(named):
+    installer, _ = await plan(Cluster(TEAM_OBJECTS), helm=Releases(None, TWO_TEAMS), restrict_to=named, **STRICT)
+    assert installer._cloud_accounts == [(team, "deployer") for team in named]
+
+
 async def test_strict_names_the_binding_for_an_account_that_would_lose_the_cloud_kinds():
     web = component("narrow", entry("arubacloud.com", "Project", "narrow"))
-    with pytest.raises(CommandError, match="kubectl -n narrow create rolebinding deployer-cloud --clusterrole="):
-        await plan(Cluster({**TEAM_OBJECTS, "/components": [web]}), helm=Releases(KEY, TWO_TEAMS), **STRICT)
+    text = await refusal(Cluster({**TEAM_OBJECTS, "/components": [web]}), helm=Releases(KEY, TWO_TEAMS), **STRICT)
+    assert "kubectl -n narrow create rolebinding deployer-cloud --clusterrole=" in text
 
 
 @pytest.mark.parametrize("chart", [ARUBA, COMPONENT], ids=["aruba", "component"])
@@ -199,3 +222,16 @@ async def test_without_a_record_a_sign_of_separated_cloud_objects_stops_the_rein
         await plan(Cluster(left), (ARUBA,))
     await plan(Cluster(left), (ARUBA,), **STRICT)
     await plan(Cluster(left), (ARUBA,), values={"aruba": {"settings": {"reference-policy": "any"}}})
+
+
+async def test_a_reinstallation_keeps_the_groups_whose_crds_exist():
+    served = {"resources": [{"kind": kind} for kind in ("Project", "DBaaS", "KMS")]}
+    left = Cluster({f"/customresourcedefinitions/{ARUBA.main_kind}": OWNED_BY_HELM, "/arubacloud.com/v1alpha1": served})
+    _, values = await plan(left, (ARUBA,), values={"enableGroups": {"keys": False}})
+    assert values[ARUBA]["enableGroups"] == {"databases": True, "keys": False}
+
+
+def test_all_users_of_the_api_key_are_named(capsys):
+    teams = [f"team-{number}" for number in range(7)]
+    assert main([*EXPORT, "--strict", *(f"--restrict-to={team}" for team in teams)]) == 0
+    assert re.findall(r"everybody with the role edit in ([\w-]+),", capsys.readouterr().err) == teams

@@ -16,6 +16,7 @@ from hooks.component.engine.read.location import ClusterLocation, check_move, ha
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.messages import ObjectWait, first_listed, join_messages, sentences, without_advice
+from hooks.component.model.remedies import ALLOW_NAMESPACE
 from hooks.component.model.source_revisions import short_revision
 from hooks.component.model.status import (
     ExistingObjects,
@@ -38,6 +39,8 @@ REQUEUE_NOW = 0.01
 """The delay in seconds before a pass that only needs the stored status. Metacontroller ignores 0."""
 _MAX_STATE_LENGTH = 400
 _WAITING_REMOVALS = "Not removed until the other objects are ready"
+_CANNOT_IMPERSONATE = 'cannot impersonate resource "serviceaccounts"'
+"""Only these words of the API server tell the operator's missing permission from one of the ServiceAccount."""
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
 
@@ -143,6 +146,13 @@ DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, Message("The Compo
 
 def failed(message: Message | str, code: int = 0) -> Outcome:
     return Outcome(State.ERROR, Reason.ERROR, sentences(message), error_code=code)
+
+
+def request_refused(failure: KubeFailure, namespace: str) -> Outcome:
+    """Returns the outcome of a permanent failure for a Component in this Namespace."""
+    is_not_allowed = failure.code == 403 and _CANNOT_IMPERSONATE in failure.server_message
+    advice = (ALLOW_NAMESPACE.advise(namespace=namespace),) if is_not_allowed else ()
+    return failed(Message(failure.text, advice), failure.code)
 
 
 def retrying(message: Message | str, after: float) -> Outcome:
