@@ -12,7 +12,7 @@ from hooks.component.model.status import Key
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.stored import release_secret_name
 from tests.properties.component_campaign.chaos import OTHER_OWNER
-from tests.properties.component_campaign.inventory_observer import KEEP_ANNOTATIONS, owner_of
+from tests.properties.component_campaign.inventory_observer import KEEP_ANNOTATIONS, is_kept, owner_of
 from tests.properties.component_campaign.manifests import core_object, draw_manifests, key_of, path_of, without_shared
 from tests.properties.component_campaign.sources import DAMAGES, SourceFiles
 from tests.properties.component_campaign.user import User
@@ -76,6 +76,10 @@ class CarelessUser(User):
         await self._set_key(RIGHT_KEY)
         while self._foreign_paths:
             await self._cluster.client.delete(self._foreign_paths.pop())
+        for key, live in list(self._observer.objects.items()):
+            is_kept_widget = key.kind == "Widget" and is_kept(live)
+            if is_kept_widget and not self._wanted:  # once it is pruned, it blocks the deletion of its CRD
+                await self._cluster.client.delete(path_of(key))
         for name in self._wanted:
             self._specs[name].pop("suspend", None)
             await self._store(name)
