@@ -176,6 +176,6 @@ def _keep_unmatched(
             has_fields = any(place.field in located.texts for place in call.places)
             is_position_taken = position in calls and calls[position].seed != call.seed
             key = f"{position}~{call.seed[:8]}" if is_position_taken else position
-            kept[key] = call._replace(is_retired=position in lost or not has_fields)
+            kept[key] = call._replace(is_retired=call.is_retired or position in lost or not has_fields)
     surplus = [position for position, call in kept.items() if call.is_retired][MAX_RETIRED:]
     return {position: call for position, call in kept.items() if position not in surplus}
