@@ -42,7 +42,10 @@ nav:
       - Overview: repository/README.md
       - Local mode: start/local-mode.md
       - A shop with dev and prod: start/shop.md
+      - start/limits.md
       - start/faq.md
+      - start/glossary.md
+      - contents.md
   - Cloud resources:
       - Tutorial: cloud/tutorial.md
       - With a Component or GitOps: cloud/with-gitops.md
@@ -181,6 +184,7 @@ nav:
       - repository/TESTING.md
       - repository/RELEASING.md
       - repository/SECURITY.md
+      - architecture.md
       - design.md
       - Background: [background/*]
       - Italiano:

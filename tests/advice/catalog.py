@@ -71,9 +71,9 @@ def page() -> str:
 def _row(remedy: Remedy) -> str:
     changes = (f"`{key}={new}`" if new is not None else f"remove `{key}`" for key, new in remedy.annotations.items())
     steps = ", ".join(filter(None, (remedy.first, *changes, remedy.command and f"`{remedy.command}`")))
-    advice = re.sub(
-        r"\{(\w+)(?:![rs])?\}", lambda value: value[1].upper(), ": ".join(filter(None, (remedy.action, steps)))
-    )
+    text = ": ".join(filter(None, (remedy.action, steps)))
+    text = text.replace("{consequence}", "")  # an optional clause
+    advice = re.sub(r"\{(\w+)(?:![rs])?\}", lambda value: value[1].upper(), text)
     advice = advice.replace("{{", "{").replace("}}", "}")
     warning = "**Destroys data.** " if remedy.destroys_data else ""
     cells = f"`{remedy.name}`", remedy.when.removesuffix("."), warning + advice.replace("|", "\\|")

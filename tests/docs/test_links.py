@@ -45,3 +45,9 @@ def test_a_broken_link_is_found() -> None:
 
 def test_anchors_are_those_of_github() -> None:
     assert anchors("# A `kind`: what's new?\n## Size\n## Size\n") == {"a-kind-whats-new", "size", "size-1"}
+
+
+def test_the_list_of_all_pages_is_complete() -> None:
+    docs = ROOT / "docs"
+    listed = set(re.findall(r"\]\((.+?)\)", (docs / "contents.md").read_text()))
+    assert {page.relative_to(docs).as_posix() for page in docs.rglob("*.md")} - listed == {"contents.md"}

@@ -1,4 +1,7 @@
-"""Writes the pictures and the references of Flux's fields and of the commands. `make generate` runs it."""
+"""Writes the pictures, the list of all pages, and the references of Flux's fields and of the commands.
+
+`make generate` runs it.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +10,7 @@ from pathlib import Path
 
 import yaml
 
-from tools.docs import commands, flux_fields
+from tools.docs import commands, contents, flux_fields
 from tools.docs.pictures import architecture, cascade, component, draw_pictures, life
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -29,6 +32,7 @@ def generate_files() -> dict[str, str]:
     italian = draw_pictures(architecture, cascade, translate=to_italian)
     pictures = draw_pictures(architecture, cascade, component, life)
     pages = {flux_fields.PATH: flux_fields.flux_fields_page()} | commands.command_pages(DOCS)
+    pages[contents.PATH] = contents.contents_page(DOCS, pages)
     return pictures | {f"it/{name}": text for name, text in italian.items()} | pages
 
 

@@ -64,6 +64,10 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     reader.run("! kubectl get projects --request-timeout=5s 2>/dev/null")
 
 
+def test_the_readme_shows_real_output(reader: GuideReader) -> None:
+    reader.follow_page("README.md")
+
+
 def test_the_tutorial_works_with_all_plausible_quirks(reader: GuideReader) -> None:
     reader.simulator("POST", "quirks", plausible_quirks(lag=2.0))  # the cloud lags by 2 s
     follow_tutorial(reader, "")
