@@ -133,7 +133,7 @@ UPDATE_CRDS = Remedy(
 OVERWRITE_CRDS = Remedy(
     "overwrite-crds",
     "The same",
-    "To overwrite them, which removes the fields that the chart's copies lack from all objects of these kinds",
+    "To overwrite them and discard the data in all fields that the chart's copies lack, in all objects of these kinds",
     _MERGE,
     edits_spec=True,
     destroys_data=True,
