@@ -19,6 +19,6 @@ async def print_notes(objects: ObjectClient, namespace: str, args: Namespace) ->
         print(notes)
     else:
         print_stderr(
-            "notes", "the Component has no notes: its chart has none, it is not applied yet, or it is rolled back"
+            "notes", "the Component's stored release has no notes. A rollback has none, and many charts have none"
         )
     return 0

@@ -6,6 +6,7 @@ import re
 from base64 import b64decode
 
 import pytest
+import yaml
 
 from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.user import config_map
@@ -223,3 +224,73 @@ async def test_a_lost_release_changes_no_value_whose_call_has_moved(user) -> Non
     assert before.items() < (await data(user)).items()
     assert len(set((await data(user)).values())) == 3
     assert await user.events(reason="ReleaseLost")
+
+
+def users_of(names: str) -> str:
+    return "(list " + " ".join(f'"{name}"' for name in names.split()) + ")"
+
+
+def numbered_secrets(names: str) -> str:
+    secret = secret_with("stringData: {username: {{ $user }}, password: {{ randAlpha 9 }} }", name="db-{{ $i }} ")
+    return f"{{{{ range $i, $user := {users_of(names)} }}}}\n---\n{secret}\n{{{{ end }}}}"
+
+
+def parallel_lists(names: str) -> str:
+    passwords = (
+        f"{{{{ range $i, $_ := {users_of(names)} }}}}{{{{ if $i }}}},{{{{ end }}}}{{{{ randAlpha 9 }}}}{{{{ end }}}}"
+    )
+    return secret_with("stringData:", f"  client-users: {names.replace(' ', ',')}", f"  client-passwords: {passwords}")
+
+
+def json_list(names: str) -> str:
+    build = f'{{{{ $all := list }}}}{{{{ range {users_of(names)} }}}}{{{{ $all = append $all (dict "name" . "password" (randAlpha 9)) }}}}'  # noqa: E501 - one template
+    return secret_with(f"{build}{{{{ end }}}}", "stringData:", "  users.json: {{ toJson $all | quote }}")
+
+
+def yaml_list(names: str) -> str:
+    return text(f"{{{{- range {users_of(names)} }}}}", "- name: {{ . }}", "  password: {{ randAlpha 9 }}", "{{- end }}")
+
+
+async def passwords_by_user(user: AppUser) -> dict[str, str]:
+    found = {}
+    for name in (secret["metadata"]["name"] for secret in await user.list_secrets()):
+        values = await data(user, name) if name.startswith("db") else {}
+        if "username" in values:
+            found[values["username"]] = values["password"]
+        elif "client-users" in values:
+            found |= zip(values["client-users"].split(","), values["client-passwords"].split(","), strict=True)
+        elif values:
+            found |= {item["name"]: item["password"] for item in yaml.safe_load(next(iter(values.values())))}
+    return found
+
+
+@pytest.mark.parametrize("form", [numbered_secrets, parallel_lists, json_list, yaml_list])
+async def test_a_password_follows_the_name_next_to_it(user, form) -> None:
+    known: dict[str, str] = {}
+    for revision, names in enumerate(("ann bob", "new ann bob", "bob new ann", "new ann"), 1):
+        await user.install_files(chart(db=form(names)), as_revision=revision)
+        found = await passwords_by_user(user)
+        known = found | known
+        assert found == {name: known[name] for name in names.split()}
+    assert len(set(known.values())) == 3
+    await user.deploy_files(chart(db=form("eve ann")))
+    await user.until_status("Error", "If that is the same user under a new name")
+
+
+@pytest.mark.parametrize("names", ["new ann bob", "bob ann"])
+async def test_the_passwords_in_one_file_are_recovered_after_the_loss_of_the_release(user, names) -> None:
+    for revision, current in enumerate(("ann bob", names), 1):
+        await user.install_files(chart(db=yaml_list(current)), as_revision=revision)
+    before = await passwords_by_user(user)
+    await user.delete("Secret", "component-release-app")
+    await user.install_files(chart(db=yaml_list(names)), as_revision=3, values={"n": 1})
+    assert await passwords_by_user(user) == before
+
+
+async def test_a_value_from_a_shared_helper_follows_a_key_in_another_spelling(user) -> None:
+    def files(key: str) -> dict[str, str]:
+        secret = secret_with("stringData:", *(f'  {name}: {{{{ include "word" . }}}}' for name in ("other", key)))
+        return chart(db='{{ define "word" }}{{ randAlpha 9 }}{{ end }}\n' + secret)
+
+    before, after = await upgrade(user, files("session-key"), files("SESSION_KEY"))
+    assert after == {"other": before["other"], "SESSION_KEY": before["session-key"]}

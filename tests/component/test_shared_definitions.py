@@ -144,7 +144,7 @@ async def test_the_previews_say_what_happens_to_crds(user) -> None:
     await user.install_files(with_crd("v1"))
     output = await preview(with_crd("v2"))
     assert (output.code, output.verbs) == (0, {CRD[1]: "change"})
-    assert output.says("it first forgets a stored version")
+    assert output.says("first removes an unused version")
     await user.apply(widget("w"))
     assert (await preview(with_crd("v2"))).says("existing objects may be stored")
     output = await preview(chart(a=config_map("a")))
@@ -164,3 +164,12 @@ async def test_remove_foresees_that_foreign_objects_block_the_deletion_of_a_crd(
         with pytest.raises(CommandError, match="nothing was deleted, because Widget default/w does not belong"):
             await Commands(user)(f"component remove app {options}")
     assert "deletionTimestamp" not in (await user.live("Component", "app"))["metadata"]
+
+
+async def test_deploy_says_that_a_dropped_crd_is_kept(user, capsys) -> None:
+    for files in (with_crd("v1"), chart(a=config_map("a"))):
+        assert await deploy(user, PackedFiles("chart", {path: text.encode() for path, text in files.items()})) == 0
+        await user.apply(widget("w"))
+    output = capsys.readouterr()
+    assert f"no longer has the CRD {CRD[1]}, but it is kept" in output.err
+    assert "Removed" not in output.out

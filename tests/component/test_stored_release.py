@@ -208,7 +208,10 @@ def full_chart(version: int) -> dict[str, str]:
     item["spec"]["template"]["metadata"]["annotations"] = annotations
     certificate = PASSWORD.replace("name: db", "name: tls").replace("randAlphaNum 20", '(genCA "ca" 365).Cert')
     hook, migration = hook_job("hook", "pre-install,pre-upgrade"), with_ttl(job("migrate", ready_after="0s"), seconds=0)
-    return chart(web=yaml.safe_dump(item), tls=certificate, hook=hook, migrate=migration, **{f"db{version}": PASSWORD})
+    item["spec"]["template"]["metadata"]["annotations"]["found"] = "FOUND"
+    text = yaml.safe_dump(item).replace("FOUND", 'x{{ empty (lookup "v1" "ConfigMap" "default" "new") }}')
+    new = config_map("new") if version > 1 else ""
+    return chart(web=text, new=new, tls=certificate, hook=hook, migrate=migration, **{f"db{version}": PASSWORD})
 
 
 async def contents(user: AppUser) -> list[Object]:

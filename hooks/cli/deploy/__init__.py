@@ -55,6 +55,9 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
 from hooks.component.render.process import WorkerProcess
 from hooks.component.sources.secret_files import secret_name
+from hooks.kube.transport import path_of
+
+CRD_API = "/apis/apiextensions.k8s.io/v1"
 
 
 class DeployInputs(NamedTuple):
@@ -241,6 +244,8 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
         return code
     live = await cluster.get(component_path(namespace, bundle.name))
     edits = await find_live_edits(cluster, live) if isinstance(live, dict) else LiveEdits()
+    for name in await _find_kept_crds(cluster, component, live) if isinstance(live, dict) else ():
+        _print_stderr(f"note: the chart no longer has the CRD {name}, but it is kept for those who still use it")
     if not args.hide_notes and (bundle.git or "templates/NOTES.txt" in bundle.files):
         await _print_notes(cluster, component)
     _print_result(message, edits, args)
@@ -249,6 +254,15 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
     if has_tests(bundle.files):
         _print_stderr(for_cluster(Message("note: the chart has tests", (key.advise(RUN_TESTS),)), args))
     return 0
+
+
+async def _find_kept_crds(cluster: ApiClient, before: Raw, after: Raw) -> list[str]:
+    def chart_crds(component: Raw) -> set[str]:
+        return {item["name"] for item in dig(component, "status", "inventory") or () if item.get("chartCrd")}
+
+    dropped = sorted(chart_crds(before) - chart_crds(after)) if not dig(after, "spec", "kubeConfig") else []
+    found = [await cluster.get(path_of(CRD_API, "customresourcedefinitions", "", name)) for name in dropped]
+    return [name for name, crd in zip(dropped, found, strict=True) if isinstance(crd, dict)]
 
 
 async def _print_notes(cluster: ApiClient, component: Raw) -> None:

@@ -16,6 +16,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import format_duration
+from hooks.component.model.kinds import CRD
 from hooks.component.model.status import Key, OperationStage, Phase, Reason, State
 
 POLL_INTERVAL = 0.5
@@ -153,6 +154,8 @@ def _inventory_rows(live: Raw) -> InventoryRows:
 
 def _describe_changes(before: InventoryRows, after: InventoryRows) -> Iterator[str]:
     changed = [(*row[:2], key) for key, row in after.items() if row[1] and row != before.get(key)]
-    gone = [(row[0], "Removed", obj) for obj, row in before.items() if obj not in after and row[0].startswith("wave")]
+    dropped = ((obj, row[0]) for obj, row in before.items() if obj not in after and row[0].startswith("wave"))
+    # A CRD that leaves the inventory may be kept.
+    gone = [(wave, "Dropped" if obj[:2] == CRD else "Removed", obj) for obj, wave in dropped]
     for wave, phase, key in (*changed, *gone):
         yield f"{one_line(wave):<13} {one_line(phase):<10} {one_line(str(key))}"

@@ -231,7 +231,7 @@ class ShadowCluster:
             version = stored["metadata"]["resourceVersion"]
             result = await send(resource, _with_metadata(obj, resourceVersion=version), deadline)
         if is_refused_for_stored_version(result) and await is_kind_empty(body, self.real, deadline):
-            self.state.unchecked[key], result = "it first forgets a stored version, which has no objects", body
+            self.state.unchecked[key], result = "the operator first removes an unused version from its status", body
         if not isinstance(result, dict):
             if not (explanation := await self._explain_refusal(resource, result, deadline)):
                 return result

@@ -41,6 +41,7 @@ def test_generated_passwords_survive_a_restore(
     second_cluster.follow_page(PAGE, "3.")
     second_cluster.follow_page(PAGE, "4.")
     second_cluster.follow_page(PAGE, "Check the result")
+    assert "was edited" not in second_cluster.run("kubectl component why db -n shop; kubectl component why web -n shop")
     assert not set(second_cluster.run(GET_UIDS).split()) & set(uids)  # it really is another cluster
     assert second_cluster.run(GET_PASSWORD) == password
 

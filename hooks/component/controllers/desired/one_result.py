@@ -109,7 +109,7 @@ def _new_values(shown: Raw | None, live: Raw) -> Iterator[str]:
     texts = field_texts(live)
     for name, value in dict_at(live, "data").items():
         if value and value != dig(shown, "data", name):
-            yield from (str(value), texts[f"/data/{name}"])
+            yield from (str(value), texts.get(f"/data/{name}", str(value)))
 
 
 def _has_copy(old: Raw, new: Raw, values: set[str]) -> bool:

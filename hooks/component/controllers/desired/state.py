@@ -175,6 +175,7 @@ class _Renders:
             await read_owner(component, self._ports.kube, self._deadline),
             self._target.client,
             self._deadline,
+            has_release=has_table,
             has_table=has_table and bool(self._release.private.calls),
             skips_written=had_no_values or seed.is_replaced_by_backup,
             may_replace=seed.is_new_key or follows_sap,

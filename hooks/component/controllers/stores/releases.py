@@ -73,7 +73,7 @@ class ReleaseStore(NamedTuple):
         if secret and _is_outdated(record, component):
             return Release(secret | {"data": {}})
         plain = read_private(read_part(secret, VALUES_KEY))
-        trusted = plain and _only_own_secrets(plain, component.namespace)
+        trusted = plain and _without_foreign_content(plain, component.namespace)
         if trusted and trusted == plain:
             return Release(secret, record, trusted, is_verified=False)
         verified = await self.verify(component, Release(secret, record), deadline)
@@ -169,9 +169,10 @@ class ReleaseStore(NamedTuple):
         return unseal(key, _owner(component), sealed) if key else None
 
 
-def _only_own_secrets(plain: PrivateState, namespace: str) -> PrivateState:
-    """Whoever can write the release can write these Secrets too, but must not fake lookups of other kinds."""
-    writes = {key: write for key, write in plain.own_writes.by_key.items() if key[:3] == ("", SECRET.kind, namespace)}
+def _without_foreign_content(plain: PrivateState, namespace: str) -> PrivateState:
+    """Whoever can write the release can write these Secrets too, but must not fake the content of other kinds."""
+    local = ((key, write) for key, write in plain.own_writes.by_key.items() if key.namespace == namespace)
+    writes = {key: write for key, write in local if key[:2] == ("", SECRET.kind) or write.before is None}
     return plain._replace(own_writes=plain.own_writes._replace(by_key=writes))
 
 

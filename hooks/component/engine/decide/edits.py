@@ -32,7 +32,7 @@ from hooks.component.engine.decide.managed_fields import (
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.names import DIGEST, SAP_OPERATOR_NAME
 
 _EXEMPT_MANAGERS = frozenset(
     (SAP_OPERATOR_NAME, PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER, ROLLOUT_MANAGER, "aruba-hooks", "kubectl-aruba")
@@ -94,7 +94,8 @@ def find_edits(
     exempt |= {("f:data", step) for step in added_secret_keys(live, manifest)} if manifest else set()
     edits = [
         edit
-        for entry in filter(_may_be_edit, entries)
+        for entry in entries
+        if _may_be_edit(entry) and not _is_restore(entry)
         for path in _paths(entry.get("fieldsV1") or {})
         if path not in exempt and path[0] != "f:status" and not _has_path(own, path)
         if (edit := _classify(path, entry, live, manifest, applied_at))
@@ -130,6 +131,12 @@ def describe_edits(edits: Iterable[FieldEdit]) -> str:
         change = FieldChange.CHANGED if edit.change is FieldChange.SET else edit.change  # "kubectl-set set" is unclear
         groups.setdefault((edit.manager or "somebody", change), []).append(edit.field)
     return "; ".join(f"{manager} {change} {list_first(fields)}" for (manager, change), fields in groups.items())
+
+
+def _is_restore(entry: Raw) -> bool:
+    """Only a tool that has restored the whole object has also written the operator's annotation."""
+    has_digest = _has_path(entry.get("fieldsV1"), ("f:metadata", "f:annotations", f"f:{DIGEST}"))
+    return has_digest and entry.get("operation") == "Update"
 
 
 def _may_be_edit(entry: Raw) -> bool:

@@ -1,5 +1,6 @@
 """The stored calls of random functions, and what a render reports about them. The server and the worker share these."""
 
+import hmac
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
@@ -24,6 +25,8 @@ class Place(NamedTuple):
     """The line of that field, with `OWN` and `OTHER` in place of the generated parts."""
     block: str = ""
     """A digest of the list item or the section that has the line. It tells equal lines of one field apart."""
+    user: str = ""
+    """A digest of the user's name, if a field next to this one has it, as `username` does for `password`."""
 
     @property
     def field(self) -> tuple[str, str, str, str]:
@@ -95,6 +98,10 @@ def is_text_function(function: str) -> bool:
 def is_secret_function(function: str) -> bool:
     """Whether another result of the function can lock somebody out. A number is mostly a port or a minute."""
     return function not in (*SALTED_FUNCTIONS, "randInt")
+
+
+def result_digest(seed: bytes, result: str) -> str:
+    return hmac.digest(seed, result.encode(errors="replace"), "sha256").hex()[:16]
 
 
 def site_of(position: str) -> str:

@@ -1,5 +1,6 @@
 """Flattens an object into texts by path, so that two versions of it can be compared field by field."""
 
+import json
 from base64 import b64decode
 from collections import Counter
 from collections.abc import Iterator
@@ -10,10 +11,12 @@ from hooks.common.kube_types.objects import Raw, dict_at
 
 _ITEM_NAMES = ("name", "username", "user", "key")
 """The members that identify an item of a list, so that its path does not depend on the order."""
+MAX_JSON_LENGTH = 32 * 2**10
+"""A longer JSON text, such as a dashboard, counts as one field."""
 
 
 def field_texts(obj: Raw) -> dict[str, str]:
-    """Returns the text of each field. The data of a Secret is decoded, and includes `stringData`."""
+    """Returns the text of each field. A Secret's data is decoded, and a JSON text counts as its members."""
     if obj.get("kind") == "Secret":
         obj = obj | {"data": _secret_data(obj), "stringData": {}}
     return dict(_walk(obj, ""))
@@ -28,6 +31,9 @@ def _secret_data(secret: Raw) -> dict[str, str]:
 
 
 def _walk(value: Any, path: str) -> Iterator[tuple[str, str]]:
+    if isinstance(value, str) and value.startswith(("{", "[")) and len(value) <= MAX_JSON_LENGTH:
+        with suppress(ValueError, RecursionError):
+            value = json.loads(value) or value
     if isinstance(value, list):
         value = dict(zip(_item_names(value), value, strict=True))
     if not isinstance(value, dict):

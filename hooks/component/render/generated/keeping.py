@@ -1,5 +1,6 @@
 """Renders so that each generated value stays at its place, and returns the next table of calls."""
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
@@ -15,6 +16,7 @@ from hooks.component.render.generated.calls import (
     Unverified,
     is_secret_function,
     is_text_function,
+    site_of,
 )
 from hooks.component.render.generated.fields import field_texts
 from hooks.component.render.generated.matching import Matches, find_replaced, match_calls
@@ -151,16 +153,23 @@ def _has_changed(old: Call, new: Call) -> bool:
 
 
 def _find_unverified(placed: CallTable, stored: CallTable, matches: Matches, located: Located) -> Iterator[Unverified]:
-    """Yields the places of new calls, and those that a call takes over from another one."""
-    in_use = {(place.field, place.line) for call in stored.values() if not call.is_retired for place in call.places}
-    generated_fields = {field for field, _ in in_use}
+    """Yields the places at which the live object may have a value that neither this call nor `find_replaced` covers."""
+    holders: dict[tuple[object, str], set[str]] = defaultdict(set)
+    for position, call in stored.items():
+        for place in () if call.is_retired else call.places:
+            holders[place.field, place.line].add(position)
+    generated_fields, continued = {field for field, _ in holders}, set(matches.pairs.values())
     for position, call in placed.items():
         old = stored[matches.pairs[position]] if position in matches.pairs else None
-        own = {(place.field, place.line) for place in old.places} if old else set()
+        is_precise = position not in located.imprecise
+        is_known = is_precise and old is not None and not old.is_retired
         for place in call.places:
-            is_known = old is not None and not old.is_retired and position not in located.imprecise
-            if not is_known or (place.field, place.line) in in_use - own:
-                is_precise = position not in located.imprecise
+            earlier = holders.get((place.field, place.line), set())
+            # The earlier value has moved to another place, or belongs to an item of the same loop that is gone.
+            covered = {
+                at for at in earlier if at in continued or (at in matches.lost and site_of(at) == site_of(position))
+            }
+            if not (is_precise and covered == earlier and (is_known or earlier)):
                 may_keep = is_precise and not is_known and place.field not in generated_fields
                 yield Unverified(position, call.function, place, may_keep)
 

@@ -27,12 +27,7 @@ class Matches(NamedTuple):
 def match_calls(stored: CallTable, functions: Mapping[str, str], located: Located, value_words: set[str]) -> Matches:
     """`functions` has each call's function. `value_words` are the words in the values, which may be users' names."""
     matcher = _Matcher(stored, functions, located)
-    repeated = _repeated_sites(matcher.new) | _repeated_sites(
-        position for position in stored if stored[position].places
-    )
-
-    def is_single(position: str) -> bool:
-        return site_of(position) not in repeated
+    is_single = matcher.is_single
 
     def is_renamed(old: str, new: str) -> bool:
         """A name from the values may be that of another user, as in a loop with one item. So may a whole new key."""
@@ -44,6 +39,7 @@ def match_calls(stored: CallTable, functions: Mapping[str, str], located: Locate
 
     # The rules, from the most certain one on. Each pairs only what the earlier ones have left.
     matcher.match(lambda _, places: places, in_order=True)
+    matcher.match(lambda _, places: [(_key(place), place.user) for place in places if place.user])
     matcher.match(
         lambda at, places: [(place.field, place.line, at) for place in places if is_single(at)],
         accepts=matcher.is_appended,
@@ -54,6 +50,9 @@ def match_calls(stored: CallTable, functions: Mapping[str, str], located: Locate
         lambda at, places: [(place.field, _setting(place)) for place in places if is_single(at) and _setting(place)]
     )
     matcher.match(lambda at, places: [place.field for place in places if is_single(at) or matcher.is_alone(place)])
+    matcher.match(
+        lambda _, places: [(place[:3], frozenset(words_of(place.path))) for place in places if matcher.is_alone(place)]
+    )
     matcher.match(lambda at, _: [at] * is_single(at), accepts=is_renamed)
     unmatched = (at for at, call in stored.items() if call.places and at not in matcher.taken and not call.is_retired)
     return Matches(matcher.pairs, [at for at in unmatched if not matcher.is_resting(stored[at])])
@@ -84,6 +83,8 @@ class _Matcher:
         self._located = located
         precise = (item for item in located.places.items() if item[0] not in located.imprecise)
         self.new = {position: places for position, places in precise if places}
+        placed = (position for position, call in stored.items() if call.places)
+        self._repeated = _repeated_sites(self.new) | _repeated_sites(placed)
         self.pairs: dict[str, str] = {}
         self.taken: set[str] = set()
         self._calls_in_field = Counter(field for places in self.new.values() for field in _fields(places))
@@ -95,6 +96,17 @@ class _Matcher:
                 _fields(located.places[position])
             ):
                 self._pair(position, position)
+
+    def is_single(self, position: str) -> bool:
+        """Whether the call is neither in a loop nor in a helper that is used several times."""
+        return site_of(position) not in self._repeated
+
+    def _is_of_other_user(self, old: str, new: str) -> bool:
+        """Outside a loop, another name next to the password is the same user under a new name."""
+        before, after = (
+            {place.user for place in places} - {""} for places in (self._stored[old].places, self.new[new])
+        )
+        return bool(before and after) and before.isdisjoint(after) and not self.is_single(new)
 
     def has_fields(self, call: Call) -> bool:
         return any(place.field in self._located.texts for place in call.places)
@@ -136,7 +148,7 @@ class _Matcher:
                 free_new = [position for position in new if position not in self.pairs]
                 if len(free_old) == len(free_new) and (in_order or len(old) == 1 == len(new)):
                     for pair in zip(free_old, free_new, strict=True):
-                        if accepts(*pair):
+                        if accepts(*pair) and not self._is_of_other_user(*pair):
                             self._pair(*pair)
 
     def _pair(self, old: str, new: str) -> None:

@@ -28,6 +28,8 @@ _VALUE_CHARACTERS = re.compile(r"[A-Za-z0-9+/_-]*")
 _GENERATED_SUFFIX = re.compile(r"-[bcdfghkmt2456789]{10}$")
 """The hash that kustomize appends to the name of a generated Secret or ConfigMap."""
 _TRIGGER = re.compile(r"^/spec/.*(annotations|podAnnotations|template/metadata/labels)/")
+_PASSWORD_WORD = re.compile(r"(passwords?|pass|secrets?|tokens?)(?=$|/value$)", re.IGNORECASE)
+_USER_WORD = re.compile(r"(user[-_]?names?|users?|logins?|ids?)(?=$|/value$)", re.IGNORECASE)
 _LIST_ITEM = re.compile(r"\s*- ")
 
 
@@ -79,7 +81,8 @@ def locate(trial: Trial, render: RenderTrial) -> Located:
         lines = objects[index][path].split("\n")
         block = _describe_block(lines, number, {at for at in range(len(lines)) if (index, path, at) in spans})
         for call in found:
-            places[call][Place(*names[index], path, _mask(lines[number], found, call), block)] = None
+            user = _find_user(objects[index], path, sorted(set(found.values())), found[call])
+            places[call][Place(*names[index], path, _mask(lines[number], found, call), block, user)] = None
     texts = {(*name, path): text for name, obj in zip(names, objects, strict=True) for path, text in obj.items()}
     return Located({call: tuple(found) for call, found in places.items()}, frozenset(imprecise), texts)
 
@@ -177,6 +180,17 @@ def _object_name(obj: Raw, index: int, spans: Mapping[_Line, Mapping[str, _Span]
     if generated := spans.get((index, "/metadata/name", 0)):
         name = _mask(name, generated, min(generated)).replace(OWN, "*").replace(OTHER, "*")
     return str(obj.get("kind")), str(meta.get("namespace") or ""), name
+
+
+def _find_user(fields: Mapping[str, str], path: str, spans: Sequence[_Span], span: _Span) -> str:
+    """Returns a digest of the name in the field that differs only by `user`. It may be a list, like the passwords."""
+    if not _PASSWORD_WORD.search(path) or "\n" in fields[path].strip():
+        return ""
+    stem = _PASSWORD_WORD.sub("", path.lower())
+    candidates = (other for other in fields if _USER_WORD.search(other) and _USER_WORD.sub("", other.lower()) == stem)
+    text = next((fields[other] for other in candidates), "")
+    names = re.split(r"[,; ]+", text.strip())
+    return sha256(names[spans.index(span)].encode()).hexdigest()[:12] if text and len(names) == len(spans) else ""
 
 
 def _describe_block(lines: Sequence[str], number: int, generated: Container[int]) -> str:

@@ -7,7 +7,7 @@ from hashlib import sha256
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.component.render.generated.calls import Call, CallTable, Place
+from hooks.component.render.generated.calls import Call, CallTable, Place, result_digest
 
 
 class Drawn(NamedTuple):
@@ -35,7 +35,7 @@ class Drawn(NamedTuple):
         return _vary(self.seed).hex()
 
     def as_call(self, places: tuple[Place, ...]) -> Call:
-        result = hmac.digest(self.seed, self.texts[0].encode(errors="replace"), "sha256").hex()[:16]
+        result = result_digest(self.seed, self.texts[0])
         return Call(self.function, self.seed.hex(), self.arguments, result, places, self.value)
 
 
