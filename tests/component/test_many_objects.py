@@ -39,4 +39,4 @@ async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluste
     await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
     passes, requests = count_and_clear_requests(cluster)
     assert passes == 1, "the objects have existed for long, so nothing is left to wait for"
-    assert requests["DELETE"] == count + 1  # the objects and the BlueprintVersion
+    assert requests["DELETE"] == count + 2  # the objects, the release and the BlueprintVersion

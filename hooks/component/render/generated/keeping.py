@@ -16,7 +16,6 @@ from hooks.component.render.generated.calls import (
     Unverified,
     is_secret_function,
     is_text_function,
-    site_of,
 )
 from hooks.component.render.generated.fields import field_texts
 from hooks.component.render.generated.matching import Matches, find_replaced, match_calls
@@ -165,11 +164,11 @@ def _find_unverified(placed: CallTable, stored: CallTable, matches: Matches, loc
         is_known = is_precise and old is not None and not old.is_retired
         for place in call.places:
             earlier = holders.get((place.field, place.line), set())
-            # The earlier value has moved to another place, or belongs to an item of the same loop that is gone.
-            covered = {
-                at for at in earlier if at in continued or (at in matches.lost and site_of(at) == site_of(position))
-            }
-            if not (is_precise and covered == earlier and (is_known or earlier)):
+            # An earlier value has moved to another place, or its user is gone.
+            others = (at for at in earlier if at not in continued)
+            is_covered = all(at in matches.lost and stored[at].function == call.function for at in others)
+            has_stayed = is_known and matches.pairs[position] in earlier
+            if not (has_stayed or (is_precise and is_covered and (is_known or earlier))):
                 may_keep = is_precise and not is_known and place.field not in generated_fields
                 yield Unverified(position, call.function, place, may_keep)
 
