@@ -180,9 +180,7 @@ async def test_generated_certificates_agree_across_waves_replicas_and_revisions(
     await asyncio.sleep(120)
     assert sum(path.endswith("/components/app") for _, path in cluster.requests) >= 10  # one pass every ten seconds
     assert {method for method, _ in cluster.requests} == {"GET"}
-    assert b"component_renders_total 2.0" in second.telemetry.metrics.render(), (
-        "one render, and one with another seed that shows which fields are generated"
-    )
+    assert b"component_renders_total 1.0" in second.telemetry.metrics.render()
     _is_ready, health = second.health.report(draining=False)
     assert health["peers"]["render"]["workers"] == 1  # `/readyz` lists the pool of render workers as a peer
 

@@ -17,6 +17,7 @@ from hooks.cli.deploy.bundle import PackedFiles, build_bundle
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import or_failure
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.sources import blueprints
 from hooks.component.sources.blueprint_archive import GUARD_PATH, STILL_UNPACKING  # the latter asks for a retry
@@ -84,7 +85,7 @@ async def test_an_archive_is_unpacked_once_for_all_passes_and_components(monkeyp
     monkeypatch.setattr(Unpacker, "_run_steps", unpack_slowly)
     files = {"a.yaml": b"{apiVersion: v1, kind: ConfigMap, metadata: {name: {{ name }} } }", **LARGE_FILE}
     built = build_bundle("app", PackedFiles("templates", files), {})
-    assert await read_files(BlueprintSpec(**built.blueprint)) is STILL_UNPACKING
+    assert await or_failure(read_files(BlueprintSpec(**built.blueprint))) is STILL_UNPACKING
     unpacked.clear()
     async with running_user() as user:
         blueprint, component = built.objects("default")

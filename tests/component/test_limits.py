@@ -59,7 +59,7 @@ async def test_a_blueprint_has_the_limits_of_an_archive(user) -> None:
 
 async def test_a_component_that_is_already_too_large_stays_ready_and_can_be_deleted(user, monkeypatch) -> None:
     await user.install(config_map("a"), requeueInterval="5s")
-    monkeypatch.setattr(limits, "ETCD_MAX_BYTES", limits.RESERVED_BYTES + 100)  # leaves 100 bytes for a Component
+    monkeypatch.setattr(limits, "MAX_COMPONENT_BYTES", 100)
     await asyncio.sleep(20)
     assert (await user.status())["state"] == "Ready"
     await user.set_manifests(config_map("a"), config_map("b"))

@@ -11,6 +11,7 @@ from hooks.aruba.engine.read.policies import find_invalid_values
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID, SUSPEND
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.model.wire import Listing
 from hooks.aruba.planning import FinalStatus
@@ -184,7 +185,9 @@ def _report(outcome: FinalStatus, obj: CheckedObject, blocked: Collection[tuple[
     missing = [other.name for name, other in named.items() if name not in blocked]
     if named and not missing and not outcome.is_invalid:
         return
-    lacks_resource = not outcome.is_invalid or f"[{RESOURCE_MUST_EXIST}]" in outcome.message.cause
+    resource_id = annotations_of(obj.raw).get(RESOURCE_ID)
+    may_exist = f"[{RESOURCE_MUST_EXIST}]" in outcome.message.cause and (resource_id is None or is_id(resource_id))
+    lacks_resource = not outcome.is_invalid or may_exist
     if lacks_resource and not named and annotations_of(obj.raw).keys() & set(_NEEDS_EXISTING):
         yield unchecked("it and the objects that refer to it need what exists already: run plan", obj)
         return

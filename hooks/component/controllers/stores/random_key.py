@@ -36,6 +36,8 @@ class RandomKey(NamedTuple):
         if isinstance(result, KubeFailure):  # webhooks outside the cluster have no Namespace yet
             await self.client.create(NAMESPACES, _manifest(NAMESPACES, name=self.namespace), deadline)
             result = await self.client.create(SECRET, secret, deadline)
+        if isinstance(result, Stale) and (key := await self.read(deadline)) is not None:
+            return key
         return _key_of(checked(KubeFailure(result.text) if isinstance(result, Stale) else result))
 
 
