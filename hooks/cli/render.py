@@ -3,20 +3,17 @@
 from __future__ import annotations
 
 import asyncio
-import re
 import sys
 from argparse import Namespace
 from contextlib import aclosing
 from difflib import get_close_matches
 from secrets import token_bytes
 
-import yaml
-
 from hooks.cli.shared.formatting import print_line
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.source_folder import SourceFolder
+from hooks.cli.shared.yaml_output import as_yaml
 from hooks.common.clock import SystemClock
-from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import read_files
@@ -74,21 +71,6 @@ async def _preview(manifests: list[Manifest], files: SourceFolder | None, args: 
     facts = ClusterFacts(args.kube_version, args.api_versions, args.revision, token_bytes(32), now)
     async with aclosing(WorkerPool([WorkerProcess()])) as pool:
         return await (await load_offline(manifests, files, facts)).preview(Renderer(pool))
-
-
-class _Dumper(yaml.SafeDumper):
-    def represent_text(self, value: str) -> yaml.ScalarNode:
-        """Quotes also what only Kubernetes takes for a number or a flag, such as 1e3, 0o7 and y."""
-        ambiguous = re.search(r"\A(?:[-+]?[\d.][\w.+-]*|[-+]_.*|[yYnN])\Z|[\x85\u2028\u2029]", value)
-        style = '"' if ambiguous else "|" if "\n" in value else None
-        return self.represent_scalar("tag:yaml.org,2002:str", value, style)
-
-
-_Dumper.add_representer(str, _Dumper.represent_text)
-
-
-def as_yaml(objects: list[Raw]) -> str:
-    return yaml.dump_all(objects, Dumper=_Dumper, explicit_start=True, sort_keys=False, allow_unicode=True, width=2**30)
 
 
 def _print_stderr(*lines: str) -> None:

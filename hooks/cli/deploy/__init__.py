@@ -32,7 +32,6 @@ from hooks.cli.deploy.values import merge_values, note_large_numbers
 from hooks.cli.deploy.verdict import default_timeout
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.deploy.writes import DeployError, get_named
-from hooks.cli.render import as_yaml
 from hooks.cli.shared.chart_notes import read_notes
 from hooks.cli.shared.cluster import ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
@@ -43,6 +42,7 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.remedies import EXPLAIN, RUN_TESTS
 from hooks.cli.shared.views import component_key
+from hooks.cli.shared.yaml_output import as_yaml
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
@@ -176,7 +176,9 @@ async def deploy_inputs(
         return report_failure("deploy", for_cluster(error.message, args), code=1)
     except BadInput as error:
         return report_failure("deploy", *error.args)
-    return 0 if args.timeout == timedelta(0) else await _follow(bundle, component, args, cluster)
+    if args.timeout == timedelta(0):
+        return 0
+    return await _follow(bundle, component, args, cluster, is_new=live.component is None)
 
 
 def _choose_values(bundle: Bundle, live: Raw | None, args: Namespace) -> Bundle:
@@ -231,8 +233,8 @@ async def _print_plan(objects: list[Raw], args: Namespace) -> int:
     return output.exit_code(list(reports.values()), detailed=False)
 
 
-async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiClient) -> int:
-    """Waits for the result, and prints it with the next steps."""
+async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiClient, *, is_new: bool) -> int:
+    """Waits for the result, and prints it with the next steps. A new Component has no earlier edits to report."""
     namespace = component["metadata"]["namespace"]
     read_source = partial(read_fetched, cluster, namespace, bundle.name) if bundle.git else None
     code, message = await wait_for_component(
@@ -243,7 +245,7 @@ async def _follow(bundle: Bundle, component: Raw, args: Namespace, cluster: ApiC
         _print_stderr(for_cluster(message.with_advice(key.advise(EXPLAIN)), args))
         return code
     live = await cluster.get(component_path(namespace, bundle.name))
-    edits = await find_live_edits(cluster, live) if isinstance(live, dict) else LiveEdits()
+    edits = await find_live_edits(cluster, live) if isinstance(live, dict) and not is_new else LiveEdits()
     for name in await _find_kept_crds(cluster, component, live) if isinstance(live, dict) else ():
         _print_stderr(f"note: the chart no longer has the CRD {name}, but it is kept for those who still use it")
     if not args.hide_notes and (bundle.git or "templates/NOTES.txt" in bundle.files):

@@ -53,7 +53,13 @@ _HARMLESS_KEY = re.compile(
 _ORDINARY_VALUES = ("true", "false", "null", "~", "{}", "[]", "dHJ1ZQ==", "ZmFsc2U=")
 _KUBECONFIG_FIELDS = ("token", "password", "client-key-data", "client-secret", "id-token", "refresh-token")
 _DATA_FIELDS = ("data", "stringData")
-_WORTH_PARSING = re.compile(r"""(?i)kind["']?\s*:\s*["']?Secret|(secret|configMap)Generator|\busers["']?\s*:""")
+_WORTH_PARSING = (
+    re.compile(r"""kind["']?\s*:\s*["']?secret"""),
+    re.compile("secretgenerator"),
+    re.compile("configmapgenerator"),
+    re.compile(r"""users(?<!\wusers)["']?\s*:"""),
+)
+"""Patterns for a text in lower case. Each begins with a literal, which makes the search in large CRDs much faster."""
 
 
 def find_secrets(files: Mapping[str, bytes], templates: bool, levels: int = MAX_NESTING) -> dict[str, str]:
@@ -76,7 +82,8 @@ def without_examples(files: Mapping[str, bytes]) -> dict[str, bytes]:
 
 def has_private_key(text: str) -> bool:
     """Whether the text has a private key, also inside a document. Examples with a shortened body do not count."""
-    bodies = (re.sub(r"\\[nr]|[\s#]", "", body) for body in _PEM_BODY.findall(text))
+    blocks = _PEM_BODY.findall(text) if "PRIVATE KEY" in text else ()
+    bodies = (re.sub(r"\\[nr]|[\s#]", "", body) for body in blocks)
     if _PEM_FILE.match(text) or _OTHER_KEYS.search(text):
         return True
     if any("..." not in body and re.search(r"[A-Za-z0-9+/]{40}", body) and len(set(body)) > 15 for body in bodies):
@@ -109,7 +116,7 @@ class _Scanner:
 
     def scan_yaml(self, path: str, text: str, levels: int = MAX_NESTING) -> None:
         """Searches the documents in a text, and those in their values, such as inline patches."""
-        if not levels or not _WORTH_PARSING.search(text):
+        if not levels or not _is_worth_parsing(text):
             return
         masked = mask_actions(text) if self._templates else text
         for leaves in parse_leaves(masked):
@@ -177,6 +184,11 @@ class _Scanner:
         """Whether a file has content that SOPS has not encrypted."""
         text = self.texts[path]
         return bool(text.strip()) and not ("lastmodified" in text and _SOPS_MAC.search(text))
+
+
+def _is_worth_parsing(text: str) -> bool:
+    lower = text.lower()
+    return any(pattern.search(lower) for pattern in _WORTH_PARSING)
 
 
 def _scan_document(leaves: Sequence[Leaf], is_template: bool) -> str | None:

@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 from hooks.cli.import_.writing import LEFT_OUT_FILE, SUGGESTED_FILE, select_manifests, write_folder, write_stdout
-from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster_flags import cluster_flags, for_cluster
 from hooks.cli.shared.formatting import print_line, print_stderr
+from hooks.cli.shared.yaml_output import as_yaml
 from hooks.cli.usage.import_ import STDOUT
 from hooks.common.advice import Message
 from hooks.common.text import list_first, one_line

@@ -20,13 +20,13 @@ from hooks.cli.import_.components import SwitchStep, apply_step, select, write_c
 from hooks.cli.import_.helm_charts import ChartFinder, FoundChart
 from hooks.cli.import_.helm_records import list_releases, read_record
 from hooks.cli.import_.helm_trial import TakeoverTrial, fit_numbers, try_takeover
-from hooks.cli.render import as_yaml
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.deployed import MANAGED_LABEL, is_deployed
 from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.yaml_output import as_yaml
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure

@@ -18,8 +18,8 @@ from hooks.cli.deploy.bundle import PackedFiles
 from hooks.cli.deploy.packing import pack_chart_archive, pack_files, pack_loaded_chart
 from hooks.cli.deploy.remote import RemoteChart, find_remote_chart, pull_chart
 from hooks.cli.deploy.repositories import read_repositories
-from hooks.cli.render import as_yaml
 from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.yaml_output import as_yaml
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.archive import CHART_FILE

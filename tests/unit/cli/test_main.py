@@ -46,6 +46,13 @@ print(*set(sys.modules) - before)
     assert len(others) < 80, others  # a budget, because each module slows down help and completion
 
 
+def test_deploy_does_not_import_the_operator():
+    """Its controllers and its logging would add half a second to each run."""
+    script = "import sys, hooks.cli.deploy; print(*sys.modules)"
+    imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
+    assert {"hooks.component.controllers", "hooks.common.telemetry"}.isdisjoint(imported)
+
+
 def test_the_help_offers_the_operators_and_trials_that_exist():
     assert (tuple(operators.OPERATORS), tuple(TRIALS)) == (OPERATORS, TRIAL_NAMES)
 

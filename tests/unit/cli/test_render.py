@@ -14,9 +14,9 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.cli.demo.component import CHART, MANIFESTS
-from hooks.cli.render import as_yaml
 from hooks.cli.shared.installation import install_command
 from hooks.cli.shared.source_folder import SourceFolder
+from hooks.cli.shared.yaml_output import as_yaml
 from hooks.component.render.documents import read_objects
 from tests.support.offline import component, write_files
 from tests.support.rendering import chart, config_map_template

@@ -28,6 +28,8 @@ def check_objects_decrypted(objects: Sequence[dict[str, Any]], decrypts: bool) -
         subject = f"{item.get('kind')} {meta.get('name') if isinstance(meta, dict) else ''}"
         if "sops" in item and ("." not in group or group.endswith(".k8s.io")):
             raise BadInput(f"{subject} is still encrypted with SOPS: set spec.decryption")
+        if item.keys().isdisjoint(_BASE64_FIELDS) and "ENC[" not in json.dumps(item):
+            continue  # this is much faster than the search, which visits each field of a large CRD
         for field, _ in _find_ciphertexts(item, ""):
             advice = "restore the end of its file, with the metadata of SOPS" if decrypts else "set spec.decryption"
             raise BadInput(
