@@ -61,6 +61,7 @@ SCENARIOS = {
     "plan": Scenario(plan_checkout),
     "commands": Scenario(commands, (10_000,), default=False),
     "chart": Scenario(comparisons.chart, needs=(*REAL, "CHART")),
+    "deploy": Scenario(comparisons.deploy_chart, needs=(*REAL, "CHART")),
     "slow_chart": Scenario(comparisons.slow_chart, needs=(*REAL, "CHART")),
     "waves": Scenario(comparisons.waves, (1_000,), needs=REAL),
     "chain": Scenario(comparisons.chain, (10,), needs=REAL),

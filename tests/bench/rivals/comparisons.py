@@ -17,7 +17,7 @@ from tests.bench.rivals import loads
 from tests.bench.rivals.cluster import BenchCluster, bench_cluster
 from tests.bench.rivals.flux import REQUEUE_OF_CHAIN, REQUEUE_OF_WAVES, flux_for
 from tests.bench.rivals.measurement import Measurement, prepare_measurement
-from tests.bench.rivals.ours import ours
+from tests.bench.rivals.ours import deploy, ours
 from tests.bench.rivals.sides import Start, helm, plain
 from tests.support.types import Object
 
@@ -67,6 +67,23 @@ async def chart() -> list[Figure]:
             )
             run.ratio("apply_to_helm", ["ours_apply"], ["helm_apply"], limit=1)
             run.ratio("change_to_helm", ["ours_change"], ["helm_change"])
+            return run
+
+        return await medians(once)
+
+
+async def deploy_chart() -> list[Figure]:
+    """Compares `deploy` with `helm install --wait`, each from the start of the command to its exit."""
+    load = _given_chart()
+    async with bench_cluster() as bench:
+        measurement = await prepare_measurement(bench, load)
+
+        async def once() -> Run:
+            run = Run()
+            for name, start in {"command": deploy, "helm": helm}.items():
+                async with measurement.started(start) as side:
+                    run.add(name, [*await measurement.apply(side), *await measurement.delete(side)])
+            run.ratio("apply_to_helm", ["command_apply"], ["helm_apply"], limit=1)
             return run
 
         return await medians(once)

@@ -6,6 +6,7 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
 from itertools import cycle
+from pathlib import Path
 
 from hooks.component.model.names import API_VERSION
 from hooks.component.names import ACCOUNT, operator_names
@@ -16,10 +17,11 @@ from tests.bench.objects import for_each
 from tests.bench.process import Process, port_of, running, start_webhooks
 from tests.bench.rivals.cluster import CHART, WORKERS, BenchCluster
 from tests.bench.rivals.loads import FIRST, NAMESPACE, Chart, Load
-from tests.bench.rivals.sides import Operator, resource_manifest
+from tests.bench.rivals.sides import Operator, chart_arguments, cpu_of_commands, resource_manifest
 from tests.bench.rivals.watches import WatchedCollection, watching
 from tests.bench.shipped import metacontroller_flags
 from tests.e2e.controlplane.cluster import HOST, free_ports
+from tests.e2e.controlplane.processes import run_plugin
 from tests.e2e.metacontroller import MC_ACCOUNT, MC_NAMESPACE, METACONTROLLER_BINARY, install_controllers
 from tests.support.types import Object
 
@@ -75,6 +77,11 @@ class Ours(Operator):
             for folder in load.folders
         ]
 
+    def cpu(self) -> dict[str, float]:
+        """`workers` is the part of `hooks` that the render workers have used."""
+        used = super().cpu()
+        return used | {"workers": used["hooks"] - sum(replica.cpu() for replica in self._replicas)}
+
     async def calls(self) -> list[float]:
         """Returns the number of passes so far, for each replica."""
         pages = [await item.metrics() for item in self._replicas]
@@ -116,6 +123,37 @@ async def ours(bench: BenchCluster, replicas: int = 1, checkout: str | None = No
         process = await stack.enter_async_context(running(command, bench.folder / "metacontroller.log", metrics))
         path = f"/apis/{API_VERSION}/namespaces/{NAMESPACE}/components"
         yield Ours(bench, await stack.enter_async_context(watching(bench.admin.client, path)), hooks, process)
+
+
+class Deploy:
+    """The commands `deploy` and `remove`, with the operator that does their work. The chart is a file."""
+
+    def __init__(self, operator: Ours, folder: Path, kubeconfig: Path) -> None:
+        self._operator = operator
+        self._folder = folder
+        self._kubeconfig = kubeconfig
+
+    async def roll_out(self, load: Chart, version: str, _revision: str) -> None:
+        await self._run("deploy", *chart_arguments(self._folder, load, version))
+
+    async def delete(self, load: Chart) -> None:
+        await self._run("remove", load.name, "--delete-data")
+
+    def cpu(self) -> dict[str, float]:
+        return self._operator.cpu() | {"command": cpu_of_commands()}
+
+    def memory(self) -> dict[str, float]:
+        return self._operator.memory()
+
+    async def _run(self, *arguments: str) -> None:
+        result = await run_plugin(self._kubeconfig, *arguments, f"--namespace={NAMESPACE}")
+        assert result.returncode == 0, result.stdout + result.stderr
+
+
+@asynccontextmanager
+async def deploy(bench: BenchCluster) -> AsyncIterator[Deploy]:
+    async with ours(bench) as operator:
+        yield Deploy(operator, bench.folder, await bench.account_kubeconfig("command"))
 
 
 @asynccontextmanager

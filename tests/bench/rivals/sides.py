@@ -118,6 +118,21 @@ async def plain(bench: BenchCluster) -> AsyncIterator[Side]:
         yield Plain(Admin(kube))
 
 
+def chart_arguments(folder: Path, load: Chart, version: str) -> list[str]:
+    """Writes the chart and its values into the folder. Returns the arguments for `helm install` or `deploy`."""
+    archive = folder / f"{load.name}.tgz"
+    if not archive.exists():
+        archive.write_bytes(load.releases()[FIRST])
+    values = folder / "values.json"
+    values.write_text(json.dumps(load.values(version)))
+    return [load.name, str(archive), f"--values={values}"]
+
+
+def cpu_of_commands() -> float:
+    """Returns the user and system time of the child processes that have ended."""
+    return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+
+
 class Helm:
     """The command, with `--wait`. It reads the chart from a file."""
 
@@ -131,17 +146,13 @@ class Helm:
         await self._run("uninstall", load.name, "--wait")
 
     def cpu(self) -> dict[str, float]:
-        return {"helm": sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])}  # user and system time
+        return {"helm": cpu_of_commands()}
 
     def memory(self) -> dict[str, float]:
         return {}
 
     async def with_chart(self, command: str, load: Chart, version: str, *flags: str) -> str:
-        archive, values = self._folder / f"{load.name}.tgz", self._folder / "values.json"
-        if not archive.exists():
-            archive.write_bytes(load.releases()[FIRST])
-        values.write_text(json.dumps(load.values(version)))
-        return await self._run(command, load.name, str(archive), f"--values={values}", *flags)
+        return await self._run(command, *chart_arguments(self._folder, load, version), *flags)
 
     async def _run(self, *arguments: str) -> str:
         result = await run_helm(self._kubeconfig, f"--namespace={NAMESPACE}", *arguments)

@@ -57,6 +57,12 @@ async def run_program(*command: Any, stdin: bytes = b"", **options: Any) -> subp
     return subprocess.CompletedProcess(command, await process.wait(), stdout.decode(), (stderr or b"").decode())
 
 
+async def run_plugin(kubeconfig: Path, *arguments: Any) -> subprocess.CompletedProcess[str]:
+    """Runs `kubectl component`, without the detour through kubectl. The folder of the kubeconfig is its home folder."""
+    env = {"HOME": str(kubeconfig.parent), "KUBECONFIG": str(kubeconfig), "PATH": os.environ["PATH"]}
+    return await run_program(Path(sys.executable).with_name("kubectl-component"), *arguments, env=env)
+
+
 async def run_helm(kubeconfig: Path, *arguments: Any) -> subprocess.CompletedProcess[str]:
     """Runs the real Helm. The folder of the kubeconfig is its home folder."""
     env = {"HOME": str(kubeconfig.parent), "KUBECONFIG": str(kubeconfig), "PATH": os.environ["PATH"], "GOGC": "400"}
