@@ -30,7 +30,7 @@ INSTALL = $(RUN) -m pip install --quiet --disable-pip-version-check --require-ha
 	$(RUN) tools/python_support.py --installation-failed
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e e2e-node compare-charts compare-imports compare-histories compare-takeovers install-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e e2e-node compare-charts compare-imports compare-histories compare-versions compare-takeovers install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z0-9-]*:.*## / { printf "%-19s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -159,6 +159,10 @@ compare-histories: SEEDS = 200
 compare-histories: $(VENV)/.test ## compare Helm and a Component on generated charts and histories: [SEEDS=200] [FIRST=1]
 	@$(RUN) -m tests.e2e.programs $(REAL)
 	@$(RUN) -m tests.e2e.histories --seeds $(SEEDS) --first $(FIRST)
+
+compare-versions: $(VENV)/.test ## compare Helm and a Component on successive versions of charts: make compare-versions CHARTS=DIR [ONLY=NAMES] [AT_ONCE=1]
+	@$(RUN) -m tests.e2e.programs $(REAL)
+	@$(RUN) -m tests.e2e.versions "$(CHARTS)" --only "$(ONLY)" $(if $(AT_ONCE),--at-once $(AT_ONCE))
 
 compare-takeovers: SEEDS = 10
 compare-takeovers: $(VENV)/.test ## switch from the real Flux and Helm with import, compare later commits, and go back: [FOLDERS=DIRS] [CHARTS=DIRS] [SEEDS=10] [FIRST=1]

@@ -1,0 +1,65 @@
+"""`make compare-versions`: compares each history in a folder with Helm. Exits with 1 if a step is worse."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+from argparse import ArgumentParser
+from collections import Counter
+from pathlib import Path
+
+from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
+from tests.e2e.installing.stand_ins import WITHOUT_WEBHOOKS
+from tests.e2e.versions.compare import compare_versions
+from tests.e2e.versions.history import Action, History, histories_in
+from tests.e2e.versions.verdicts import Result, Verdict
+
+MAX_REASONS = 8  # that are printed for one step
+
+
+def main(arguments: list[str] | None = None) -> int:
+    parser = ArgumentParser(prog="compare-versions")
+    parser.add_argument("folder", type=Path)
+    parser.add_argument("--only", default="", help="names of histories, with commas between")
+    parser.add_argument("--at-once", type=int, default=1, help="number of histories that run at the same time")
+    args = parser.parse_args(arguments)
+    histories = {history.name: history for history in histories_in(args.folder)}
+    if not histories:
+        parser.error(f'no subfolder of "{args.folder}" has versions of a chart: name a folder with CHARTS=DIR')
+    names = args.only.replace(",", " ").split() or list(histories)
+    if unknown := [name for name in names if name not in histories]:
+        parser.error(f"ONLY names the unknown history {unknown[0]}: use {', '.join(histories)}")
+    with temporary_control_plane(WITHOUT_WEBHOOKS) as cluster:
+        results = asyncio.run(_compare_and_print(cluster, [histories[name] for name in names], args.at_once))
+    _print_table(results)
+    return int(any(result.verdict is Verdict.WORSE for result in results))
+
+
+async def _compare_and_print(cluster: ControlPlane, histories: list[History], at_once: int) -> list[Result]:
+    everything = []
+    async for history, results in compare_versions(cluster, histories, at_once):
+        for step, verdict, reasons in results:
+            print(f"{history.name}: {step}: {verdict}")
+            for reason in reasons[:MAX_REASONS]:
+                print(f"    {reason}")
+            if len(reasons) > MAX_REASONS:
+                print(f"    and {len(reasons) - MAX_REASONS} more")
+        sys.stdout.flush()
+        everything += results
+    return everything
+
+
+def _print_table(results: list[Result]) -> None:
+    print()
+    _print_row("", [*Action, "all"])
+    for verdict in Verdict:
+        counts = Counter(result.step.action for result in results if result.verdict is verdict)
+        _print_row(verdict, [*(counts[action] for action in Action), counts.total()])
+
+
+def _print_row(title: str, cells: list[object]) -> None:
+    print(f"{title:<22}", *(f"{cell:>8}" for cell in cells))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
