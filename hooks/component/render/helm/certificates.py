@@ -146,7 +146,8 @@ def _read_ca(pair: Any) -> tuple[x509.Certificate, PrivateKey]:
 def _rsa_key(p: int, q: int) -> PrivateKey:
     d = rsa.rsa_recover_private_exponent(RSA_EXPONENT, p, q)
     public = rsa.RSAPublicNumbers(RSA_EXPONENT, p * q)
-    return rsa.RSAPrivateNumbers(p, q, d, d % (p - 1), d % (q - 1), rsa.rsa_crt_iqmp(p, q), public).private_key()
+    numbers = rsa.RSAPrivateNumbers(p, q, d, d % (p - 1), d % (q - 1), rsa.rsa_crt_iqmp(p, q), public)
+    return numbers.private_key(unsafe_skip_rsa_key_validation=True)  # OpenSSL has already checked both primes
 
 
 def _read_key(pem: str) -> PrivateKey:

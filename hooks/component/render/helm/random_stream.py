@@ -31,16 +31,31 @@ class RandomStream:
 
 @lru_cache(256)
 def _next_prime(start: int) -> int:
-    """Returns the next prime. One Fermat test suffices for large random numbers; OpenSSL checks the key again."""
+    """Returns the next prime. The Fermat test only guards against a library that would accept any number."""
     while True:
         candidates = bytearray([1]) * _WINDOW_SIZE
         for small in _small_primes():
             first = -start % small
             candidates[first::small] = bytes(len(range(first, _WINDOW_SIZE, small)))
         for number in compress(count(start), candidates):
-            if number % RSA_EXPONENT != 1 and pow(2, number - 1, number) == 1:
+            if number % RSA_EXPONENT != 1 and _is_accepted_by_openssl(number) and pow(2, number - 1, number) == 1:
                 return number
         start += _WINDOW_SIZE
+
+
+def _is_accepted_by_openssl(number: int) -> bool:
+    """Tests for a prime several times faster than Python can. OpenSSL offers its test only as a part of checking a key."""
+    from cryptography.hazmat.primitives.asymmetric import rsa  # noqa: PLC0415 - a worker must start quickly
+
+    other = 3  # a small second prime costs no time to check
+    exponent = pow(RSA_EXPONENT, -1, number - 1)
+    public = rsa.RSAPublicNumbers(RSA_EXPONENT, number * other)
+    key = rsa.RSAPrivateNumbers(number, other, exponent, exponent, 1, pow(other, -1, number), public)
+    try:
+        key.private_key()
+    except ValueError:
+        return False
+    return True
 
 
 @cache
