@@ -45,15 +45,17 @@ CRD = {
 
 
 def secret(password: str) -> str:
-    return manifest("Secret", "login", stringData={"password": "PASSWORD"}).replace("PASSWORD", password)
+    return f"apiVersion: v1\nkind: Secret\nmetadata:\n  name: login\nstringData:\n  password: {password}\n"
 
 
 def sound_chart(version: str) -> dict[str, str]:
     """Has a CRD and a ClusterRole, which the run with Helm must not leave to the Component."""
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    other_crd = yaml.safe_dump(CRD).replace("widget", "gadget").replace("Widget", "Gadget")
     files = chart(
         meta={"version": version},
         role="{apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: {name: web}}",
+        crd=other_crd.replace("type: object", f"{{type: object, title: v{version}}}"),
         claim=manifest("PersistentVolumeClaim", "data", spec=claim),
         settings=config_map("settings", text="{{ .Values.size }}"),
         secret=secret("{{ randAlpha 12 }}"),

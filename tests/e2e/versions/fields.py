@@ -31,7 +31,8 @@ def fields_of(item: Object) -> Fields:
         if _NOT_COMPARED.match(path) or (".finalizers[" in path and value.startswith(SAP_OPERATOR_NAME)):
             continue
         is_assigned = _ASSIGNED_BY_SERVER.fullmatch(path) and value != "None"
-        found[path] = "assigned" if is_assigned else value
+        is_token_volume = str(value).startswith("kube-api-access-")  # the API server adds it to each Pod
+        found[path] = "assigned" if is_assigned or is_token_volume else value
     return found
 
 

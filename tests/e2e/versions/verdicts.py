@@ -65,6 +65,8 @@ class Judge:
     async def _object_faults(self, step: Step, helm: Observation, ours: Observation) -> list[str]:
         faults = []
         for found in _mismatches(helm.objects, ours.objects):
+            if _keeps_newer_schema(found.key, step, helm, ours):
+                continue
             if not self._is_managed_crd(found.key, step, ours.objects) and not await self._is_random(found):
                 faults.append(found.text)
         return faults
@@ -80,6 +82,14 @@ class Judge:
         if key.name in shared[step.chart] and step.action is not Action.REMOVE:
             return key in objects
         return any(key.name in names for names in shared.values())
+
+
+def _keeps_newer_schema(key: Key, step: Step, helm: Observation, ours: Observation) -> bool:
+    """A Component does not roll a CRD back, because stored objects would lose the fields of the newer schema."""
+    if key.kind != CRD or step.action not in (Action.ROLLBACK, Action.REMOVE):
+        return False
+    exists_throughout = all(key in snapshot for snapshot in (helm.objects, ours.before, ours.objects))
+    return exists_throughout and ours.before[key]["spec"] == ours.objects[key]["spec"]
 
 
 def _result_of_stop(step: Step, helm: Observation, ours: Observation) -> Result:
