@@ -44,7 +44,7 @@ def _next_prime(start: int) -> int:
 
 
 def _is_accepted_by_openssl(number: int) -> bool:
-    """Tests for a prime several times faster than Python can. OpenSSL offers its test only as a part of checking a key."""
+    """Tests for a prime several times faster than Python. OpenSSL offers the test only in its check of a key."""
     from cryptography.hazmat.primitives.asymmetric import rsa  # noqa: PLC0415 - a worker must start quickly
 
     other = 3  # a small second prime costs no time to check
