@@ -200,7 +200,7 @@ CONFIRM_DELETION = Remedy(
 CONFIRM_NEW_VALUES = Remedy(
     "confirm-new-values",
     "Generated values would change",
-    "To discard the affected passwords or keys, and any data that needs them",
+    "To discard the affected passwords or keys and any data that needs them",
     annotations=_CONFIRMATION,
     once=True,
     destroys_data=True,
