@@ -46,6 +46,11 @@ BLOCKED_UPGRADES = {
     "template error": ({"new": BROKEN}, {}, "set the value host"),
     "missing Secret": ({}, {"valuesFrom": [{"name": "absent"}]}, "absent"),
     "failed pre hook": ({"hook": hook_job("migrate", "pre-upgrade", takes="failed")}, {}, "migrate failed"),
+    "failed pre hook and a new object": (
+        {"hook": hook_job("migrate", "pre-upgrade", takes="failed"), "new": config_map("new")},
+        {},
+        "migrate failed",
+    ),
     "question about a password": ({"db": PASSWORD.replace("20", "30")}, {}, "another value"),
 }
 

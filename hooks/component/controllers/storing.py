@@ -148,7 +148,8 @@ class ReleaseWriter:
             target = await self._pack_manifests()
         parts[OBJECTS_KEY] = read_part(secret, OBJECTS_KEY) if is_same else _pack_records(self._desired)
         begins = last is not None and last.stage is OperationStage.DONE and before == self._component.status.release
-        running = before.target if begins else before.applied
+        # With new objects, the status has the new operation one pass before its release is stored.
+        running = before.target if begins or not (before.applied or is_same) else before.applied
         applied = None if operation.stage is OperationStage.DONE else read_by_digest(secret, running)
         stored = []
         for part in (applied, target):
