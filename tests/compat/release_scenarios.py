@@ -109,6 +109,10 @@ class App:
         await self.until(is_done)
 
     async def until_stored(self) -> None:
+        """The release of an operation that the older operator has begun is stored with the next reapply."""
+        await self.until_reconciled()
+        if not (await self.status()).get("release"):
+            await self.user.annotate("Component", self.name, {RECONCILE_AT: "store"})
         await self.until(lambda status: status.get("release", {}).get("target"))
 
     async def until_exists(self, kind: str, name: str) -> None:

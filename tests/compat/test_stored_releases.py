@@ -49,13 +49,14 @@ RESTARTING_WEB = web(1).replace("      labels:", "      annotations: {rollme: 'r
 
 
 async def expect_no_write(app: App, state: str) -> None:
-    await app.until_stored()
+    await (app.until_stored() if state == "Ready" else app.until_reconciled())
     await app.until_state(state)
     assert app.writes == []
 
 
 async def expect_edit_keeps(app: App, passwords: dict[str, str]) -> None:
     """Renames the file and inserts a call, which only the stored seeds can survive."""
+    await app.until_stored()
     await app.install({"renamed": db("inserted", *passwords)})
     assert passwords.items() < (await app.passwords()).items()
 

@@ -10,6 +10,7 @@ from hooks.cli.demo.harness import DemoFailed, Kubectl, run_stack, sum_metrics
 from hooks.cli.demo.view import DemoRow, DemoView, Predicate
 from hooks.common.clock import Clock
 from hooks.common.kube_types.objects import Raw
+from hooks.component.names import KEY_SECRET, NAMESPACE
 
 MANIFESTS = Path(__file__).parent / "component.yaml"
 CHART = Path(__file__).parent / "chart"
@@ -145,9 +146,9 @@ async def _check_cluster(kubectl: Kubectl, version: int) -> str:
 
 
 async def _list_all_objects(kubectl: Kubectl) -> set[str]:
-    """Returns all objects in the cluster, except for Events."""
+    """Returns all objects in the cluster, except for Events and the operator's own key."""
     kinds = (await kubectl("api-resources", "--verbs=list", "-o", "name")).split()
     kind_list = ",".join(kind for kind in kinds if not kind.startswith("events"))
     line = '{.kind} {.metadata.namespace}/{.metadata.name}{"\\n"}'
     found = await kubectl("get", kind_list, "--all-namespaces", "-o", f"jsonpath={{range .items[*]}}{line}{{end}}")
-    return set(found.splitlines())
+    return set(found.splitlines()) - {f"Namespace /{NAMESPACE}", f"Secret {NAMESPACE}/{KEY_SECRET}"}

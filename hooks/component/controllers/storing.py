@@ -13,6 +13,8 @@ from hooks.component.controllers.desired.notes import may_store_notes
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
+from hooks.component.engine.decide.operation import RULES_VERSION
+from hooks.component.engine.decide.reapply import reapply_time
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -60,6 +62,8 @@ class ReleaseWriter:
     async def store(self, operation: Operation, hooks: bytes | None = None) -> None:
         """`hooks` are packed Helm hooks that must be stored. Raises `RequestFailed` if the pass must not continue."""
         self._hooks, self._stored_operation = hooks or self._hooks, operation
+        if hooks is None and self._waits_for_reapply(operation):
+            return
         try:
             await self._store(operation)
         except RequestFailed as error:
@@ -71,6 +75,16 @@ class ReleaseWriter:
                 raise RequestFailed(failure._replace(text=text)) from None
             problem = f"The Secret {name} cannot be written, {_NO_REPAIR}: {failure.text}"
             self.status = self.status.model_copy(update={"problem": problem})
+
+    def _waits_for_reapply(self, operation: Operation) -> bool:
+        """An upgrade of the operator alone writes nothing, so an older operation is stored with its next reapply."""
+        status, desired, now = self._component.status, self._desired, self._ports.clock.now()
+        is_older = operation.rulesVersion < RULES_VERSION and status.release is None and self._release.secret is None
+        if not is_older or not desired.rendered.generated.follows_positions:
+            return False
+        written = [item for item in status.inventory if item.lastAppliedAt and item.key in desired.objects]
+        times = [reapply_time(item, desired.objects[item.key].reapply_interval, now) for item in written]
+        return bool(times) and all(times)
 
     async def store_finished(self, operation: Operation) -> None:
         """Notes that the operation has finished. If that fails, the next pass does it."""

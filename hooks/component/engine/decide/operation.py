@@ -6,8 +6,9 @@ more changes than that, because dependencies and timeouts need it to.
 
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
-RULES_VERSION = 1
-"""Version 1 renews random triggers, grows volumes, prunes early, and does not wait for a PVC without a consumer."""
+RULES_VERSION = 2
+"""Version 1 renews random triggers, grows volumes, prunes early, and does not wait for a PVC without a consumer.
+Version 2 stores the release before it applies anything."""
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
 """A placeholder that replaces the last operation when the status must forget it."""
 

@@ -16,7 +16,6 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
-from hooks.component.engine.decide.operation import RULES_VERSION
 from hooks.component.engine.decide.shared_crds import is_replaced_by_other_installer, user_annotations
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -96,7 +95,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
         finished=finished,
         left_resources=component.status.leftResources,
-        current_rules=bool(operation and operation.rulesVersion >= RULES_VERSION),
+        current_rules=bool(operation and operation.rulesVersion),
     )
 
 
