@@ -19,31 +19,56 @@ _VARIABLE = re.compile(  # what differs from run to run
 class Step(NamedTuple):
     """One step of a section: a file to write if `file` is set, otherwise a command to run.
 
-    `output` is the `text` block that follows the command on the page.
+    `output` is the `text` block that follows the command on the page. `section` and `subsection` are the titles of the
+    headings of the second and third level above the step.
     """
 
     section: str
     text: str
     file: str = ""
     output: str = ""
+    subsection: str = ""
+
+    def is_under(self, *titles: str) -> bool:
+        """Whether the step's section begins with one of these texts. `Resize/1.` also selects a subsection."""
+        for title in titles:
+            section, _, subsection = title.partition("/")
+            if self.section.startswith(section) and self.subsection.startswith(subsection):
+                return True
+        return False
 
 
-def steps(page: str) -> list[Step]:
-    """Returns all steps in the order of the page. `page` is a path relative to the repository."""
+def steps(page: str, *titles: str) -> list[Step]:
+    """Returns the steps under these titles (see `Step.is_under`), or all, in the order of the page.
+
+    `page` is a path relative to the repository.
+    """
     found: list[Step] = []
     for section in re.split(r"^## ", (REPO_ROOT / page).read_text(), flags=re.MULTILINE)[1:]:
         title = section.partition("\n")[0]
-        previous = ""
-        for language, content in _BLOCK.findall(section):
-            if language == "console":
-                found += [Step(title, command) for command in _commands(content)]
-            elif language == "sh":
-                found.append(Step(title, content.strip()))
-            elif language == "text" and previous in ("sh", "console"):
-                found[-1] = found[-1]._replace(output=content)
-            elif named := re.match(r"# ([\w./-]+\.\w+)\n", content):
-                found.append(Step(title, content, named[1]))
-            previous = language
+        introduction, *subsections = re.split(r"^### ", section, flags=re.MULTILINE)
+        found += _read_steps(introduction, title)
+        for subsection in subsections:
+            subtitle = subsection.partition("\n")[0]
+            found += [step._replace(subsection=subtitle) for step in _read_steps(subsection, title)]
+    for title in titles:
+        assert any(step.is_under(title) for step in found), f"{page} has nothing to do under {title!r}"
+    return [step for step in found if not titles or step.is_under(*titles)]
+
+
+def _read_steps(text: str, section: str) -> list[Step]:
+    found: list[Step] = []
+    previous = ""
+    for language, content in _BLOCK.findall(text):
+        if language == "console":
+            found += [Step(section, command) for command in _commands(content)]
+        elif language == "sh":
+            found.append(Step(section, content.strip()))
+        elif language == "text" and previous in ("sh", "console"):
+            found[-1] = found[-1]._replace(output=content)
+        elif named := re.match(r"# ([\w./-]+\.\w+)\n", content):
+            found.append(Step(section, content, named[1]))
+        previous = language
     return found
 
 

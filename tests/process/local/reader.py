@@ -104,8 +104,8 @@ class GuideReader:
 
     def follow_page(self, page: str, *sections: str) -> str:
         """Follows the sections of a page whose titles begin with these words, or all. Returns the output."""
-        chosen = [step for step in steps(page) if step.section.startswith(sections or "")]
-        assert chosen, f"{page} has nothing to do under {sections}"
+        chosen = steps(page, *sections)
+        assert chosen, f"{page} has nothing to do"
         return "".join(self.follow(step) for step in chosen)
 
     def run(self, block: str) -> str:
