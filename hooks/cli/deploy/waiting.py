@@ -21,6 +21,9 @@ from hooks.component.model.status import Key, OperationStage, Phase, Reason, Sta
 
 POLL_INTERVAL = 0.5
 """Seconds between two reads."""
+FIRST_POLL_INTERVAL = 0.1
+QUICK_POLLING = 10.0
+"""For so many seconds, the shorter interval applies, because half a second would be a large part of the wait."""
 SILENCE_LIMIT = 10.0
 """Seconds without output after which the reason for the wait is printed."""
 EXIT_FAILED, EXIT_TIMED_OUT = 1, 3
@@ -84,7 +87,9 @@ async def wait_for_component(
     """
     meta, clock = applied["metadata"], cluster.clock
     path = component_path(meta["namespace"], meta["name"])
-    deadline, progress = clock.monotonic() + timeout.total_seconds(), _ProgressPrinter(applied, clock.monotonic())
+    started = clock.monotonic()
+    deadline = started + timeout.total_seconds()
+    progress = _ProgressPrinter(applied, started)
     while True:
         source = await read_source() if read_source else None
         live, state = await cluster.get(path), None
@@ -113,7 +118,7 @@ async def wait_for_component(
             cause = f"not Ready within {format_duration(timeout)} (the operator keeps trying): {message.cause}"
             return EXIT_FAILED if state == State.ERROR else EXIT_TIMED_OUT, message.with_cause(cause)
         progress.print_waiting(Message(message.cause) if state else message, now)  # the result has the advice
-        await clock.sleep(POLL_INTERVAL)
+        await clock.sleep(FIRST_POLL_INTERVAL if now - started < QUICK_POLLING else POLL_INTERVAL)
 
 
 def _has_attempted(live: Raw, source: SourceState) -> bool:

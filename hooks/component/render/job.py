@@ -19,6 +19,8 @@ Checks = tuple[list[dict[str, str]], list[tuple[int, str]]]
 """The entries of `spec.healthCheckExprs`; and for each object, the index of its entry and its JSON."""
 LOCAL_CLUSTER = "home"
 """Replaces the kubeconfig of a lookup to mean the Component's own cluster. An empty text means the target cluster."""
+RESOURCES: Query = ("resources",)
+"""Asks for all kinds that the cluster serves, by API version."""
 UNAVAILABLE = "Unavailable"
 """In the answer about `resources`: the only key of an entry that names an API group that is down."""
 TRACE_FILE = "place"
@@ -119,6 +121,11 @@ def value_fingerprint(seed: bytes, value: bytes) -> str:
     return hmac.digest(seed, b"value " + value, "sha256").hex()[:24]
 
 
+def api_group_of(api: str) -> str:
+    """Returns `apps` for `apps/v1` or `apps/v1/Deployment`, and `v1` for the core group."""
+    return api.partition("/")[0]
+
+
 def group_down_error(group: str) -> BadInput:
     return BadInput(f"the API group {group} is down, so the answer is unknown: repair or delete its APIService")
 
@@ -136,6 +143,8 @@ class RenderContext:
         self.expires: float | None = None
         self.blank = False
         self.unavailable: list[str] = []
+        self.api_groups: set[str] | None = set()
+        """The API groups that the templates have asked about; None if they have read the list of all APIs."""
         self.inputs = self.values = ""
         self.crds: list[str] | None = None
         self.notes = ""

@@ -52,6 +52,7 @@ def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = N
         objects = _render_objects(job, context, engine) if job.checks is None else _evaluate_checks(job.checks)
         details: dict[str, Any] = {"blank": context.blank, "unavailable": context.unavailable}
         details |= {"inputs": context.inputs, "crds": context.crds, "generated": context.generated}
+        details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
         data = reply(objects=objects, values=context.values, notes=context.notes, **details)
     except BadInput as fault:
         text = text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…"

@@ -70,6 +70,8 @@ class RenderResult(NamedTuple):
     generated: GeneratedValues = GeneratedValues()
     notes: str = ""
     """The chart's NOTES.txt. It can contain passwords."""
+    api_groups: frozenset[str] | None = None
+    """The API groups on whose kinds the objects depend; None if they may depend on any group."""
 
 
 class WorkerStopped(NamedTuple):
@@ -260,5 +262,7 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             result = result._replace(notes=str(message.get("notes", "")))
             if "generated" in message:
                 result = result._replace(generated=read_generated(message["generated"]))
+            if (groups := message.get("api_groups")) is not None:
+                result = result._replace(api_groups=frozenset(map(str, groups)))
             return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds, advice=advice)
     raise ValueError("no reply of a worker")

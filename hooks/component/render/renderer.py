@@ -4,7 +4,7 @@ A worker gets each answer while it renders. If it must yield to another job, it 
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable
 from contextlib import closing
 from hashlib import sha256
 from typing import NamedTuple
@@ -13,7 +13,7 @@ from cachetools import LRUCache
 
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render.generated.calls import Review, plain_table
-from hooks.component.render.job import Answer, Query, RenderJob
+from hooks.component.render.job import RESOURCES, UNAVAILABLE, Answer, Query, RenderJob, api_group_of
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 from hooks.component.render.process import RenderResult
 
@@ -83,12 +83,27 @@ class _AnswerCache:
             self._add(query, answer)
         return None if self.over_limit else self.by_query.get(query)
 
-    async def are_unchanged(self, digests: Mapping[Query, bytes]) -> bool:
+    async def are_unchanged(self, cached: _CacheEntry) -> bool:
         """Repeats the queries in order, up to the first difference: after it, templates may make other queries."""
-        for query, digest in digests.items():
-            if await self.get(query) is None or self.digests[query] != digest:
+        for query, digest in cached.answers.items():
+            if await self.get(query) is None or self.digest_for(cached.result, query) != digest:
                 return False
         return True
+
+    def digest_for(self, result: RenderResult, query: Query) -> bytes:
+        """Returns the digest of the part of an answer that the result depends on.
+
+        Every chart gets the list of all APIs. Without this, each new CRD in the cluster would render all charts again.
+        """
+        served, error = self.by_query[query]
+        if query != RESOURCES or error or result.api_groups is None:
+            return self.digests[query]
+        used = [
+            entry
+            for entry in served
+            if api_group_of(entry.get("GroupVersion") or entry[UNAVAILABLE]) in result.api_groups
+        ]
+        return sha256(ascii(used).encode()).digest()
 
     def close(self) -> None:
         for request in self._pending.values():
@@ -120,13 +135,13 @@ class Renderer:
         cached = self._cache.get(uid)
         with closing(_AnswerCache(ask)) as answers:
             earlier = cached.result_for(job) if cached and cached.is_valid_for(version, job.now) else None
-            if cached and earlier and await answers.are_unchanged(cached.answers):
+            if cached and earlier and await answers.are_unchanged(cached):
                 return earlier
             result = await self._run_until_answered(job, answers)
         if isinstance(result, RenderResult):
             self.renders += 1
             self.refusals += bool(result.fault)
-            used = {query: answers.digests[query] for query in result.queries if query in answers.digests}
+            used = {query: answers.digest_for(result, query) for query in result.queries if query in answers.digests}
             if _entry_size(cached := _CacheEntry(version, used, result, job.calls)) <= self._cache.maxsize:
                 self._cache[uid] = cached
         return result

@@ -118,8 +118,7 @@ class Dialect:
                 place = _quote(f"{path} {counts[word]}")
                 return Replacement(f'list "{word}" {place} (include "operator:caller" $)', CALL + _CASTS.get(word, ""))
             if word.endswith(".APIVersions.Has") or ("APIVersions" in text and _HAS_OF_VARIABLE.fullmatch(word)):
-                # The check costs a call, so it is made only while an API group is down.
-                if self._is_chart and functions.unavailable_groups(self._context):
+                if self._is_chart:
                     head = f'list "{functions.CHECK_API_FUNCTION}"'
                     return Replacement(head, f'{CALL} | print "{SERVED_PREFIX}" | {word}')
                 return Replacement(f'print "{SERVED_PREFIX}"', f" | {word}")

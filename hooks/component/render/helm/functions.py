@@ -15,7 +15,14 @@ from typing import Any
 
 from hooks.common.parsing.errors import ParseFault
 from hooks.component.render.fault import BadInput
-from hooks.component.render.job import LOCAL_CLUSTER, UNAVAILABLE, RenderContext, group_down_error
+from hooks.component.render.job import (
+    LOCAL_CLUSTER,
+    RESOURCES,
+    UNAVAILABLE,
+    RenderContext,
+    api_group_of,
+    group_down_error,
+)
 from hooks.component.render.parser import parse
 
 FunctionTable = dict[str, Callable[..., Any]]
@@ -103,6 +110,7 @@ def _lookup_list(context: RenderContext, *arguments: str) -> Any:
 def _helm_lookup(context: RenderContext, api_version: str, kind: str, namespace: str, name: str) -> Any:
     """Returns a list for an empty name, and nothing for an unknown kind of a known API, as Helm does."""
     served = api_versions(context)
+    _record_api_group(context, api_version)
     if api_version in served and _check_api(context, f"{api_version}/{kind}") not in served:
         return {}
     if name:
@@ -119,25 +127,32 @@ def api_versions(context: RenderContext) -> list[str]:
 
 
 def _served_groups(context: RenderContext) -> list[Any]:
-    return [group for group in context.ask("resources") if UNAVAILABLE not in group]
+    return [group for group in context.ask(*RESOURCES) if UNAVAILABLE not in group]
 
 
 def unavailable_groups(context: RenderContext) -> list[str]:
-    return [group[UNAVAILABLE] for group in context.ask("resources") if UNAVAILABLE in group]
+    return [group[UNAVAILABLE] for group in context.ask(*RESOURCES) if UNAVAILABLE in group]
 
 
 def read_all_apis(context: RenderContext) -> list[Any]:
     """Returns all served APIs, and records the unavailable groups, because the template may depend on any entry."""
     context.unavailable = unavailable_groups(context)
+    context.api_groups = None
     return _served_groups(context)
 
 
 def _check_api(context: RenderContext, api: str) -> str:
     """Returns its argument if the cluster can say whether it serves this API version or kind."""
-    group = api.partition("/")[0]
+    _record_api_group(context, api)
+    group = api_group_of(api)
     if group in unavailable_groups(context) and api not in api_versions(context):
         raise group_down_error(group)
     return api
+
+
+def _record_api_group(context: RenderContext, api: str) -> None:
+    if context.api_groups is not None:
+        context.api_groups.add(api_group_of(api))
 
 
 def _go_version(info: dict[str, Any]) -> Any:

@@ -8,7 +8,9 @@ import marshal
 
 import pytest
 
+from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.controllers.desired.lookups import api_resources
 from hooks.component.render import pipeline, renderer
 from hooks.component.render.job import RenderJob
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
@@ -37,6 +39,38 @@ async def test_a_result_is_cached_until_the_digest_of_the_job_or_the_result_of_a
     await caching.render("uid", JOB_WITH_LOOKUP._replace(digest="next"), lookup_returning({"text": "new"}))
     await caching.render("another uid", JOB_WITH_LOOKUP, lookup_returning({"text": "new"}))
     assert caching.renders == 4  # only the second call came from the cache
+
+
+def cluster_serving(*groups, down=()):
+    served = [ApiResource(group, "v1", "Thing", "things", namespaced=True, verbs=frozenset()) for group in groups]
+
+    async def ask(question):
+        answers = {"resources": api_resources(served, down), "version": {"gitVersion": "v1.34.0"}}
+        return answers.get(question[0]), ""
+
+    return ask
+
+
+@pytest.mark.parametrize(
+    ("call", "reads_all_apis"),
+    [
+        ('.Capabilities.APIVersions.Has "asked.example/v1"', False),
+        ('tpl "{{ .Capabilities.APIVersions.Has `asked.example/v1/Thing` }}" .', False),
+        ('lookup "asked.example/v1" "Other" "a" "b"', False),
+        ("len .Capabilities.APIVersions", True),
+    ],
+)
+async def test_a_new_api_group_renders_a_chart_again_only_if_the_chart_asks_about_it(call, reads_all_apis):
+    files = {"Chart.yaml": "{apiVersion: v2, name: a, version: 1.0.0}", "templates/a": config_map_template(call)}
+    job = build_render_job(files)._replace(answers={})
+    caching = Renderer(WorkerPool([InProcessWorker()]))
+    first = await caching.render("uid", job, cluster_serving())
+    assert not first.fault
+    second = await caching.render("uid", job, cluster_serving("other.example"))
+    assert (second is not first) == reads_all_apis
+    third = await caching.render("uid", job, cluster_serving("other.example", "asked.example"))
+    assert third is not second
+    assert await caching.render("uid", job, cluster_serving("other.example", down=["asked.example"])) is not third
 
 
 async def test_a_failed_lookup_never_counts_as_a_missing_object():
