@@ -65,7 +65,7 @@ class Judge:
     async def _object_faults(self, step: Step, helm: Observation, ours: Observation) -> list[str]:
         faults = []
         for found in _mismatches(helm.objects, ours.objects):
-            if _keeps_newer_schema(found.key, step, helm, ours):
+            if _keeps_newer_schema(found.key, step, helm, ours) or _may_have_expired(found.key, helm, ours):
                 continue
             if not self._is_managed_crd(found.key, step, ours.objects) and not await self._is_random(found):
                 faults.append(found.text)
@@ -90,6 +90,14 @@ def _keeps_newer_schema(key: Key, step: Step, helm: Observation, ours: Observati
         return False
     exists_throughout = all(key in snapshot for snapshot in (helm.objects, ours.before, ours.objects))
     return exists_throughout and ours.before[key]["spec"] == ours.objects[key]["spec"]
+
+
+def _may_have_expired(key: Key, helm: Observation, ours: Observation) -> bool:
+    """Kubernetes deletes a finished hook Job after its time to live, so its presence depends on the side's speed."""
+    existing = [side.objects[key] for side in (helm, ours) if key in side.objects]
+    if key.kind != "Job" or len(existing) != 1:
+        return False
+    return bool(expected.events(existing[0])) and "ttlSecondsAfterFinished" in existing[0]["spec"]
 
 
 def _result_of_stop(step: Step, helm: Observation, ours: Observation) -> Result:
