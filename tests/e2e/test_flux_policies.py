@@ -38,8 +38,8 @@ async def test_the_default_policies_of_flux_are_reported_until_the_command_of_th
     assert printed.index(f"warning: {BLOCKED} on port 9090") < printed.index("1. Suspend")
     assert "flux-policy --namespace component-system --flux-namespace flux-system | kubectl apply -f -" in printed
 
-    assert policy_command("docs/apps/git.md") == policy_command("docs/apps/from-flux.md")
-    await shell.sh(policy_command("docs/apps/git.md"))
+    assert policy_command("docs/apps/sources.md") == policy_command("docs/apps/from-flux.md")
+    await shell.sh(policy_command("docs/apps/sources.md"))
     assert "NetworkPolic" not in await shell.sh(IMPORT)
     report = await shell.sh("aruba-hooks doctor --operator component", fails=True)  # no Pod runs here
     assert "ok    a NetworkPolicy admits the operator to Flux's source controller" in report
