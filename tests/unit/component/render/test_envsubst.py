@@ -10,7 +10,7 @@ import pytest
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
 
-PAGE = Path(__file__).parents[4] / "docs/reference/component-operator/post-build.md"
+PAGE = Path(__file__).parents[4] / "docs/apps/kustomize.md"
 VARIABLES = {"v": "web.eu.web", "U": "ABC", "utf8": "größe", "with_syntax": "${v}$$\\\\"}
 
 
