@@ -7,8 +7,9 @@ from hooks.component.engine.read.workloads import claim_names
 from tests.support.pages import steps
 
 
-@pytest.mark.parametrize("page", ["docs/apps/protect-data.md", "docs/apps/reorganise.md"])
-def test_a_workload_in_the_same_file_mounts_the_pvc_of_a_guide(page: str) -> None:
-    (file,) = (step for step in steps(page) if step.file and "kind: PersistentVolumeClaim" in step.text)
+@pytest.mark.parametrize("task", ["Protect data", "Split or rename"])
+def test_a_workload_in_the_same_file_mounts_the_pvc_of_a_guide(task: str) -> None:
+    task_steps = steps("docs/apps/deletion.md", task)
+    (file,) = (step for step in task_steps if step.file and "kind: PersistentVolumeClaim" in step.text)
     pvc, *others = yaml.safe_load_all(file.text)
     assert any(pvc["metadata"]["name"] in claim_names(item) for item in others)

@@ -39,16 +39,16 @@ def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     reader.follow_page(TUTORIAL, "1.", "2.")
     reader.follow_page("docs/apps/preview.md")
     reader.follow_page("docs/apps/drift.md")
-    reader.follow_page("docs/apps/rollback.md")
+    reader.follow_page("docs/apps/upgrades.md")
     assert reader.run(GET_IMAGE) == "nginx:1.29"
 
 
 def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None:
     reader.follow_page(TUTORIAL, "1.")
     reader.run(FAKE_CHART_DOWNLOAD)
-    for step in steps("docs/apps/helm-chart.md"):
+    for step in steps("docs/apps/charts.md"):
         reader.follow(step if step.file else step._replace(text=f"chart=podinfo-6.9.2.tgz\n{step.text}"))
-    for page in ("kustomize", "order", "protect-data", "reorganise"):
+    for page in ("kustomize", "order", "deletion"):
         reader.follow_page(f"docs/apps/{page}.md")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
