@@ -12,7 +12,7 @@ from tests.process.local.reader import GuideReader
 from tests.support.component.user import crd_manifest
 from tests.support.pages import Step
 
-PAGE = "docs/apps/describe-kind.md"
+PAGE = "docs/reference/component-operator/kind-descriptions.md"
 DEPENDENTS = """
 apiVersion: postgresql.cnpg.io/v1
 kind: Pooler
