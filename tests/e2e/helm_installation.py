@@ -13,7 +13,7 @@ INSTALL_GUIDE = "docs/operate/install.md"
 INSTALL_REFERENCE = "docs/reference/installation.md"
 UPGRADE_GUIDE = "docs/operate/upgrade.md"
 UNINSTALL_GUIDE = "docs/operate/uninstall.md"
-INSTALL_SECTION = ["1. Install the Aruba operator"]
+INSTALL_SECTION = ["Install with Helm/1. Install the Aruba operator"]
 BUNDLED_METACONTROLLER = "metacontroller:\n  enabled: true\n"
 PROJECT_TREE = """
 apiVersion: arubacloud.com/v1alpha1
@@ -48,7 +48,7 @@ async def install_with_helm(env: InstallEnvironment, skip: Collection[str] = ())
     def edit_values(_name: str, text: str) -> str:
         return env.with_simulator_url(text.replace(BUNDLED_METACONTROLLER, ""))
 
-    sections = [*INSTALL_SECTION, "Check the result"]
+    sections = [*INSTALL_SECTION, "Install with Helm/Check the Helm installation"]
     return await follow_page(env, HELM_GUIDE, sections, dict.fromkeys(skip, skip_command), edit_values)
 
 

@@ -22,7 +22,7 @@ async def follow_page(
     instead: Replacements = MappingProxyType({}),
     edit: Callable[[str, str], str] = lambda _name, text: text,
 ) -> str:
-    """Runs everything in these sections of a page, and returns the output.
+    """Runs everything in these sections of a page (see `Step.is_under`), and returns the output.
 
     `instead` has replacements for commands, and `edit` gets the name and text of each file and returns the text to
     write. Fails if a section has no commands, if a command does not print what the page shows, or if a command in
@@ -30,9 +30,7 @@ async def follow_page(
     """
     printed, replaced = [], set()
     for section in sections:
-        found = [step for step in steps(page) if step.section == section]
-        assert found, f"{page} has nothing to do under {section}"
-        for step in found:
+        for step in steps(page, section):
             if step.file:
                 env.write(step.file, edit(step.file, step.text))
                 continue

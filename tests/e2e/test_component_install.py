@@ -26,7 +26,9 @@ from tests.support.releases import RELEASES_WITH_COMPONENTS, extract_release
 
 pytestmark = pytest.mark.real_time
 
-WITHOUT_HELM = "docs/operate/install-without-helm.md"
+WITH_HELM = ["Install with Helm/2. Install the Component operator"]
+WITH_KUSTOMIZE = ["Install with Kustomize/3. Apply the Component operator"]
+REMOVE_KUSTOMIZED = ["Install with Kustomize/Remove the Kustomize installation"]
 RELEASE = f"component-operator --namespace {NAMESPACE}"  # names the Helm release in a command
 GET_PASSWORD = "kubectl -n shop get secret database --ignore-not-found -o jsonpath='{.data.password}'"
 FORBIDDEN_REQUESTS = (
@@ -44,7 +46,7 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
     """One cluster for the whole page, because each way to uninstall must leave it fit for the next installation."""
     async with install_environment(tmp_path) as env:
         await install_metacontroller(env)
-        await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], edit=_adapt_to_cluster)
+        await follow_page(env, HELM_GUIDE, WITH_HELM, edit=_adapt_to_cluster)
         await _deploy_first_component(env)
         await follow_page(env, "docs/reference/security.md", ["Run the Component operator without cluster-admin"])
         await env.sh(f"kubectl -n {NAMESPACE} rollout status deployment/{ACCOUNT}")  # named as its ServiceAccount
@@ -61,14 +63,14 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         assert await env.sh(GET_PASSWORD) == password
 
         await env.sh("kubectl -n shop delete secret database")
-        await follow_page(env, WITHOUT_HELM, ["3. Install the Component operator"], edit=_adapt_to_cluster)
+        await follow_page(env, HELM_GUIDE, WITH_KUSTOMIZE, edit=_adapt_to_cluster)
         # Metacontroller's calls failed until the Pod was ready. A new label ends its backoff.
         wake_and_read = (
             f"kubectl -n shop label component shop --overwrite wake=$RANDOM > /dev/null; sleep 1; {GET_PASSWORD}"
         )
         assert await env.until(lambda: env.sh(wake_and_read)) == password, "the key for passwords must be kept"
         await env.sh("kubectl delete -f shop.yaml")
-        await follow_page(env, WITHOUT_HELM, ["Undo"], {"delete -k aruba": skip_command})
+        await follow_page(env, HELM_GUIDE, REMOVE_KUSTOMIZED, {"delete -k aruba": skip_command})
         assert await env.sh(GET_PASSWORD) == ""
 
         await env.sh(f"helm install {RELEASE} ./helm/component-operator --values component-values.yaml --wait")
@@ -83,11 +85,11 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
 async def prepare_installation(env: InstallEnvironment) -> None:
     """Creates the Namespace, the token and the values, but installs nothing."""
     skipped = {"helm install": skip_command, "rollout status": skip_command}  # by a part of the command's text
-    await follow_page(env, HELM_GUIDE, ["2. Install the Component operator"], skipped, _adapt_to_cluster)
+    await follow_page(env, HELM_GUIDE, WITH_HELM, skipped, _adapt_to_cluster)
 
 
 async def _deploy_first_component(env: InstallEnvironment) -> None:
-    await follow_page(env, HELM_GUIDE, ["3. Prepare a Namespace for Components"])
+    await follow_page(env, HELM_GUIDE, ["Install with Helm/3. Prepare a Namespace for Components"])
     await follow_page(env, INSTALL_GUIDE, ["Deploy a first Component"])
 
 

@@ -35,8 +35,12 @@ async def test_one_helm_install_leads_from_an_empty_cluster_to_a_vpc(tmp_path: P
         await follow_page(env, INSTALL_GUIDE, ["Create a first VPC"])
         assert await env.sh("kubectl get vpc first -o jsonpath={.status.phase}") == "Active"
         await env.sh("kubectl -n aruba-system rollout status statefulset/metacontroller")
-        assert "Metacontroller is running" in await follow_page(env, HELM_GUIDE, ["Check the result"])
-        await follow_page(env, "docs/operate/monitor.md", ["2. Export the state of cloud objects"])
+        assert "Metacontroller is running" in await follow_page(
+            env, HELM_GUIDE, ["Install with Helm/Check the Helm installation"]
+        )
+        await follow_page(
+            env, "docs/operate/monitor.md", ["Set up metrics and alerts/2. Export the state of cloud objects"]
+        )
         await env.sh("kubectl auth can-i watch vpcs -A --as system:serviceaccount:monitoring:kube-state-metrics")
 
         second = "second helm/component-operator --set image.repository=component-operator,hookAuth.mode=none"

@@ -231,8 +231,9 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
         values = "helm get values cloud -n ops && helm get values apps -n ops"
         before = await env.sh(values), await secrets(env), await env.cloud_writes()
 
-        output = await follow_page(env, "docs/operate/upgrade.md", ["1. Upgrade"])
+        output = await follow_page(env, "docs/operate/upgrade.md", ["Run the upgrade"])
         assert "Components are not restricted" in output
+        await follow_page(env, "docs/operate/upgrade.md", ["Check the result"])
         assert "Everybody who has the role edit or admin in any Namespace can use the API key" in output
         refusal = await env.sh("aruba-hooks install --strict --dry-run", fails=True)
         assert "- Because their Namespaces have no ServiceAccount deployer:\n    Component default/shop\n" in refusal

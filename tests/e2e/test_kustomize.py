@@ -1,4 +1,4 @@
-"""Follows docs/operate/install-without-helm.md on a real cluster: installation without Helm, and uninstallation."""
+"""Follows the installation with Kustomize in docs/operate/install-with-helm.md on a real cluster, and removes it."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from hooks.aruba.model.groups import GROUPS  # the optional groups of kinds, suc
 from tests.e2e.helm_installation import (
     HELM_GUIDE,
     INSTALL_REFERENCE,
+    INSTALL_SECTION,
     PROJECT_TREE,
     create_project_tree,
     edit_vpc_and_wait,
@@ -25,8 +26,12 @@ from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
-PAGE = "docs/operate/install-without-helm.md"
-SECTIONS = ["1. Install Metacontroller", "2. Install the Aruba operator", "Check the result"]
+SECTIONS = [
+    "Install with Kustomize/1. Apply Metacontroller",
+    "Install with Kustomize/2. Apply the Aruba operator",
+    "Install with Kustomize/Check the Kustomize installation",
+]
+REMOVAL = ["Install with Kustomize/Remove the Kustomize installation"]
 
 
 async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path: Path) -> None:
@@ -38,12 +43,12 @@ async def test_the_guide_installs_upgrades_and_uninstalls_without_helm(tmp_path:
         _leave_observe_mode(env)
         await _add_groups(env)
         # Installs only the operator again. `edit` keeps the changed files, which the page would overwrite.
-        await follow_page(env, PAGE, SECTIONS[1:2], edit=lambda name, _: (env.folder / name).read_text())
+        await follow_page(env, HELM_GUIDE, SECTIONS[1:2], edit=lambda name, _: (env.folder / name).read_text())
         assert (await env.sh("aruba-hooks doctor")).count("ok    the group") == len(GROUPS)
         await create_project_tree(env)
         await _rotate_token(env)
         before, calls = await read_uids(env), await env.cloud_writes()
-        await follow_page(env, PAGE, ["Undo"], {"delete -k component": skip_command})  # replaces that command
+        await follow_page(env, HELM_GUIDE, REMOVAL, {"delete -k component": skip_command})  # replaces that command
         assert (await read_uids(env), await env.cloud_writes()) == (before, calls)
         await env.sh("kubectl -n aruba-system get secret aruba-operator-secret aruba-hook-token")
         await env.sh("kubectl delete project shop --wait=false && kubectl apply -k aruba")
@@ -62,11 +67,11 @@ async def _install(env: InstallEnvironment) -> None:
     await follow_page(
         env,
         HELM_GUIDE,
-        ["1. Install the Aruba operator"],
+        INSTALL_SECTION,
         {"helm install": skip_command, "rollout status": skip_command},
     )
     instead = {"kubectl apply -k engine": install_metacontroller_offline}
-    printed = await follow_page(env, PAGE, SECTIONS, instead, lambda name, text: _with_simulator(env, name, text))
+    printed = await follow_page(env, HELM_GUIDE, SECTIONS, instead, lambda name, text: _with_simulator(env, name, text))
     assert "fail" not in printed.partition("aruba-hooks doctor")[2]
 
 

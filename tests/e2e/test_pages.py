@@ -16,8 +16,12 @@ MODULES_BY_PAGE = {
         "test_component_install",
         "test_databases",
     ),
-    "docs/operate/install-with-helm.md": ("test_install", "helm_installation", "test_component_install"),
-    "docs/operate/install-without-helm.md": ("test_kustomize", "test_component_install"),
+    "docs/operate/install-with-helm.md": (
+        "test_install",
+        "helm_installation",
+        "test_component_install",
+        "test_kustomize",
+    ),
     "docs/operate/uninstall.md": ("test_install", "helm_installation", "test_component_install", "test_upgrade"),
     "docs/operate/upgrade.md": ("test_install", "helm_installation", "test_install_command"),
     "docs/cloud/from-go-operator.md": ("test_migrate",),
@@ -31,6 +35,7 @@ NOT_RUN = {"1. Build the images"}
 def test_every_section_with_a_command_is_run_by_a_test(page: str) -> None:
     code = "".join((REPO_ROOT / "tests" / "e2e" / f"{name}.py").read_text() for name in MODULES_BY_PAGE[page])
     string_literals = set(re.findall(r'"([^"\n]+)"', code))
-    sections_with_commands = {step.section for step in steps(page) if not step.file}
-    assert sections_with_commands
-    assert sections_with_commands - NOT_RUN <= string_literals
+    commands = [step for step in steps(page) if not step.file]
+    assert commands
+    covered = string_literals | NOT_RUN
+    assert [step for step in commands if covered.isdisjoint({step.section, f"{step.section}/{step.subsection}"})] == []

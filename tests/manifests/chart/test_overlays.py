@@ -21,7 +21,7 @@ from tests.support.types import Object
 from tools import overlays
 from tools.charts import NAMESPACE, REPO_ROOT
 
-GUIDE = "docs/operate/install-without-helm.md"
+GUIDE = "docs/operate/install-with-helm.md"
 PAGES_TEXT = "".join((REPO_ROOT / page).read_text() for page in (GUIDE, "docs/reference/installation.md"))
 PAGE_KUSTOMIZATIONS = dict(re.findall(r"```yaml\n# (\S+/kustomization\.yaml)\n(.*?)```", PAGES_TEXT, re.DOTALL))
 HELM_LABELS = {"app.kubernetes.io/managed-by", "helm.sh/chart"}
@@ -181,9 +181,7 @@ def secret_names(item: Any) -> set[str]:
 @FOR_EACH_OVERLAY
 def test_the_helm_guide_creates_every_secret_that_the_overlay_refers_to(overlay):
     expected = secret_names(kustomize(REPO_ROOT / overlays.FOLDER / overlay))
-    created = "".join(
-        step.text for step in steps("docs/operate/install-with-helm.md") if "Aruba operator" in step.section
-    )
+    created = "".join(step.text for step in steps(GUIDE, "Install with Helm/1."))
     assert expected == set(re.findall(r"create secret generic (\S+)", created))
 
 
@@ -193,7 +191,7 @@ def test_the_installation_pages_name_every_key_of_the_credential_secrets(name):
 
 
 def guide_commands() -> list[str]:
-    return [line for step in steps(GUIDE) if not step.file for line in step.text.splitlines()]
+    return [line for step in steps(GUIDE, "Install with Kustomize") if not step.file for line in step.text.splitlines()]
 
 
 def test_the_page_applies_existing_folders_in_the_right_order(workspace):
