@@ -1,4 +1,4 @@
-"""A reader who deploys the objects of a guide with a Component, as docs/cloud/with-gitops.md describes."""
+"""A reader who deploys the objects of a guide with a Component, as docs/operate/gitops.md describes."""
 
 from __future__ import annotations
 
