@@ -7,7 +7,7 @@ import re
 from hooks.common.advice.subject import Applier, Tool
 from tests.support.pages import REPO_ROOT, steps
 
-PAGES = ("docs/cloud/*.md", "docs/together/*.md", "docs/operate/*.md", "docs/troubleshooting.md")
+PAGES = ("docs/cloud/*.md", "docs/apps/cloud-objects.md", "docs/operate/*.md", "docs/troubleshooting.md")
 PAGES_WITH_LASTING_POLICIES = ("docs/cloud/from-terraform.md", "docs/operate/teams-cloud.md")
 """These pages set lasting policies, and say that those belong in the manifests."""
 ANNOTATE_COMMAND = re.compile(r"kubectl .*\bannotate .*(?:arubacloud\.com|cs\.sap\.com)/[\w-]+=.*")

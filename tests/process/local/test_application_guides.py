@@ -37,7 +37,7 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
 
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     reader.follow_page(TUTORIAL, "1.", "2.")
-    reader.follow_page("docs/apps/preview.md")
+    reader.follow_page("docs/operate/pipelines.md", "Preview a change")
     reader.follow_page("docs/apps/drift.md")
     reader.follow_page("docs/apps/upgrades.md")
     assert reader.run(GET_IMAGE) == "nginx:1.29"
@@ -68,15 +68,15 @@ def test_the_guide_about_other_operators_can_be_followed(reader: GuideReader) ->
 
 
 def test_the_guide_to_a_server_and_its_application_can_be_followed(reader: GuideReader) -> None:
-    page = "docs/together/environment.md"
-    reader.follow_page(page, "1.", "2.", "Check")
+    page = "docs/apps/cloud-objects.md"
+    reader.follow_page(page, "A server/1.", "A server/2.", "A server/3.")
     assert reader.run("kubectl get aruba").count(" Active ") == 9  # all cloud objects of the page
     # This must succeed: the admission policy refuses --cascade=orphan only for the kinds of the Aruba operator.
     reader.run("kubectl delete component shop --cascade=orphan --dry-run=server")
-    reader.follow_page(page, "Undo")
+    reader.follow_page(page, "A server/4.")
     assert reader.run(LIST_ALL_OBJECTS) == ""
 
 
 def test_the_guide_to_the_platform_can_be_followed(reader: GuideReader) -> None:
-    assert " Active " in reader.follow_page("docs/together/platform.md")
+    assert " Active " in reader.follow_page("docs/apps/cloud-objects.md", "A cluster", "WordPress")
     assert reader.run("kubectl get aruba,components,blueprints") == ""
