@@ -115,7 +115,7 @@ async def test_a_stopping_replica_keeps_posting_events_for_two_seconds(cluster, 
 
 async def test_the_documented_crd_patch_lets_a_flux_alert_name_components(user) -> None:
     """The CRD has only that part of Flux's schema which the patch changes."""
-    page = steps("docs/operate/notifications.md")
+    page = steps("docs/operate/monitor.md", "Send notifications")
     files = {step.file: yaml.safe_load(step.text) for step in page if step.file.startswith("alert")}
 
     def object_schema(**properties: Any) -> dict[str, Any]:
