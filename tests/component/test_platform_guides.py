@@ -21,7 +21,9 @@ from tests.support.system import CLOUD, CLOUD_FOR_TESTS
 
 pytestmark = [pytest.mark.sweep, pytest.mark.usefixtures("_in_empty_folder")]
 
-BACKUP_TEXT, RESTORE_TEXT = (REPO_ROOT / "docs/operate/restore-both.md").read_text().split("## The order")
+COMPONENT_GUIDE = "restore-components.md"
+BOTH_OPERATORS = (REPO_ROOT / "docs/operate" / COMPONENT_GUIDE).read_text().split("\n## Restore both operators\n")[1]
+BACKUP_TEXT, RESTORE_TEXT = BOTH_OPERATORS.split("### The order")
 PROTECTION = "arubacloud.com/deletion-protection"
 COMPONENTS = ("shop", "shop-app")
 
@@ -34,15 +36,17 @@ def _in_empty_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 async def run_guide(platform: ManagedPlatform, page: str, *sections: str, without: str = "") -> None:
     """Runs the commands of these sections in the Namespace `default`, with the text `without` removed."""
     for step in steps(page):
-        if step.section.startswith(sections):
+        if step.is_under(*sections):
             block = re.sub(r"(-n|namespace) shop", r"\1 default", step.text).replace(without, "")
             await run_line(f"set -e\n{block}", platform.user.client)
 
 
 async def run_linked_sections(platform: ManagedPlatform, text: str, without: str = "") -> None:
-    """Runs the numbered sections of other guides to which the text links."""
-    for page, number in re.findall(r"\]\(([\w-]+\.md)#(\d)-", text):
-        await run_guide(platform, f"docs/operate/{page}", f"{number}.", without=without)
+    """Runs the numbered steps of the restore guides to which the text links."""
+    for page, number in re.findall(r"\]\(([\w-]+\.md)?#(\d)-", text):
+        await run_guide(
+            platform, f"docs/operate/{page or COMPONENT_GUIDE}", f"Restore from a backup/{number}.", without=without
+        )
 
 
 async def reapply(platform: ManagedPlatform) -> None:
@@ -86,7 +90,9 @@ async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
             await run_line("kubectl delete components --all --cascade=orphan", old.user.client)
             for name in COMPONENTS:
                 await old.cluster.until_gone(name)
-            await run_guide(old, "docs/operate/move-project.md", "1.", "2.", without="--context old")
+            await run_guide(
+                old, "docs/operate/restore-cloud.md", "Move a project/1.", "Move a project/2.", without="--context old"
+            )
             await asyncio.sleep(PROPAGATION_TIMEOUT)
             assert await old.system.objects() == []
 
@@ -97,7 +103,7 @@ async def test_a_platform_continues_in_another_cluster(scenario: str) -> None:
 
 
 async def test_a_reapply_keeps_a_changed_password_although_the_manifests_contain_its_secret() -> None:
-    (annotation,) = re.findall(r"```yaml\n(.*)\n```", (REPO_ROOT / "docs/cloud/with-gitops.md").read_text())
+    (annotation,) = re.findall(r"```yaml\n(.*)\n```", (REPO_ROOT / "docs/operate/gitops.md").read_text())
     async with running_platform() as platform:  # `annotation` is Flux's `ssa: IfNotPresent`
         await platform.new_cluster()
         await platform.user.apply(re.sub(r"\S+/reconcile-policy: once", annotation, MANIFESTS.read_text()))

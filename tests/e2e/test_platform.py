@@ -60,7 +60,7 @@ kubectl delete secrets --all
 async def test_the_samples_of_all_kinds_survive_a_restore(empty_cluster: ControlPlane, tmp_path: Path) -> None:
     """Runs the commands of docs/operate/restore-cloud.md."""
     kubectl, shell = Kubectl(str(empty_cluster.admin)), AdminShell(empty_cluster, tmp_path)
-    save, *restore = (step.text for step in steps("docs/operate/restore-cloud.md"))  # the page's code blocks
+    save, *restore = (step.text for step in steps("docs/operate/restore-cloud.md", "Restore from a backup"))
 
     async def ids_and_secret_keys() -> tuple[dict, dict]:
         objects = await shell.items("aruba")  # the category of the operator's kinds

@@ -30,17 +30,17 @@ def test_generated_passwords_survive_a_restore(
     new_reader.start_local_mode()  # a GuideReader runs the commands of pages, as a user would
     new_reader.run(f"kubectl create namespace shop; kubectl -n shop create -f shop.json; {WAIT_UNTIL_READY}")
     password, uids = new_reader.run(GET_PASSWORD), new_reader.run(GET_UIDS).split()
-    new_reader.follow_page(PAGE, "1.")
+    new_reader.follow_page(PAGE, "Restore from a backup/1.")
     new_reader.interrupt()  # stops the first cluster with Ctrl-C
 
     second_cluster = GuideReader(checkout)
     request.addfinalizer(second_cluster.close)
     second_cluster.start_local_mode()
     second_cluster.run("kubectl create namespace component-system")  # as the installation does
-    second_cluster.follow_page(PAGE, "2.")
-    second_cluster.follow_page(PAGE, "3.")
-    second_cluster.follow_page(PAGE, "4.")
-    second_cluster.follow_page(PAGE, "Check the result")
+    second_cluster.follow_page(PAGE, "Restore from a backup/2.")
+    second_cluster.follow_page(PAGE, "Restore from a backup/3.")
+    second_cluster.follow_page(PAGE, "Restore from a backup/4.")
+    second_cluster.follow_page(PAGE, "Restore from a backup/Check the result")
     assert "was edited" not in second_cluster.run("kubectl component why db -n shop; kubectl component why web -n shop")
     assert not set(second_cluster.run(GET_UIDS).split()) & set(uids)  # it really is another cluster
     assert second_cluster.run(GET_PASSWORD) == password

@@ -10,6 +10,8 @@ from tests.support.pages import steps
 pytestmark = pytest.mark.real_time
 
 RESTORE_PAGE = "docs/operate/restore-cloud.md"
+BACK_UP = "Restore from a backup/1."
+RESTORE = [f"Restore from a backup/{number}." for number in (3, 4, 5)]  # restore, wait, and forbid adoption again
 WAIT_UNTIL_READY = "kubectl wait --for=condition=Ready aruba --all --timeout=2m"
 DELETE_PROJECT = "kubectl delete projects.arubacloud.com shop"
 GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
@@ -33,12 +35,12 @@ def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
     openshift = [step for step in steps("docs/reference/installation.md") if step.section == "OpenShift"]
     assert "Active" in reader.follow(openshift[-1])  # its commands with the full and short names
 
-    reader.follow_page(RESTORE_PAGE, "1.")  # the section "1. Back up"
+    reader.follow_page(RESTORE_PAGE, BACK_UP)
     reader.run(LOSE_THE_OBJECTS)
-    reader.follow_page(RESTORE_PAGE, "3.", "4.", "5.")  # restore, wait, and forbid adoption again
+    reader.follow_page(RESTORE_PAGE, *RESTORE)
     reader.run(TWO_CONTEXTS)
-    reader.follow_page("docs/operate/move-project.md")
-    reader.follow_page("docs/reference/restores.md")
+    reader.follow_page(RESTORE_PAGE, "Move a project")
+    reader.follow_page(RESTORE_PAGE, "Restore a snapshot of etcd")
     assert reader.run(GET_RESOURCE_IDS).split() == before
 
     assert set(before) <= reader.resource_ids()  # the IDs of all resources in the simulated cloud
@@ -48,11 +50,11 @@ def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
 
 def test_a_project_is_restored_from_git(reader: GuideReader) -> None:
     project = "{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}, spec: {tenant: mine}}"
-    reader.follow_page(RESTORE_PAGE, "1.")
+    reader.follow_page(RESTORE_PAGE, BACK_UP)
     reader.run(f"printf -- '---\\n{project}' > backup.yaml\nkubectl create -f backup.yaml\n{WAIT_UNTIL_READY}")
     created = reader.run(GET_RESOURCE_IDS)
     reader.run(LOSE_THE_OBJECTS)
-    reader.follow_page(RESTORE_PAGE, "3.", "4.", "5.")
+    reader.follow_page(RESTORE_PAGE, *RESTORE)
     assert reader.run(GET_RESOURCE_IDS) == created
     reader.run(DELETE_PROJECT)
     assert created not in reader.resource_ids()
