@@ -14,7 +14,6 @@ from tests.e2e.helm_installation import INSTALLING_COMMANDS, create_project_tree
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import follow_page
 from tests.process.vault.bao import running_dev_server
-from tests.support.pages import steps
 
 pytestmark = pytest.mark.real_time
 
@@ -36,7 +35,7 @@ async def test_the_webhooks_log_in_to_vault_with_their_service_account(tmp_path:
             )
             await env.sh("kubectl annotate namespace default arubacloud.com/tenants=ARU-000001")
             await env.sh("kubectl create namespace team-blue && kubectl create namespace team-green")
-            await follow_page(env, TEAMS, list(dict.fromkeys(step.section for step in steps(TEAMS))))
+            await follow_page(env, TEAMS, ["Separate the teams"])
             await env.sh("kubectl -n aruba-system rollout status deployment/aruba-cloud-operator-hooks --timeout=90s")
             await create_project_tree(env)  # the Project `shop`, a VPC and an ElasticIP
             env.write("other.yaml", f"{OTHER_PROJECT}spec: {{tenant: ARU-000002}}\n")
