@@ -1,4 +1,4 @@
-"""Follows docs/operate/tls.md on a real cluster."""
+"""Follows the steps for TLS in docs/operate/rotate.md on a real cluster."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from tests.e2e.pages import follow_page
 
 pytestmark = pytest.mark.real_time
 
+TASK = "Encrypt the calls to the webhooks"
 SERVICE = "aruba-cloud-operator-hooks.aruba-system.svc"
 
 
@@ -22,7 +23,7 @@ async def test_the_webhooks_require_a_client_certificate_and_a_token(tmp_path: P
     async with install_environment(tmp_path) as env:
         write_certificates(env.folder)
         await install_with_helm(env, skip=["aruba-hooks doctor"])
-        await follow_page(env, "docs/operate/tls.md", ["1. Create the Secrets", "2. Upgrade the release"])
+        await follow_page(env, "docs/operate/rotate.md", [f"{TASK}/1.", f"{TASK}/2."])
         await create_project_tree(env)  # a Project with a VPC and an ElasticIP, all Ready
         report = await env.sh("aruba-hooks doctor")
         assert "fail" not in report

@@ -52,14 +52,22 @@ def test_docs_url_makes_the_links_absolute(chart: str, slash: str) -> None:
 
 
 @BOTH_CHARTS
-@pytest.mark.parametrize("page", ["monitor", "proxy", "sizing", "tls"])
-def test_both_charts_accept_the_values_of_a_guide(chart: str, page: str) -> None:
-    guide_values = [yaml.safe_load(step.text) for step in steps(f"docs/operate/{page}.md") if step.file]
+@pytest.mark.parametrize(
+    ("page", "section"),
+    [
+        ("operate/monitor", "Set up metrics"),
+        ("reference/installation", "Run behind a proxy"),
+        ("operate/sizing", "4."),
+        ("operate/rotate", "Encrypt the calls"),
+    ],
+)
+def test_both_charts_accept_the_values_of_a_guide(chart: str, page: str, section: str) -> None:
+    guide_values = [yaml.safe_load(step.text) for step in steps(f"docs/{page}.md", section) if step.file]
     assert guide_values
     for values in guide_values:
         assert rendered(chart, values) != rendered(chart, {})
 
 
 def test_the_address_that_the_notifications_guide_sets_is_in_the_operators_deployment() -> None:
-    path, address = steps("docs/operate/notifications.md")[0].text.split()[-1].split("=")
+    path, address = steps("docs/operate/monitor.md", "Send notifications")[0].text.split()[-1].split("=")
     assert address in str(only("Deployment", rendered("component-operator", nested(path, address))))
