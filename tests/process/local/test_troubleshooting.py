@@ -39,7 +39,9 @@ def until_kubectl_shows(reader: GuideReader, name: str, text: str) -> None:
 def test_the_troubleshooting_sections_about_cloud_objects_work_as_printed(reader: GuideReader) -> None:
     reader.follow_page("docs/cloud/tutorial.md", "1.", "2.", "3.", "4.")  # the beginnings of section titles
     reader.run(SUBNET_WITH_TYPO)
-    reader.follow_page(PAGE, "An object is not Ready", "Credentials are refused", "Requests to the cloud fail")
+    reader.follow_page(PAGE, "An object is not Ready")
+    follow_entry(reader, "Credentials are refused", "kubectl")  # the other commands need Vault
+    reader.follow_page(PAGE, "Requests to the cloud fail")
 
     reader.run("kubectl delete blockstorages.arubacloud.com web-boot --wait=false")
     until_kubectl_shows(reader, "blockstorage/web-boot", "InUse")
