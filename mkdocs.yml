@@ -185,7 +185,6 @@ nav:
       - repository/RELEASING.md
       - repository/SECURITY.md
       - architecture.md
-      - design.md
       - Background: [background/*]
       - Italiano:
           - Panoramica: it/README.md

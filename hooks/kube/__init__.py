@@ -2,6 +2,8 @@
 
 The operators and commands create it with `config.connect`. Start with `client`, for the operator's own kinds, or with
 `dynamic`, for objects of any kind.
+
+A watch would repeat Metacontroller's cache in each replica of the webhooks.
 """
 
 from hooks.kube.client import KubeClient

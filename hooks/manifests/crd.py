@@ -33,7 +33,8 @@ def _root_schema(kind: ServedKind) -> Schema:
     }
     if kind.status is not None:
         # Each reply replaces the whole status. A record in `managedFields` for each of its fields would only make
-        # every object larger, and every write slower.
+        # every object larger, and every write slower. As a result, a forced server-side apply to the subresource
+        # replaces the whole status too, so never apply only a part of it.
         properties["status"] = {**kind.status, "x-kubernetes-map-type": "atomic"}
     root: Schema = {"description": kind.spec["description"], "type": "object", "properties": properties}
     return {**root, VALIDATIONS: list(kind.rules)} if kind.rules else root

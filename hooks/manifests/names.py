@@ -32,9 +32,16 @@ class OperatorNames(NamedTuple):
     base_url: str
     """URL at which Metacontroller calls the webhooks, without a final slash."""
     ignore_status_changes: bool = False
-    """Whether a change of only the status triggers no pass. For operators whose passes read the live object."""
+    """Whether a change of only the status triggers no pass. For operators whose passes read the live object.
+
+    The Aruba operator leaves this off. It answers a stale call with a 429, and relies on the event of the newer status
+    to start the next pass.
+    """
     own_interval: tuple[str, ...] = ()
-    """Plurals whose objects choose their own interval, which a periodic resync would shorten."""
+    """Plurals whose objects choose their own interval, which a periodic resync would shorten.
+
+    Without a short resync, these objects recover more slowly after an outage of the webhooks (mc §3.8).
+    """
     without_finalizer: tuple[str, ...] = ()
     """Plurals whose deletion needs no work, so they have no webhook `finalize`."""
     created: tuple[str, ...] = ()

@@ -138,7 +138,10 @@ def _is_loopback(host: str) -> bool:
 
 
 async def _wait_for_settings(settings: SettingsWatcher[CommonSettings], args: Namespace, stop: asyncio.Event) -> None:
-    """Serves health with the errors until the settings are valid or the process is stopped."""
+    """Serves health with the errors until the settings are valid or the process is stopped.
+
+    The process waits instead of exiting, because somebody may repair the mounted files while it runs.
+    """
     health = HealthChecks(unready=lambda: ("no valid settings yet", *settings.faults))
     ports = [args.port, *([args.metrics_port] if args.metrics_port is not None else [])]
     servers = [Server(build_not_ready_app(health), args.host, port) for port in ports]

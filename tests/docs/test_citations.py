@@ -3,7 +3,7 @@
 Code, tests and pages cite facts in short forms: `api §8.5`, `mc §3.5`, `protocol §7.2`, `inventory §4.1`, `go §2.1`.
 Tests write the name of the file instead: `aruba-api.md §8.5`.
 Only tests cite the lists of cases, mostly in markers. docs/background/README.md explains them. A section without the
-name of a page, such as `§8.5`, is one of the same page. A rule of the design is cited by its anchor.
+name of a page, such as `§8.5`, is one of the same page.
 """
 
 from __future__ import annotations
@@ -12,8 +12,6 @@ import re
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
-
-from tests.docs.markdown import anchors
 
 ROOT = Path(__file__).parents[2]
 BACKGROUND = ROOT / "docs" / "background"
@@ -37,7 +35,6 @@ GO_OPERATOR_FAULT = re.compile(r"\b(W\d+)\b(?![\"'=])")  # a numbered fault of t
 PROMISE = re.compile(r"\b((?:EN|IT|CO)-\d+)\b")  # tests/promise: Aruba in English or Italian, or Component
 UNKNOWN_DOCUMENT = re.compile(r"\b(?:design|behaviour|interfaces|declarations) §|\b(?:declarations|interfaces)\.md\b")
 """Names of documents that are not in the repository."""
-DESIGN_LINK = re.compile(r"\bdesign\.md#([\w-]+)")
 PART_OF_ANY_CITATION = re.compile(r"§|\.md|[0-9]")
 """Lines without a match are replaced with a dot, since the other patterns are slow."""
 
@@ -72,8 +69,7 @@ def unresolved(path: Path) -> set[str]:
     cited = citations(text, WORD_BY_PAGE.get(path.resolve(), ""))
     missing = {f"{word} {number}" for word, number in cited if number not in HEADINGS.get(word, ())}
     rows = set(PROMISE.findall(text)) - PROMISES
-    rules = set(DESIGN_LINK.findall(text)) - DESIGN_ANCHORS
-    return missing | rows | rules | set(UNKNOWN_DOCUMENT.findall(text))
+    return missing | rows | set(UNKNOWN_DOCUMENT.findall(text))
 
 
 def test_every_citation_leads_to_a_heading() -> None:
@@ -93,7 +89,6 @@ def test_a_citation_that_leads_nowhere_is_found() -> None:
 
 
 HEADINGS = {word: {number for page in pages for number in headings(page)} for word, pages in PAGES.items()}
-DESIGN_ANCHORS = anchors((ROOT / "docs" / "design.md").read_text())
 PROMISES = {row for page in (ROOT / "tests" / "promise").glob("*.md") for row in PROMISE.findall(page.read_text())}
 
 

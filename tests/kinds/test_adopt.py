@@ -1,4 +1,4 @@
-"""Every kind: import and adoption. A field that the spec leaves unset keeps its value (docs/design.md#unset-fields)."""
+"""Every kind: import and adoption. A field that the spec leaves unset keeps its value."""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""`CloudClient`, the engine's access to the Aruba Cloud API. Each request uses the credential of its tenant."""
+"""`CloudClient`, the engine's access to the Aruba Cloud API. Each request uses the credential of its tenant.
+
+Tokens, rate limits and cached listings belong to an API key, not to the name of a tenant. So tenants with the same key
+share them, and a rotated key starts afresh.
+"""
 
 from __future__ import annotations
 

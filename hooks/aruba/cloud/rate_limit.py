@@ -1,4 +1,8 @@
-"""The operator's own rate limit for one credential."""
+"""The operator's own rate limit for one credential.
+
+The rate is a setting, and does not adapt. To find the cloud's limit, the operator would have to cause 429s, which would
+also affect other users of the API key.
+"""
 
 from collections import deque
 

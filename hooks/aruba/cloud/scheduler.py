@@ -1,7 +1,14 @@
-"""Admits passes to the rate limit of a credential, or queues or requeues them (docs/design.md#fair-shares).
+"""Admits passes to the rate limit of a credential, or queues or requeues them.
 
 Only a few passes may wait in the queue, because each blocks a worker of Metacontroller. A pass remains admitted until
 it ends, because stopping it would waste its earlier requests.
+
+Many Namespaces can share one API key, and so one rate limit. If passes were served in the order of their arrival,
+failing objects would take nearly all of the rate. A long fair queue would not help, because the waiting passes would
+block all workers. So most passes get their turn at once or are requeued, and failing objects have a limited share.
+
+The turns are divided equally among Namespaces (`fair_share`). Whoever can create Namespaces can therefore get more
+turns.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""Tracks the throttles that the API requests with a 429 (docs/design.md#fair-shares).
+"""Tracks the throttles that the API requests with a 429.
 
 A 429 does not say what is limited, so it throttles its collection. If several collections of a project are throttled
 with no success in between, the whole project is throttled. Likewise, several projects throttle the credential.

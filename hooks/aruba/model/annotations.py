@@ -132,7 +132,10 @@ TAG = "k8s-"
 
 @lru_cache(10_000)
 def owner_tag(uid: str) -> str:
-    """Returns the tag of the resources that this object creates: `k8s-` and 16 characters derived from the UID."""
+    """Returns the tag of the resources that this object creates: `k8s-` and 16 characters derived from the UID.
+
+    The tag is not random, because the operator must be able to find the resource after the annotations are lost.
+    """
     digest = base64.b32encode(hashlib.sha256(uid.encode()).digest()[:10])
     return TAG + digest.decode().lower()
 

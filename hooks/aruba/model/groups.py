@@ -1,4 +1,8 @@
-"""The groups of kinds that an installation can enable. A kind without a group is always served."""
+"""The groups of kinds that an installation can enable. A kind without a group is always served.
+
+A group is disabled by default, because its CRDs may not be installed. A related rule for a kind without a CRD blocks
+every pass of the object that has the rule (mc §4.4).
+"""
 
 GROUPS = ("connectivity", "containers", "databases", "keys", "operations")
 NONE = "none"

@@ -1,4 +1,8 @@
-"""Phases and reasons in the status. Users rely on them (go §2.1)."""
+"""Phases and reasons in the status. Users rely on them (go §2.1).
+
+The phases and their conditions are those of the Go operator, so that existing scripts work. They must not change as
+long as the API has the version `v1alpha1`.
+"""
 
 from datetime import timedelta
 from enum import StrEnum

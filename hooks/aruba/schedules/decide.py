@@ -166,6 +166,12 @@ def surplus_copies(schedule: Schedule, facts: ScheduleFacts, now: datetime) -> l
 
     A copy that may have data is needed until `keep` newer copies of the same resource are complete. Those count only
     if they outlast the next run, which is the next chance to replace them.
+
+    Only copies of the same cloud resource replace each other. Otherwise a week of copies of a new, empty volume would
+    delete all copies of the lost volume.
+
+    A copy that has not started is given up after the next run. After a long fault, all waiting copies would otherwise
+    be made at once, with the same data, and would replace the whole history.
     """
     if not may_act(facts):
         return []

@@ -2,6 +2,8 @@
 
 Start with `installer`, which has the steps in order. `values` decides the chart values, `installations` finds what the
 cluster has, and `helm` renders the charts and manages the releases.
+
+Because the releases are ordinary ones, users can continue with Helm at any time.
 """
 
 import os

@@ -2,6 +2,9 @@
 
 It changes neither the cluster nor the cloud: the engine runs on copies of both in memory (hooks.aruba.planning). Start
 with the module `cloud` or `components`.
+
+Because a plan runs the real engines, it cannot disagree with the operators. People rely on "No changes", so whatever a
+plan cannot predict counts as a change.
 """
 
 import asyncio

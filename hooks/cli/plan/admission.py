@@ -1,4 +1,8 @@
-"""Asks the API server with dry runs whether it would accept the manifests, or their deletion."""
+"""Asks the API server with dry runs whether it would accept the manifests, or their deletion.
+
+Only the API server knows its admission policies. Its audit log shows the dry runs. A missing permission to write causes
+only a note, because the pipelines of pull requests often lack that permission.
+"""
 
 from __future__ import annotations
 

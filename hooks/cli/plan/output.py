@@ -1,4 +1,4 @@
-"""The formats and the exit codes of `plan`, which both operators share (docs/design.md#plans)."""
+"""The formats and the exit codes of `plan`, which both operators share."""
 
 import json
 import os
@@ -102,6 +102,10 @@ def _highlights_as_markdown(highlights: Mapping[Risk, Sequence[str]]) -> str:
 
 
 def exit_code(reports: Sequence[PlanReport], *, detailed: bool) -> int:
+    """Returns 1 if an object would not reach its goal. Otherwise returns 0, or 2 for changes with `detailed`.
+
+    These are the exit codes of Terraform, because pipelines expect them. An adoption or a release counts as a change.
+    """
     if not all(report.succeeds for report in reports):
         return 1
     return 2 if detailed and any(report.has_changes for report in reports) else 0

@@ -82,7 +82,11 @@ class Message:
 
     @property
     def brief(self) -> Message:
-        """The cause with the most likely next step, which is never one that destroys data."""
+        """The cause with the most likely next step, which is never one that destroys data.
+
+        A status shows only this step, because people follow it without reading the alternatives. The command `why`
+        shows the rest.
+        """
         return replace(self, advice=tuple(advice for advice in self.advice[:1] if not advice.destroys_data))
 
     def with_cause(self, cause: str) -> Message:

@@ -1,7 +1,7 @@
 """Remembers the last status that this replica replied for each object, so that most passes need no live read.
 
 Metacontroller calls with a cached object, which may not show our last reply yet (mc §3.5). A replica that remembers
-nothing reads the live object to find that out, so this memory only saves requests (docs/design.md#cheap-passes).
+nothing reads the live object to find that out, so this memory only saves requests.
 
 With several replicas, a pass that skips the live read may overwrite a newer status once. The create protocol allows for
 that.

@@ -1,4 +1,8 @@
-"""Decides in which cluster, and with whose permissions, the dependents of a Component are read and written."""
+"""Decides in which cluster, and with whose permissions, the dependents of a Component are read and written.
+
+Only this module chooses the client for a Component. If that fails, the pass ends. It never falls back to the operator's
+own permissions, which may be wider than those of the Component.
+"""
 
 from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager, nullcontext

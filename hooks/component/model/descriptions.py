@@ -1,4 +1,8 @@
-"""`Kinds`, the descriptions of all kinds: the built-in ones, and those that CRDs have in an annotation."""
+"""`Kinds`, the descriptions of all kinds: the built-in ones, and those that CRDs have in an annotation.
+
+A kind describes itself in its CRD, so that neither operator imports the other, and any other operator can take part.
+The inventory does not store the descriptions, because the CRD exists for as long as one of its objects does.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 The secrets are learned only at the end of the pass. Quoted and cut values are recognized too, because Helm and the API
 server change a text before the operator sees it.
+
+All messages pass this one filter, so no other code has to hide secrets. Until then, a pass works with the unfiltered
+text.
 """
 
 import asyncio

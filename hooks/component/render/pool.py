@@ -67,6 +67,10 @@ class WorkerPool:
     """Shares the workers fairly among Namespaces. A worker starts only when all running workers stay busy.
 
     `restarts` counts the workers that a job has stopped.
+
+    A Namespace only borrows the last free worker (`BORROW_SECONDS`). A worker that was always reserved for others would
+    halve the speed of a cluster with one Namespace and two workers. Endless templates in as many Namespaces as there
+    are workers can still delay the other Namespaces.
     """
 
     def __init__(

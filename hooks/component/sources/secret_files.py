@@ -2,6 +2,9 @@
 
 The name of the Secret follows from that of the Blueprint, and its type is special. So a Blueprint cannot make the
 operator read any other Secret.
+
+Because a Blueprint has at most one such Secret, no old Secrets accumulate. A digest in the Blueprint ties it to the
+content of the Secret.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""Creating and deleting objects costs few passes, reads, writes and lookups (docs/design.md#cheap-passes)."""
+"""Creating and deleting objects costs few passes, reads, writes and lookups."""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 The status records the name before the Secret is created, so that a lost reply cannot leak a Secret.
 It also records the Secret's version instead of a digest. Another version means that somebody has edited the Secret.
+
+The webhooks write the Secret themselves. If it were a child, Metacontroller would cache all Secrets of the cluster, and
+would send each kubeconfig with every call.
 """
 
 from base64 import b64decode, b64encode

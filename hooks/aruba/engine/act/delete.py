@@ -53,7 +53,8 @@ TIME_TO_REPORT = 5.0
 async def delete_children(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
     """Deletes the child objects that no remaining sibling uses, as many as the deadline allows.
 
-    `delete-policy: orphan` is copied to all children before the first child is deleted.
+    `delete-policy: orphan` is copied to all children before the first child is deleted, because its purpose is to
+    keep everything that exists.
     """
     assert assessment.deletion_facts is not None, "decide deletes only what `objections` has cleared"
     orphaning = assessment.goal is Goal.ORPHAN and assessment.policies.deletion == "orphan"

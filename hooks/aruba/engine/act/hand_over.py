@@ -10,6 +10,10 @@ when the new one is Active and owns the connection Secret, or after `SUCCESSOR_T
 
 During a replacement (protocol §16), the new object copies the old object's records and continues the replacement. The
 hand-over waits up to 30 s for the response to its create.
+
+The new object takes the resource at once, and does not wait for the deletion of the old object, because many tools
+prune only after the new objects are ready. The resource keeps its old owner tag, because several kinds cannot change
+their tags.
 """
 
 from datetime import timedelta

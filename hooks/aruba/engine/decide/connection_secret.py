@@ -37,7 +37,11 @@ def may_write(step: Step, assessment: Assessment) -> bool:
 
 
 def is_obsolete(step: Step, assessment: Assessment, output: Output) -> bool:
-    """Whether the Secret has a download from a resource that is lost. It is then deleted, so that consumers notice."""
+    """Whether the Secret has a download from a resource that is lost. It is then deleted, so that consumers notice.
+
+    Only the deletion of a kubeconfig tells a Component with `clusterGoesWithSecret` that its objects are gone. A
+    cluster that merely does not answer may come back.
+    """
     lost = assessment.situation.resource is ResourceState.GONE and step in (Step.BLOCKED, Step.RECORD_INTENT)
     return lost and isinstance(output.confidential, Download) and bool(recorded_secret(assessment).version)
 

@@ -1,7 +1,21 @@
-"""The guards that decide whether a deletion may destroy anything (docs/design.md#deletion).
+"""The guards that decide whether a deletion may destroy anything.
 
 Each `check_` function yields objections. They consider the object, its ancestors, its descendants, and other objects
 that claim the same resource. `act.delete` deletes a resource or a child only if `find_objections` returns nothing.
+
+The guards follow these principles:
+
+- Tools delete objects in any order, so an owner may not be deleted first. A child therefore reads the policies of its
+  owners itself.
+- The whole subtree is read live before its first child is deleted. A cache may not show a new protection, and a
+  deletion that stops halfway has already destroyed data.
+- A resource that is in use is kept, as Kubernetes keeps a PersistentVolumeClaim. Otherwise a renamed file in Git could
+  destroy the data of a running server.
+- If nothing confirms that data survives a request, the operator asks for consent.
+
+Other requests that remove something do not pass these guards, because they have their own consent. An edit of the spec
+is the consent to remove a node pool, to detach, to replace a rule, and to resize or rebuild a server. The annotation
+`allow-restore` is the consent to a restore. No edit replaces a resource that holds data.
 """
 
 from collections.abc import Iterator
@@ -69,6 +83,9 @@ def check_data_of_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
     """Applies the policy of a protected or orphaned server to its databases and keys, in any order of deletion.
 
     While such a deletion waits, the objects below it wait too, such as the grants of a database.
+
+    A protected server is worthless without its databases. Other contents follow their owner only if the owner is
+    deleted too: it must be possible to revoke a user, and a protected Project must not freeze everything in it.
     """
     chain = [*(owner.object for owner in ctx.ancestors), ctx.as_object]
     for owner, inner in zip(ctx.ancestors, chain[1:], strict=True):
@@ -98,7 +115,10 @@ def check_deleted_with_kept_owner(ctx: Context, facts: DeletionFacts) -> Iterato
 
 
 def check_kept_owner_delay(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    """Delays a deletion below a kept owner, because it may be the start of a prune that will reach the owner too."""
+    """Delays a deletion below a kept owner, because it may be the start of a prune that will reach the owner too.
+
+    Only time tells the removal of a single object from the start of such a prune.
+    """
     until = deletion_requested_at(ctx) + ctx.settings.prune_duration
     for owner in ctx.ancestors:
         if owner.keeps_resource and ctx.now < until and _owner_policies_apply(ctx, facts):
@@ -151,6 +171,11 @@ def check_copies_in_kept_project(ctx: Context, facts: DeletionFacts) -> Iterator
 
 
 def _owner_policies_apply(ctx: Context, facts: DeletionFacts) -> bool:
+    """Whether the policies of the owners can stop this deletion.
+
+    Only `allow-delete` with the object's name overrides an owner. A policy such as `delete` may have been set long ago
+    or by a template. If it overrode the owner, the result would depend on the order of the deletions.
+    """
     return facts.may_exist and _would_destroy(ctx, facts) and not ctx.as_object.allows_deletion
 
 

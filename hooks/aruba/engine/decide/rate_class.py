@@ -1,6 +1,6 @@
 """Classifies a pass as at rest, working or failing, which selects its share of the rate limit.
 
-See docs/design.md#fair-shares, and `cloud.scheduler`, which uses the result.
+`cloud.scheduler` uses the result, and explains why the rate is shared.
 
 An object works while it is new, edited or being deleted. An object at rest needs no turn, because one listing serves
 many objects.

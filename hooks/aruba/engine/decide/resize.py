@@ -1,6 +1,9 @@
 """Decides whether an edit resizes or rebuilds the resource now, and what prevents that (protocol §16.1).
 
 The resource remains the object's own until the cloud has deleted it. The create protocol then makes the new one.
+
+Because the old resource is still the object's own, a revert, a protection or a rename applies to it until then. The
+consent to a resize is a field of the spec, because the CEL rules of the CRD cannot see annotations.
 """
 
 from collections.abc import Iterable, Iterator
@@ -47,7 +50,11 @@ def describe_fields(names: Iterable[str]) -> str:
 
 
 def agreed_value(ctx: Context, resize: Resize, live: Live) -> str:
-    """Returns the cloud's value if the spec of this object has asked for it, and the cloud has not changed since."""
+    """Returns the cloud's value if the spec of this object has asked for it, and the cloud has not changed since.
+
+    The status records this value. A digest of the spec could not tell a new flavor from an edit of another field that
+    coincides with a resize in the console.
+    """
     current = str(ctx.kind.by_name[resize.field].read(live) or "")
     asked = (str(ctx.parent.spec.get(resize.field)), ctx.previous.text_of(resize.field))
     return current if current.casefold() in (value.strip().casefold() for value in asked) else ""
@@ -124,7 +131,10 @@ def _check_policies(ctx: Context, live: Live) -> Iterator[Message]:
 
 
 def _check_value(ctx: Context, resize: Resize) -> Iterator[Message]:
-    """Checks the new value. The cloud has more values than the catalog, so an annotation can confirm one."""
+    """Checks the new value. The cloud has more values than the catalog, so an annotation can confirm one.
+
+    The old server is deleted before the cloud sees the new value, so a typing error would otherwise cause an outage.
+    """
     wanted = str(ctx.parent.spec.get(resize.field))
     confirmed = ctx.parent.metadata.annotations.get(ALLOW_FLAVOR) == wanted or _goes_back(ctx, resize)
     if wanted not in PUBLISHED[resize.field].values and not confirmed:

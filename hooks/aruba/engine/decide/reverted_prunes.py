@@ -2,6 +2,8 @@
 
 Kubernetes cannot cancel a deletion, so the data would be destroyed as soon as the obstacle ends. A Component tells the
 operator about a revert with an annotation. Other tools do not, so a setting asks for a confirmation instead.
+
+That setting, `blocked-prune-policy`, is optional, because it also stops deletions that are still wanted.
 """
 
 from collections.abc import Iterator

@@ -271,7 +271,11 @@ def restrict_step(step: Step, ctx: Context) -> Step:
 
 
 def find_violations(ctx: Context, observation: Observation, diff: Diff) -> tuple[Violation, ...]:
-    """Returns the rules that forbid the next step. Rules about values count only if the next request contains them."""
+    """Returns the rules that forbid the next step. Rules about values count only if the next request contains them.
+
+    So a rule about values that a later release adds never fails an existing resource. Rules about references always
+    count.
+    """
     violations = ctx.violations
     if ctx.create_violations and observation.state not in (*PRESENT_STATES, ResourceState.ADOPTABLE):
         violations += ctx.create_violations

@@ -3,6 +3,9 @@
 The operator adopts nothing on its own: an annotation names the ID, or a policy allows adoption by name.
 
 The mirror of a peering is ignored, unless it has the object's own tag or ID.
+
+If the operator adopted a resource unasked, `kubectl delete` could later remove a server that somebody else needs. If it
+silently created a second resource instead, that resource would cost money.
 """
 
 from collections.abc import Sequence

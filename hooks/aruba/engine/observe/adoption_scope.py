@@ -1,7 +1,11 @@
-"""Hides the existing resources that the object's Namespace may not adopt (docs/design.md#rights-against-others).
+"""Hides the existing resources that the object's Namespace may not adopt.
 
 The author of an object can write every annotation that directs a lookup. The result is therefore checked against the
 two proofs that the author cannot forge: the ID in the status, and the owner tag of the UID.
+
+So with a restricted scope, an administrator must also allow the recoveries that lack both proofs, because they count as
+adoptions. These are the restore of objects, the recovery of a resource that lost its tag before the status had its ID,
+and the recovery of a database or user in another Namespace's server after a lost response to its create.
 """
 
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""Infers what is attached to a server whose response does not show it (docs/design.md#what-the-cloud-does-not-show).
+"""Infers what is attached to a server whose response does not show it.
 
 The attached resources are checked first: they may link to the server, and the state of a volume or an address shows
 whether it is in use. Anything still unknown is assumed from the requests that the operator sent.

@@ -5,6 +5,9 @@ an owner waits for the deletions of those who use its tree. A copy waits until i
 
 The owner's result is the reason `ChildrenExist`, and the child wakes the owner with `reconcile-at`. The wait for an
 outside user ends when the deletion of that user, or of one of its owners, has passed the guards.
+
+A child that is deleted much later than its owner does not wait for the owner's result. That deletion counts as
+deliberate, so that a person can remove what blocks the owner.
 """
 
 from collections.abc import Awaitable, Callable, Sequence

@@ -1,6 +1,8 @@
 """Keeps a protected volume or address attached when an edit of the server's spec drops it (protocol §9.1).
 
 The annotation `deletion-protection` is read live before each detachment.
+
+The annotation does not prevent detaching a subnet or a security group, because nothing is lost by that.
 """
 
 from hooks.aruba.engine.observe.diff import Diff, PendingChange

@@ -1,6 +1,11 @@
 """Compares the spec with the cloud resource: what a request can change, what none can, and what only drifted.
 
 A value that the cloud does not return is sent after an edit (protocol §14).
+
+Differences that the Go operator has left are only reported, so that the change to this operator sends nothing to the
+cloud. A field that the spec leaves unset keeps the cloud's value. Otherwise an adoption would remove tags that nobody
+has mentioned. Attachments are the exception: the operator detaches what it has attached itself when the spec drops it,
+because `elasticIPReference` has no empty value.
 """
 
 from __future__ import annotations

@@ -164,7 +164,12 @@ def has_reappeared(ctx: Context, live: Live) -> bool:
 
 
 def creation_tag(ctx: Context, live: Live) -> str:
-    """Returns the tag with which an adoption counts as a creation. Empty for data that a person may have created."""
+    """Returns the tag with which an adoption counts as a creation. Empty for data that a person may have created.
+
+    An ordinary adoption of a resource with another object's tag does not count as a creation. Only the policy `restore`
+    makes it count. If `always` did so too, somebody who tries a restore in a second cluster, and then deletes the
+    objects there, would delete the resources.
+    """
     meta = ctx.parent.metadata
     restored = ctx.policies.restoring and (not ctx.annotated_id or bool(ctx.as_object.schedule))
     if any(map(is_owner_tag, live.tags)):

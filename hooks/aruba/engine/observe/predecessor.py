@@ -50,7 +50,10 @@ def _may_still_get_id(ctx: Context, old: OtherObject) -> bool:
 
 
 def refuse_empty_move(ctx: Context) -> Observation | None:
-    """Refuses to create an empty resource for an object that was meant to take over an existing resource."""
+    """Refuses to create an empty resource for an object that was meant to take over an existing resource.
+
+    If `moved-from` names no object, the name may be mistyped. An empty resource would then take the place of the data.
+    """
     if (old := ctx.move.predecessor) is None:
         return None
     if ctx.policies.restoring and old.raw is None and old.namespace == ctx.parent.metadata.namespace:

@@ -2,6 +2,9 @@
 
 If the status lacks the hash of the value, none is sent at first. If the Secret has changed meanwhile, its value is sent
 for a resource that the operator created, and only after a confirmation for an adopted one.
+
+A password follows the value of its Secret, not the Secret's version. Tools add labels and create Secrets anew, and that
+must not lock out the clients of an adopted user.
 """
 
 from hooks.aruba.engine.observe.diff import Diff, PendingChange

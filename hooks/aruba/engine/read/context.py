@@ -218,7 +218,8 @@ class Context:
     def defaulted_fields(self) -> tuple[str, ...]:
         """Fields for which nobody wrote a value: an adopted object has had the default of the schema all along.
 
-        The API server fills in defaults, so the object does not show who wrote them (docs/design.md#unset-fields).
+        The API server stores defaults as if a person had chosen them. For an adopted resource they count as unset.
+        Otherwise an adoption would change a monthly address to hourly billing, or grow a small volume for good.
         """
         spec, recorded = self.references.spec, self.previous.defaulted_fields
         if self.origin is not Origin.ADOPTED:

@@ -2,6 +2,8 @@
 
 The digest is slow to compute and has a salt, so that a reader of the status cannot try many passwords. The salt is
 stored with the digest and does not depend on the object, so a status remains valid for a renamed or restored object.
+
+A reader of the status can still test guesses slowly, so passwords must be random.
 """
 
 from __future__ import annotations

@@ -167,6 +167,8 @@ async def follow_rename(
 
     Anybody can write `moved-from`. So an object in another Namespace counts only if it has the old object's ID, or one
     of the `recorded_ids`.
+
+    References follow a rename by themselves, because an inherited reference is in no manifest that a commit could edit.
     """
     for _ in range(MAX_RENAME_CHAIN):
         if current.raw is not None and not current.handed_over:

@@ -1,4 +1,8 @@
-"""Resolves the references of a spec to objects and their cloud IDs."""
+"""Resolves the references of a spec to objects and their cloud IDs.
+
+The engine limits the length of lists, so that one object causes only limited work. The CRDs cannot have that limit,
+because they must accept everything that the Go operator's CRDs accept.
+"""
 
 from collections.abc import Iterator
 from contextlib import suppress

@@ -2,6 +2,12 @@
 
 The author of an object writes its labels, annotations and spec, and knows its UID. Only the operator writes the status.
 So an object in another Namespace must prove with its status what it claims.
+
+Otherwise a label could block the deletion of another team's Project. A withdrawn grant does not end a use that already
+exists in the cloud, because the cloud would refuse the deletion anyway.
+
+A missing status proves nothing, because an author can make an object too large for a webhook call. Such an object can
+still block the deletion of what it is allowed to refer to, as a real resource could.
 """
 
 from __future__ import annotations

@@ -1,6 +1,9 @@
 """The facts that protect data across passes. Each is a condition of its own, so that no other status erases it.
 
 `report.conditions` writes them. Only this module parses the messages that earlier releases wrote.
+
+The reason of `Ready` cannot hold such a fact, because a suspension or an error replaces that reason. A new field of the
+status cannot hold it either, because an older CRD drops unknown fields.
 """
 
 import re

@@ -29,7 +29,10 @@ from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 ALLOWED_TENANTS = "arubacloud.com/tenants"
 """On a Namespace: the tenants that its objects may name, separated by commas."""
 ADOPTION_GRANTS = "arubacloud.com/allow-adoption-in"
-"""On a Namespace: the IDs of the projects in which its objects may adopt, separated by commas; `*` means all."""
+"""On a Namespace: the IDs of the projects in which its objects may adopt, separated by commas; `*` means all.
+
+The list has IDs, because the names of projects are not unique.
+"""
 SAME_TENANT = "same-tenant"
 NOT_ALLOWED = "TenantNotAllowed"
 NOT_PERMITTED = "ReferenceNotPermitted"
@@ -175,7 +178,10 @@ def check_tenancy(
     settings: EngineSettings,
     namespaces: Mapping[str, Grants],
 ) -> TenancyCheck:
-    """Checks the tenant that the object names, and `call_tenant`, which may be an earlier one."""
+    """Checks the tenant that the object names, and `call_tenant`, which may be an earlier one.
+
+    `call_tenant` comes from an annotation, in which the author of the object could name somebody else's account.
+    """
     in_spec, meta = named_tenant(parent, references), parent.metadata
     own_namespace = namespaces.get(meta.namespace or "") if settings.restricts_tenants else None
     project = _project_reference(references)

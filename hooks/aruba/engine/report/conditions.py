@@ -1,4 +1,8 @@
-"""Composes the conditions: one for each phase that the object was in, then those that tools use (protocol §12.1)."""
+"""Composes the conditions: one for each phase that the object was in, then those that tools use (protocol §12.1).
+
+The phase describes the cloud resource, whereas `Ready` and `Stalled` describe the spec. Otherwise an invalid tag would
+fail a running VPC, and block its subnets.
+"""
 
 from datetime import datetime
 from typing import Any

@@ -105,6 +105,7 @@ def kube_state_metrics(catalog: Iterable[Kind]) -> Raw:
         schedules = _resource_metrics(SCHEDULE.kind, SCHEDULE.plural)
         schedules["metrics"] += [
             _time_metric("last_success", "lastSuccessTime"),
+            # The alert compares this time with the clock, so it also fires while the operator is down.
             _time_metric("overdue", "overdueTime"),
             _condition_metric(LAST_RUN_FAILED) | {"name": "schedule_last_run_failed"},
         ]

@@ -138,12 +138,16 @@ _CLUSTER_INTEGRATION = (
         True,
         "the API server warns about or rejects the deletion of volumes and addresses that a server uses",
     ),
+    # The default only warns. After a refusal, `kubectl delete -f` of a server with its volumes would delete the server,
+    # and leave the volumes billed.
     ChartValue(
         "admission.inUse.action",
         "Warn",
         one_of("Warn", "Deny"),
         "`Warn`: the deletion is accepted and waits for the server; `Deny`: it is rejected",
     ),
+    # The operator cannot honour `--cascade=orphan`, because the garbage collector often removes the finalizer `orphan`
+    # before a pass sees it.
     flag_value(
         "admission.cascadeOrphan.enabled",
         True,

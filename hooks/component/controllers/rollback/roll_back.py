@@ -1,4 +1,7 @@
-"""Applies a stored revision in place of the source, until something changes. The source is not needed for that."""
+"""Applies a stored revision in place of the source, until something changes. The source is not needed for that.
+
+A rollback renders nothing, because the old source, the old values and the results of the old lookups may all be gone.
+"""
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline

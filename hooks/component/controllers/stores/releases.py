@@ -4,6 +4,9 @@ A pass reads it before its inputs, and writes it before the first object, with t
 of two replicas that have rendered different things, only one applies anything.
 
 The Secret has no owner reference, because after a restore a stale one would make Kubernetes delete it.
+
+The status could not decide between two replicas, because Metacontroller overwrites it without comparing versions
+(mc §3.4).
 """
 
 import asyncio

@@ -88,7 +88,11 @@ def _restart_as_upgrade(operation: Operation) -> Outcome | None:
 
 
 async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout) -> str:
-    """Describes how the update would change the object, without field values. Returns an empty text for no change."""
+    """Describes how the update would change the object, without field values. Returns an empty text for no change.
+
+    The values are left out, because the live object can contain passwords that the operator does not know, and so
+    cannot redact.
+    """
     key, owner = dependent.key, existing.owner
     resource = existing.resources.find(key.group, key.kind, dependent.version)
     must_skip = dependent.create_only or is_paused(live) or is_deleting(live) or uses_shared_crd(dependent, live, owner)

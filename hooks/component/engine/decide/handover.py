@@ -7,6 +7,10 @@ The *giver* must be in the same Namespace as the *taker*, and offers objects in 
 
 The taker records the objects, and then gives all of them its owner label before it applies the first wave. The giver
 never deletes an object with another label, and each write is fenced, so the two need no further agreement.
+
+The giver must learn of a move from its own manifests. It cannot know what another Component will render, and if it
+waited for the others, one broken Component could stop all pruning. A hand-over therefore needs `prune: confirm-data`,
+with which dropped data waits anyway.
 """
 
 from collections.abc import Iterable, Iterator, Mapping

@@ -7,6 +7,8 @@ has confirmed the deletion. An object counts as data if Kubernetes would delete 
 
 `removal` adds what follows from the relations between objects. What a Namespace or a CRD contains is checked just
 before the write (`act.deletion_guards`).
+
+The decision needs no render, because people set `Orphan` exactly when a Component is broken.
 """
 
 from datetime import datetime

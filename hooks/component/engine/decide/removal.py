@@ -2,6 +2,9 @@
 
 - What is kept keeps its parents, what it uses, and its contents.
 - What would stop the deletion halfway is an obstacle, and stops it before its first write.
+
+An object of another Component that needs one of these objects is such an obstacle. If the deletion kept the needed
+object and finished, two Components that are deleted one after the other would leave resources behind.
 """
 
 from collections.abc import Iterable, Iterator, Mapping

@@ -3,6 +3,9 @@
 Kubernetes cannot cancel a deletion. So an object that the Component has pruned, and that is back in the manifests, gets
 the annotation `back-in-source`. Both of our operators then pause the deletion until an `undelete`. An object that a
 person has deleted does not get the annotation, because that person expects a new object.
+
+The operator does not undo the deletion itself. That means replacing the object, which needs a journal outside of the
+object, and a stateless webhook has none.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

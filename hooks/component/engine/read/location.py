@@ -1,4 +1,8 @@
-"""Detects that a Component's target cluster has changed, so that a new kubeconfig does not silently orphan objects."""
+"""Detects that a Component's target cluster has changed, so that a new kubeconfig does not silently orphan objects.
+
+The status records the cluster, and a person must confirm a move. Otherwise a wrong Secret would install everything
+again in another cluster, and a deletion would find nothing there and succeed.
+"""
 
 from typing import NamedTuple
 
