@@ -49,11 +49,12 @@ spec:
                   additionalProperties:
                     type: string
                 secretFilesDigest:
-                  description: Digest of the additional files in the Secret blueprint-files-NAME. Set by deploy --secret-files.
+                  description: Digest of the additional files in the Secret blueprint-files-NAME. The command deploy --secret-files
+                    sets it.
                   type: string
                 archive:
-                  description: Additional files as a gzipped tar archive in base64. Set by deploy if the files are too large
-                    otherwise.
+                  description: Additional files as a gzipped tar archive in base64. The command deploy uses it for large
+                    sources.
                   type: string
             status:
               description: Observed state of a Blueprint.
@@ -64,6 +65,6 @@ spec:
                   type: integer
                   format: int64
                 message:
-                  description: What the deletion waits for.
+                  description: 'While the Blueprint is being deleted: what the deletion waits for.'
                   type: string
               x-kubernetes-map-type: atomic

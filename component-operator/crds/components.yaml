@@ -147,14 +147,14 @@ spec:
                   description: 'Folder with the manifests. Default: the root of the source.'
                   type: string
                 revision:
-                  description: Wait until the source has exactly this revision.
+                  description: If set, the operator applies nothing until the source has exactly this revision.
                   type: string
                 digest:
-                  description: Wait until the source has exactly this digest.
+                  description: If set, the operator applies nothing until the source has exactly this digest.
                   type: string
                 sticky:
-                  description: While objects are being applied, ignore newer source versions until all objects are ready
-                    or timeout expires.
+                  description: 'Finish applying one source version first: newer ones are ignored until all objects are ready
+                    or timeout ends.'
                   type: boolean
                 namespace:
                   description: 'Namespace for objects that specify none. Default: the Component''s Namespace.'
@@ -166,16 +166,17 @@ spec:
                   description: Values for charts and templates, as an object.
                   x-kubernetes-preserve-unknown-fields: true
                 valuesFiles:
-                  description: Values files, relative to path or, with a leading /, to the source's root. Later files override
-                    earlier ones; valuesFrom and values override all files.
+                  description: Values files in the source. Each is relative to spec.path, or to the source's root if it
+                    begins with /. Later files override earlier files. spec.valuesFrom and spec.values override all files.
                   type: array
                   maxItems: 100
                   items:
                     type: string
                     minLength: 1
                 valuesFrom:
-                  description: 'Secrets and ConfigMaps with YAML values. Later entries override earlier ones; values overrides
-                    all entries. Default key: the first found of values, values.yaml and values.yml.'
+                  description: Secrets and ConfigMaps with YAML values. Later entries override earlier entries, and spec.values
+                    overrides all entries. If an entry names no key, the operator tries the keys values, values.yaml and
+                    values.yml in this order.
                   type: array
                   items:
                     description: A reference to a key of a Secret or a ConfigMap in the Component's Namespace.
@@ -196,8 +197,8 @@ spec:
                         type: string
                         minLength: 1
                       targetPath:
-                        description: Sets this one value, such as db.password, to the key's content, as Helm's --set does.
-                          It overrides all other values.
+                        description: Path of a single value, such as db.password. The content of the key is assigned to
+                          this path, as with Helm's --set, and overrides all other values.
                         type: string
                         minLength: 1
                         maxLength: 250
@@ -211,8 +212,8 @@ spec:
                       description: Only sops, the default, is supported.
                       type: string
                     secretRef:
-                      description: 'Secret with the private keys: age identities under names ending in .agekey, PGP keys
-                        under .asc.'
+                      description: Secret with the private keys. Names of age identities must end in .agekey, and names
+                        of PGP keys in .asc.
                       type: object
                       properties:
                         name:
@@ -253,7 +254,8 @@ spec:
                         required:
                           - name
                     patches:
-                      description: Patches, applied after substitution, or before it if syntax is Flux.
+                      description: Patches. They are applied after variables are substituted. If syntax is Flux, they are
+                        applied before that.
                       type: array
                       items:
                         description: A patch for rendered objects.
@@ -309,36 +311,37 @@ spec:
                         required:
                           - name
                     components:
-                      description: Folders with kustomize components, relative to path. Needs syntax Flux.
+                      description: Folders with kustomize components, relative to spec.path. Requires that syntax is Flux.
                       type: array
                       maxItems: 100
                       items:
                         type: string
                         minLength: 1
                     targetNamespace:
-                      description: Namespace of all objects, also of those that specify another. Needs syntax Flux.
+                      description: Namespace for all objects, even if their manifests specify another Namespace. Requires
+                        that syntax is Flux.
                       type: string
                       minLength: 1
                       maxLength: 63
                     commonMetadata:
-                      description: Labels and annotations that all objects get at the end, except the CRDs in a chart's
-                        crds folder.
+                      description: Labels and annotations that are added to all objects as the last step. CRDs in a chart's
+                        crds folder get none.
                       type: object
                       properties:
                         labels:
-                          description: Labels, which replace those of the same name.
+                          description: Labels to add. They replace existing labels with the same key.
                           type: object
                           nullable: true
                           additionalProperties:
                             type: string
                         annotations:
-                          description: Annotations, which replace those of the same name.
+                          description: Annotations to add. They replace existing annotations with the same key.
                           type: object
                           nullable: true
                           additionalProperties:
                             type: string
                     syntax:
-                      description: 'With Flux, building, patching and substitution work as in Flux''s kustomize-controller.
+                      description: 'If set to Flux, building, patching and substitution work as in Flux''s kustomize-controller.
                         Default: SAP.'
                       type: string
                       enum:
@@ -351,14 +354,15 @@ spec:
                   description: Skip all Helm hooks, including delete hooks.
                   type: boolean
                 runTests:
-                  description: Run the chart's tests at the end of each installation and upgrade. If one fails, the operation
-                    has failed.
+                  description: Run the chart's tests after each installation and upgrade. A failed test fails the installation
+                    or upgrade.
                   type: boolean
                 skipCrds:
                   description: Skip the CRDs in a chart's crds folder. Existing CRDs are kept.
                   type: boolean
                 dependencies:
-                  description: Components that must be ready before this one is applied. They are deleted after it.
+                  description: Components that must be ready before this Component is applied. Their deletion waits until
+                    it is deleted.
                   type: array
                   items:
                     description: A reference to an object that can be in another Namespace.
@@ -373,14 +377,16 @@ spec:
                     required:
                       - name
                 serviceAccountName:
-                  description: ServiceAccount in the Component's Namespace that is impersonated to read and write the objects.
+                  description: ServiceAccount in the Component's Namespace. The operator impersonates it to read and write
+                    the objects.
                   type: string
                 kubeConfig:
-                  description: Creates the objects in another cluster.
+                  description: Kubeconfig of another cluster. If set, the operator creates the objects in that cluster.
                   type: object
                   properties:
                     secretRef:
-                      description: 'Secret with a kubeconfig. Default key: the first found of value, value.yaml and value.yml.'
+                      description: Secret with a kubeconfig. If key is not set, the operator tries value, value.yaml and
+                        value.yml in this order.
                       type: object
                       properties:
                         name:
@@ -394,8 +400,8 @@ spec:
                       required:
                         - name
                     clusterGoesWithSecret:
-                      description: Declares that the Secret is deleted only together with its cluster, as for a KaaS. Deletion
-                        then never waits for the Secret.
+                      description: Set this if the Secret is deleted only when its cluster is deleted, as is the case for
+                        a KaaS. If the Secret is missing, the deletion of the Component then does not wait for it.
                       type: boolean
                   required:
                     - secretRef
@@ -462,7 +468,7 @@ spec:
                   type: string
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                 retryInterval:
-                  description: 'Reconciliation interval while waiting for other Components. Default: requeueInterval.'
+                  description: 'Reconciliation interval while the Component waits for other Components. Default: requeueInterval.'
                   type: string
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                 timeout:
@@ -488,17 +494,18 @@ spec:
                         type: string
                         minLength: 1
                       current:
-                        description: True if the object is ready.
+                        description: CEL expression that is true if the object is ready.
                         type: string
                         minLength: 1
                         maxLength: 2000
                       inProgress:
-                        description: True if the object is still progressing. Evaluated first.
+                        description: CEL expression that is true if the object is still progressing. It is evaluated first.
                         type: string
                         minLength: 1
                         maxLength: 2000
                       failed:
-                        description: True if the object has failed. Evaluated before current.
+                        description: CEL expression that is true if the object has failed. It is evaluated before the expression
+                          in current.
                         type: string
                         minLength: 1
                         maxLength: 2000
@@ -517,7 +524,7 @@ spec:
                       minimum: 1
                       maximum: 10
                     retries:
-                      description: 'Retries of a failed upgrade before the rollback. Default: 0.'
+                      description: 'How often the operator retries a failed upgrade before it rolls back. Default: 0.'
                       type: integer
                       format: int32
                       minimum: 0
@@ -534,8 +541,9 @@ spec:
                   description: Nothing is applied while this is true. Deletion still works.
                   type: boolean
                 additionalManagedTypes:
-                  description: Kinds whose CRDs this Component installs indirectly. Their objects are applied last and deleted
-                    first. Objects of these kinds that it does not own block its deletion.
+                  description: Kinds whose CRDs this Component installs indirectly, for example through an operator that
+                    it deploys. The Component applies its objects of these kinds last and deletes them first. Its deletion
+                    is blocked while objects of these kinds exist that it does not own.
                   type: array
                   items:
                     description: Selects kinds of objects.
@@ -586,7 +594,8 @@ spec:
                   description: Digest for which revision was last incremented.
                   type: string
                 revision:
-                  description: Number of versions processed. Charts see it as the release revision of an upgrade.
+                  description: Counts the versions of the Component that were processed. In an upgrade, charts see it as
+                    .Release.Revision.
                   type: integer
                   format: int64
                 revisedAt:
@@ -598,17 +607,18 @@ spec:
                   type: object
                   properties:
                     type:
-                      description: Install until one has succeeded, then Upgrade, Rollback or Delete.
+                      description: Install, Upgrade, Rollback or Delete. It remains Install until an installation has succeeded.
                       type: string
                     stage:
                       description: PreHooks, Objects, PostHooks or Done.
                       type: string
                     revision:
-                      description: Revision in which the operation began. Charts see it as the release revision of an upgrade.
+                      description: Value of status.revision when the operation began. In an upgrade, charts see it as .Release.Revision.
                       type: integer
                       format: int64
                     startedAt:
-                      description: Start time, unless it was in the first revision. In templates, `now` returns this time.
+                      description: When the operation began. In templates, `now` returns this time. Not set if it began
+                        in the first revision.
                       type: string
                       format: date-time
                     digest:
@@ -699,11 +709,11 @@ spec:
                     - type
                     - revision
                 release:
-                  description: The stored manifests from which the running version is repaired.
+                  description: Identifies the stored manifests that the operator uses to repair the running version.
                   type: object
                   properties:
                     render:
-                      description: Short digest of the objects in target.
+                      description: Short digest of the objects in the manifests that the field target identifies.
                       type: string
                     target:
                       description: Digest of the manifests that are being applied, or were applied last.
@@ -715,23 +725,25 @@ spec:
                       description: Why the manifests are not stored.
                       type: string
                     repaired:
-                      description: The last objects that were created again while an upgrade could not start.
+                      description: The objects that the operator most recently re-created from these manifests while an
+                        upgrade could not start.
                       type: array
                       items:
                         type: string
                 history:
-                  description: 'With spec.rollback: the revisions that became ready, most recently used last.'
+                  description: The revisions that became ready, if spec.rollback is set. The most recently used revision
+                    is last.
                   type: array
                   items:
                     description: A revision that was ready.
                     type: object
                     properties:
                       revision:
-                        description: Revision in which the install or upgrade began.
+                        description: Value of status.revision when the installation or upgrade began.
                         type: integer
                         format: int64
                       readyAt:
-                        description: When it became ready.
+                        description: When the revision became ready.
                         type: string
                         format: date-time
                       sourceRevision:
@@ -769,7 +781,7 @@ spec:
                   type: object
                   properties:
                     request:
-                      description: Value of the annotation.
+                      description: Value of the test-at annotation that requested this run.
                       type: string
                     result:
                       description: Succeeded or Failed, once finished.
@@ -787,7 +799,8 @@ spec:
                     keeps that operator's name.
                   type: string
                 keyFingerprint:
-                  description: Identifies the random key and UID used to generate passwords. Not secret.
+                  description: Fingerprint of the random key and the UID from which passwords are generated. The fingerprint
+                    is not secret.
                   type: string
                 createdAt:
                   description: 'After an undelete or a restore: when the first Component was created.'
@@ -827,7 +840,8 @@ spec:
                       - type
                       - status
                 details:
-                  description: The parts of the condition's message, for programs.
+                  description: The cause, the advice and the objects of the Ready condition's message, as separate fields
+                    for programs.
                   type: object
                   properties:
                     cause:
@@ -913,20 +927,21 @@ spec:
                       description: What the message says besides that.
                       type: string
                 unconfirmed:
-                  description: Values for the confirm annotation, for the first objects whose deletion needs it.
+                  description: Values to put in the confirm annotation to allow the deletions that wait for it. A long list
+                    is cut off.
                   type: array
                   items:
                     type: string
                 staleSource:
-                  description: The source fails, so its last version is used.
+                  description: True if the source is failing, so that the operator uses the last version that it got.
                   type: boolean
                 sinceReady:
-                  description: Set while the Component is not Ready, for its notifications.
+                  description: What has happened since the Component was last Ready. The operator uses it for notifications.
                   type: object
                   properties:
                     source:
-                      description: Digest of the source with which the Component stopped being Ready, or last changed an
-                        object.
+                      description: Digest of the source at the time when the Component stopped being Ready, or when it last
+                        changed an object.
                       type: string
                     changed:
                       description: Objects that were written with a changed manifest.
@@ -949,16 +964,16 @@ spec:
                       items:
                         type: string
                     notices:
-                      description: Which of staleSource and unconfirmed the last Ready status had, so that they are not
-                        reported again.
+                      description: Lists staleSource and unconfirmed if the last Ready status had them, so that they are
+                        not reported again.
                       type: array
                       items:
                         type: string
                     reported:
-                      description: Identifies the failure or other lasting state of the last notification.
+                      description: Identifies the failure, or other lasting state, that the last notification reported.
                       type: string
                     reportedFor:
-                      description: Revision of the source with which that state was last seen.
+                      description: Revision of the source at the time when the state in the field reported was last seen.
                       type: string
                 state:
                   description: Overall state.
@@ -971,8 +986,8 @@ spec:
                     - Deleting
                     - Error
                 inventory:
-                  description: The managed objects in deletion order, then the hooks. An object is created only after it
-                    is listed.
+                  description: The managed objects in deletion order, followed by the Helm hooks. Each is listed before
+                    it is created.
                   type: array
                   items:
                     description: 'One dependent: an object that this Component manages or is about to create.'
@@ -1082,7 +1097,8 @@ spec:
                           needs confirmation.
                         type: boolean
                       keptFor:
-                        description: The object is kept because of this other one.
+                        description: 'If the object is kept instead of deleted: the other object because of which it is
+                          kept.'
                         type: string
                       formerNames:
                         description: Earlier names of a renamed object.
@@ -1219,10 +1235,11 @@ spec:
                       - kind
                       - name
                 cluster:
-                  description: 'Where the objects are: local, or the URL of another API server.'
+                  description: 'The cluster that has the objects: either local, or the URL of another API server.'
                   type: string
                 clusterID:
-                  description: UID of that cluster's kube-system Namespace, if readable.
+                  description: UID of the kube-system Namespace in the cluster that has the objects, if the operator can
+                    read it.
                   type: string
                 clusterSecret:
                   description: 'With spec.kubeConfig.clusterGoesWithSecret: that cluster''s Secret, as NAME/UID.'
@@ -1248,7 +1265,8 @@ spec:
                       description: Digest of the source reference.
                       type: string
                 sourceWait:
-                  description: Set while the source's server is throttling the operator, which then sends it no requests.
+                  description: Set while the source's server throttles the operator. The operator sends it no requests during
+                    that time.
                   type: object
                   properties:
                     source:
@@ -1278,7 +1296,8 @@ spec:
                   description: Revision of the source with which all objects were last ready.
                   type: string
                 shortRevisions:
-                  description: The applied and the attempted revision, as kubectl get shows them.
+                  description: Short forms of the applied and the attempted source revision, for the columns of kubectl
+                    get.
                   type: object
                   properties:
                     applied:
@@ -1286,7 +1305,7 @@ spec:
                         back.
                       type: string
                     attempted:
-                      description: The revision that the operator has read last, if it is another one.
+                      description: The revision that the operator has read last, if it differs from the applied revision.
                       type: string
               default:
                 observedGeneration: -1

@@ -57,7 +57,7 @@ def probe_values(section: str, subject: str) -> tuple[ChartValue, ...]:
     return tuple(
         ChartValue(f"{section}.{kind}Probe", {}, _MAP, f"fields that override {subject} {kind} probe{note}")
         for kind, note in (
-            ("startup", ", which allows ten minutes, such as `{failureThreshold: 240}`"),
+            ("startup", ", such as `{failureThreshold: 240}`; the default probe allows ten minutes"),
             ("liveness", ""),
             ("readiness", ""),
         )
@@ -67,27 +67,32 @@ def probe_values(section: str, subject: str) -> tuple[ChartValue, ...]:
 def image_and_name_values(chart: str) -> tuple[ChartValue, ...]:
     sample = f"registry.example/team/{chart}"
     return (
-        flag_value("enabled", True, "for the `condition` of a parent chart; this chart ignores it"),
+        flag_value(
+            "enabled",
+            True,
+            "has no effect in this chart; a parent chart can use it as the `condition` of its dependency",
+        ),
         text_value(
             "image.registry",
-            "registry, if `repository` has none, or a mirror that replaces the host of the released image; "
-            "`global.imageRegistry` overrides it",
+            "registry of the image, if `repository` does not name one. For a released chart, set it to pull the "
+            "image from a mirror. `global.imageRegistry` overrides this value",
         ),
         text_value(
             "image.repository",
             f"image that you built with `make image`, such as `{sample}`. **Required**, unless the chart is from a "
-            "release: its default is the annotation `image` in Chart.yaml",
+            "release. A released chart defaults to the image in the annotation `image` of its Chart.yaml",
         ),
         text_value(
             "image.tag",
-            "tag of the image; default: the chart's appVersion, or without `repository` the released digest",
+            "tag of the image; default: the chart's appVersion. If `repository` is empty too, a released chart "
+            "uses the digest of its own image",
         ),
         ChartValue(
             "image.digest",
             "",
             {"type": "string", "pattern": "^(sha256:[0-9a-f]{64})?$"},
-            "digest of the image, `sha256:…`; used instead of the tag. Without `repository`, either selects "
-            "another version in the released repository",
+            "digest of the image, `sha256:…`; used instead of the tag. If `repository` is empty, the digest or "
+            "the tag selects a version in the repository of the released image",
         ),
         ChartValue(
             "image.pullPolicy", "IfNotPresent", one_of("Always", "IfNotPresent", "Never"), "pull policy of the image"
@@ -96,7 +101,7 @@ def image_and_name_values(chart: str) -> tuple[ChartValue, ...]:
             "image.pullSecrets", "Secrets for pulling the image, each as `{name: …}`; adds to `global.imagePullSecrets`"
         ),
         name_value("nameOverride", f"name of the chart's objects; default: `{chart}-hooks`"),
-        name_value("fullnameOverride", "like `nameOverride`, and takes precedence"),
+        name_value("fullnameOverride", "name of the chart's objects; takes precedence over `nameOverride`"),
         text_map_value("commonLabels", "additional labels of all objects, except CRDs and `extraObjects`"),
         ChartValue(
             "extraObjects",
@@ -125,34 +130,44 @@ AUTH_VALUES = (
         "hookAuth.token.existingSecret",
         "Secret in the release's namespace with the bearer token that Metacontroller sends",
     ),
-    ChartValue("hookAuth.token.key", "token", {**KEY, "minLength": 1}, "key in that Secret; it holds a single token"),
+    ChartValue(
+        "hookAuth.token.key",
+        "token",
+        {**KEY, "minLength": 1},
+        "key in `existingSecret` that holds the single token that Metacontroller sends",
+    ),
     ChartValue(
         "hookAuth.token.acceptedKey",
         "",
         KEY,
-        "key in that Secret with all tokens that the webhooks accept, one per line; needed to replace a token",
+        "key in `existingSecret` with all tokens that the webhooks accept, one per line; needed to replace a token",
     ),
     name_value(
         "hookAuth.clientCertificate.existingSecret",
         "Secret with Metacontroller's client certificate, `tls.crt` and `tls.key`; requires `tls.existingSecret`",
     ),
     name_value("hookAuth.clientCertificate.ca.configMap", "ConfigMap with the CA of the client certificate"),
-    name_value("hookAuth.clientCertificate.ca.secret", "Secret with that CA, instead of a ConfigMap"),
+    name_value(
+        "hookAuth.clientCertificate.ca.secret", "Secret with the CA of the client certificate, instead of a ConfigMap"
+    ),
     ChartValue(
-        "hookAuth.clientCertificate.ca.key", "ca.crt", {**KEY, "minLength": 1}, "key in that ConfigMap or Secret"
+        "hookAuth.clientCertificate.ca.key",
+        "ca.crt",
+        {**KEY, "minLength": 1},
+        "key of the CA in its ConfigMap or Secret",
     ),
     ChartValue(
         "hookAuth.edition",
         "",
         {"type": ["string", "integer"], "pattern": r"^[-._a-zA-Z0-9]*$"},
-        "any string; change it after you replace a token or certificate, so that Metacontroller reads the new one",
+        "any string; change it after you replace a token or certificate, so that Metacontroller reads the Secret again",
     ),
     name_value(
         "tls.existingSecret", "Secret with the webhooks' certificate, `tls.crt` and `tls.key`; enables TLS on port 8443"
     ),
-    text_value("tls.ca", "CA of that certificate, in PEM, for Metacontroller; if empty, it trusts only public CAs"),
-    flag_value("tls.certManager.enabled", False, "get that certificate from cert-manager; requires `tls.ca`"),
-    name_value("tls.certManager.issuerRef.name", "issuer that signs it"),
+    text_value("tls.ca", "CA of the webhooks' certificate, in PEM; if empty, Metacontroller trusts only public CAs"),
+    flag_value("tls.certManager.enabled", False, "get the webhooks' certificate from cert-manager; requires `tls.ca`"),
+    name_value("tls.certManager.issuerRef.name", "name of the issuer that signs the webhooks' certificate"),
     ChartValue("tls.certManager.issuerRef.kind", "Issuer", STRING, "kind of the issuer, such as `ClusterIssuer`"),
     ChartValue("tls.certManager.issuerRef.group", "cert-manager.io", STRING, "API group of the issuer"),
     flag_value(
@@ -235,7 +250,10 @@ ACCOUNT_VALUES = (
         "mount the ServiceAccount's token; the operator needs it to call the Kubernetes API",
     ),
     flag_value(
-        "rbac.create", True, "create the ClusterRoles of the operator and of Metacontroller, and bind the operator's"
+        "rbac.create",
+        True,
+        "create the ClusterRoles for the operator and for Metacontroller, and bind the operator's ClusterRole "
+        "to its ServiceAccount",
     ),
 )
 
@@ -270,7 +288,7 @@ ALERTING_VALUES = (
         "prometheusRule.docsURL",
         "",
         URL,
-        "address at which your copy of the folder `docs` can be browsed; each alert's `runbook_url` then links to it",
+        "URL at which you publish this project's `docs` folder; the `runbook_url` of each alert then links there",
     ),
     flag_value("dashboard.enabled", False, "create a ConfigMap with the dashboard for Grafana"),
     ChartValue(

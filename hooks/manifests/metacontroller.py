@@ -35,31 +35,36 @@ METACONTROLLER_VALUES = (
         "metacontroller.args",
         ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"],
         {"type": "array", "items": STRING},
-        "Metacontroller's arguments; unless you change them, `requestLimit` replaces both rate limits",
+        "Metacontroller's arguments. If you keep this default, the chart takes `--client-go-qps` and "
+        "`--client-go-burst` from `requestLimit`",
     ),
     ChartValue(
         "metacontroller.requestLimit",
         500,
         {"type": "integer", "minimum": 1, "maximum": 100_000},
-        "Metacontroller's requests per second, doubled for bursts; ignored if you change `args`",
+        "requests per second that Metacontroller may send to the API server; the burst limit is twice as "
+        "high. Ignored if you change `args`",
     ),
     ChartValue(
         "metacontroller.resources",
         {"requests": {"cpu": "50m", "memory": "128Mi"}},
         {"type": "object"},
-        "Metacontroller's resource requests and limits; unless you change them, the next two values set its memory",
+        "Metacontroller's resource requests and limits. If you keep this default, the chart takes the memory "
+        "from `memoryRequest` and `memoryLimit`",
     ),
     ChartValue(
         "metacontroller.memoryRequest",
         "128Mi",
         _MEMORY,
-        "Metacontroller's memory request, which `install` raises in a large cluster; ignored if you change `resources`",
+        "Metacontroller's memory request; ignored if you change `resources`. The command `install` raises it "
+        "in a large cluster",
     ),
     ChartValue(
         "metacontroller.memoryLimit",
         "2Gi",
         _MEMORY,
-        "Metacontroller's memory limit, which `install` raises in a large cluster; ignored if you change `resources`",
+        "Metacontroller's memory limit; ignored if you change `resources`. The command `install` raises it in "
+        "a large cluster",
     ),
     *probe_values("metacontroller", "Metacontroller's"),
     ChartValue(
@@ -70,7 +75,8 @@ METACONTROLLER_VALUES = (
     ),
     name_value(
         "metacontroller.serviceAccount",
-        "ServiceAccount of that Metacontroller, if the chart must grant it permissions; usually not needed",
+        "ServiceAccount of a Metacontroller that this chart does not install, if the chart must grant it "
+        "permissions; usually not needed",
     ),
     ChartValue("metacontroller.global", None, {"type": "object"}, "set by Helm; ignored", in_values_file=False),
 )

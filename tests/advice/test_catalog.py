@@ -11,7 +11,9 @@ from pathlib import Path
 
 import pytest
 
+from hooks.common.advice import Remedy
 from tests.advice.catalog import PAGE, REPO_ROOT, cases, page, remedies  # `page()` generates the text of PAGE
+from tests.advice.examples import COMPONENT, EXAMPLES, example_advice
 
 FOLDERS_WITHOUT_ADVICE = (
     "hooks/fakes",
@@ -77,6 +79,16 @@ def test_advice_that_destroys_data_says_so_first():
 
 def test_the_reference_page_is_up_to_date():
     assert PAGE.read_text() == page(), "run python -m tests.advice.catalog --write"
+
+
+def test_each_example_belongs_to_a_remedy():
+    assert EXAMPLES.keys() - {remedy.name for remedy in remedies()} == set()
+
+
+def test_a_placeholder_without_an_example_fails_the_generation():
+    remedy = Remedy("paint", "The object is grey.", "Paint {target} {colour}")
+    with pytest.raises(LookupError, match="'colour' of the remedy paint"):
+        example_advice(remedy, COMPONENT)
 
 
 @pytest.mark.parametrize("package", sorted(path.parent.name for path in REPO_ROOT.glob("hooks/*/__init__.py")))

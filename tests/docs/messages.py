@@ -38,18 +38,25 @@ This page has an example of `status.message` for each reason of a cloud object. 
 and the reason of the condition `Ready`. **Stalled** means that the condition `Stalled` is True: waiting does not help,
 and you must act.
 
-The status has the cause and the most likely next step. `kubectl aruba why` and `status.details` also have the other
-options, and only they show a command that destroys data. The tables list all options in their order: braces contain a
-step, or the name of an [advice](advice.md). `<id>` is the ID of a cloud resource,
-`<error>` the text of the API's response, and `<trace>` the trace ID that Aruba's support asks for. The tables omit
-`(seen at <time>)` after a failed read. A message that is shown with `[Rule]` first begins with `validation failed:`
-and ends with `Nothing was sent to the cloud`.
+A status message gives the cause and the most likely next step. `kubectl aruba why` and `status.details` also show the
+other options. A command that destroys data never appears in the status message.
 
-These placeholders stand for recurring sentences:
+The tables shorten the messages in these ways:
 
-""" + "".join(f"- `{name}`: `{text}`\n" for name, text in ENDINGS.items())
+- The options follow the cause, each in braces, with the most likely option first. The braces contain either the step
+  itself or a name such as `{keep-resource}`, which you can look up in the list of [advice](advice.md).
+- Some rows begin with the name of a validation rule, such as `[TagsFit]`. The real message has `validation failed:`
+  before that name, and `Nothing was sent to the cloud` after the cause.
+- If the operator could not read the cloud, the real message also contains `(seen at <time>)`.
+
+The tables use these placeholders:
+
+- `<id>`: the ID of a cloud resource
+- `<error>`: the error text in the response of Aruba's API
+- `<trace>`: the trace ID of the request, which Aruba's support asks for
+""" + "".join(f"- `{name}`: the sentence `{text}`\n" for name, text in ENDINGS.items())
 SHARED = "Errors in several phases"
-SHARED_INTRODUCTION = "`<request>` is Create, Change or Delete."
+SHARED_INTRODUCTION = "These errors can occur in more than one phase. `<request>` stands for Create, Change or Delete."
 
 
 class Section(NamedTuple):
@@ -62,20 +69,54 @@ CHAPTERS = [
     Section("Waiting for references", "The operator sends nothing until all referenced objects are Active.", WAITING),
     Section(
         "Validation",
-        "Nothing is sent until the spec is corrected. The message names each rule and field, as here.",
+        "The operator sends nothing to the cloud until you correct the spec. The message names each rule that "
+        "is violated and the affected field. The table shows some examples.",
         VALIDATION,
     ),
-    Section("Tenants, references and credentials", "What the settings, the Namespace and Vault allow.", TENANCY),
-    Section("Creation", "From the first request until the resource is Active for the first time.", CREATING),
-    Section("Adoption", "The object takes over an existing resource.", ADOPTION),
-    Section("Changes", "The spec was edited, or the resource was changed in the cloud.", CHANGES),
-    Section("Active resources", "What can happen to a resource that was Active.", ACTIVE_RESOURCES),
     Section(
-        "Timeouts", "The phase takes longer than the timeout. The operator continues to check and to retry.", TIMEOUTS
+        "Tenants, references and credentials",
+        "These messages appear if the object may not use a tenant or a reference, or if the operator cannot "
+        "get the tenant's API key from Vault.",
+        TENANCY,
     ),
-    Section("Suspended or only observed", "An annotation tells the operator to change nothing.", SUSPENDED),
-    Section("Deletion", "From `kubectl delete` until the object is gone.", DELETING),
-    Section("Blocked deletion", "The operator deletes nothing until a person decides.", BLOCKED_DELETIONS),
+    Section(
+        "Creation",
+        "These messages appear between the first create request and the moment when the resource first becomes Active.",
+        CREATING,
+    ),
+    Section(
+        "Adoption",
+        "These messages appear when an object adopts an existing cloud resource, or takes it over from another object.",
+        ADOPTION,
+    ),
+    Section(
+        "Changes",
+        "These messages appear after you edit the spec, or after somebody changes the resource in the cloud.",
+        CHANGES,
+    ),
+    Section(
+        "Active resources",
+        "These messages report problems that arise after a resource has become Active.",
+        ACTIVE_RESOURCES,
+    ),
+    Section(
+        "Timeouts",
+        "If a phase takes longer than its timeout, the object is reported as Failed. The operator continues "
+        "to check the resource and to retry.",
+        TIMEOUTS,
+    ),
+    Section(
+        "Suspended or only observed",
+        "These messages appear while an annotation or a setting tells the operator to change nothing.",
+        SUSPENDED,
+    ),
+    Section("Deletion", "These messages appear after `kubectl delete`, until the object no longer exists.", DELETING),
+    Section(
+        "Blocked deletion",
+        "In these cases, the operator holds a deletion back. If the row is marked **Stalled**, you must "
+        "decide how to continue.",
+        BLOCKED_DELETIONS,
+    ),
 ]
 _REQUEST = re.compile(r"^(Create|Change|Delete)(?= failed: )")
 _VALIDATION = re.compile(r"^validation failed: (.*)\. Nothing was sent to the cloud$")

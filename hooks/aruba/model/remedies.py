@@ -12,26 +12,29 @@ NEW_EMPTY_RESOURCE = "To create a new, empty resource"
 """The purpose of `NEW_RESOURCE` if the user may expect existing data."""
 
 MANUAL_STEP = Remedy(
-    "manual-step", "One of several options needs no particular command, such as correcting a name", "{step}"
+    "manual-step",
+    "One of the options in a message is a step without a command. Its text depends on the problem.",
+    "{step}",
 )
 
 # Deletion
 
 KEEP_RESOURCE = Remedy(
     "keep-resource",
-    "A deletion is blocked, or the cloud is unreachable",
+    "You have deleted an object, but the deletion is blocked or the cloud is unreachable.",
     "To remove {target} and keep its resource",
     annotations={keys.DELETE_POLICY: "orphan"},
 )
 KEEP_WHEN_DELETED = Remedy(
     "keep-when-deleted",
-    "An object may have to be deleted, but not its resource",
+    "You may have to delete an object to solve a problem, and its cloud resource must be kept.",
     "To keep the resource when {target} is deleted",
     annotations={keys.DELETE_POLICY: "orphan"},
 )
 DELETE_ON_PURPOSE = Remedy(
     "delete-on-purpose",
-    "A deletion may be a mistake, or may destroy more than its resource",
+    "The operator has blocked a deletion that may be a mistake, or that may destroy more than the object's own cloud "
+    "resource.",
     "To delete {target} and any data in it on purpose{consequence}",
     annotations={keys.ALLOW_DELETE: "{name}"},
     once=True,
@@ -39,28 +42,30 @@ DELETE_ON_PURPOSE = Remedy(
 )
 DELETE_PROTECTED = Remedy(
     "delete-protected",
-    "Protection blocks a deletion",
+    "A deletion is blocked because an object has deletion protection.",
     "To delete {target} and any data in it",
     annotations={keys.PROTECTION: "false"},
     destroys_data=True,
 )
 DELETE_KEPT = Remedy(
     "delete-kept",
-    "A deletion would destroy something that is adopted, orphaned or has no object",
+    "A deletion is blocked because it would also destroy a cloud resource that was adopted, has the delete policy "
+    "`orphan`, or has no object.",
     "To delete {target} with all data in it",
     annotations={keys.DELETE_POLICY: "delete"},
     destroys_data=True,
 )
 DELETE_AMBIGUOUS = Remedy(
     "delete-ambiguous",
-    "Nothing proves that a resource belongs to the deleted object",
+    "You have deleted an object. The operator has found a cloud resource that may belong to the object, but cannot "
+    "prove that it does.",
     "To delete {id} and any data in it, if it belongs to this object",
     annotations={keys.RESOURCE_ID: "{id}", keys.DELETE_POLICY: "delete"},
     destroys_data=True,
 )
 RESUME_DELETION = Remedy(
     "resume-deletion",
-    "A suspended or observed object blocks a deletion",
+    "A deletion is blocked because the object is suspended, or is in the mode `observe`.",
     "To delete {target} and any data in it",
     annotations={"{key}": "{value}"},
     once=True,
@@ -68,13 +73,14 @@ RESUME_DELETION = Remedy(
 )
 UNDELETE = Remedy(
     "undelete",
-    "A deletion has not reached the cloud",
+    "You have deleted an object, and the operator has not yet asked the cloud to delete its resource.",
     "To cancel the deletion of {target}",
     "kubectl aruba undelete {object}",
 )
 UNDELETE_APPLIED = Remedy(
     "undelete-applied",
-    "The same, for an object that a tool applies",
+    "An object that Helm, a Component, Flux or Argo CD applies was deleted. The operator has not yet asked the cloud "
+    "to delete its resource.",
     "To cancel the deletion of {target}",
     "kubectl aruba undelete {object}",
     first="put it back into {manifests}",
@@ -82,35 +88,43 @@ UNDELETE_APPLIED = Remedy(
 )
 DELETE_OBJECT = Remedy(
     "remove-object",
-    "An object has no resource of its own",
+    "An object has no cloud resource of its own, for example because a renamed object has taken the resource over.",
     "{purpose}, which deletes nothing in the cloud",
     "kubectl delete {object}",
 )
 REMOVE_MANIFEST = Remedy(
     "remove-manifest",
-    "The same, for an object that a tool would create again",
+    "An object has no cloud resource of its own. If you deleted the object with kubectl, Helm, a Component, Flux or "
+    "Argo CD would create it again.",
     "{purpose}, which deletes nothing in the cloud, take {target} out of {manifests}",
     shown_for=_TOOLS,
 )
 
 # Adoption and renames
 
-ADOPT = Remedy("adopt", "A resource with this name exists", "{purpose}", annotations={keys.RESOURCE_ID: "{id}"})
+ADOPT = Remedy(
+    "adopt",
+    "The cloud already has a resource with the name of the object.",
+    "{purpose}",
+    annotations={keys.RESOURCE_ID: "{id}"},
+)
 ADOPT_AS_OWN = Remedy(
     "adopt-as-own",
-    "The same, for a security rule or another kind without tags",
+    "The cloud already has a resource with the name of the object, and resources of this kind have no tags. A "
+    "security rule is an example.",
     "{purpose} and must be deleted with it",
     annotations={keys.RESOURCE_ID: "{id}", keys.DELETE_POLICY: "delete"},
 )
 ADOPT_ABANDONED = Remedy(
     "adopt-abandoned",
-    "The resource has the tag of an unknown object",
+    "The object asks for an existing cloud resource whose owner tag belongs to no object in this cluster.",
     "To adopt only this resource, if nobody manages it any more",
     annotations={keys.RESOURCE_ID: "{id}", keys.ADOPTION_POLICY: "always"},
 )
 RESTORE_NAMESPACE = Remedy(
     "restore-namespace",
-    "The resources belong to objects of a lost cluster",
+    "The cloud resource already exists, and was created for another object. That object may have been in "
+    "a cluster that was lost.",
     "If that object no longer exists, for example after the loss of a cluster, give the Namespace the policy "
     "restore until all objects are Ready. To do so",
     annotations={keys.ADOPTION_POLICY: "restore"},
@@ -118,12 +132,13 @@ RESTORE_NAMESPACE = Remedy(
 )
 NAME_RESOURCE = Remedy(
     "name-resource",
-    "A restore finds no resource",
+    "The adoption policy is `restore`, but the operator finds no cloud resource for the object.",
     f"If the resource exists under another name, set the annotation {keys.RESOURCE_NAME} to that name",
 )
 NEW_RESOURCE = Remedy(
     "new-resource",
-    "A name is invalid or taken, or an existing resource is not available",
+    "The name of the cloud resource is invalid or already in use, or the object cannot adopt the resource that it "
+    "asks for.",
     "{purpose}",
     annotations={
         keys.RESOURCE_NAME: "{new_name}",
@@ -133,28 +148,33 @@ NEW_RESOURCE = Remedy(
     },
 )
 CORRECT_ID = Remedy(
-    "correct-id", "The annotation names another resource", "To correct it", annotations={keys.RESOURCE_ID: "{id}"}
+    "correct-id",
+    "The annotation `resource-id` differs from the ID of the cloud resource that the object manages.",
+    "To correct it",
+    annotations={keys.RESOURCE_ID: "{id}"},
 )
 TAKE_OVER = Remedy(
     "take-over",
-    "Another object of this cluster has the resource",
+    "The object asks for a cloud resource that belongs to another object in this cluster.",
     "If {target} is the new name of {old}, and must get its resource",
     annotations={keys.MOVED_FROM: "{old_name}"},
 )
 NAME_OLD_OBJECT = Remedy(
     "name-old-object",
-    "The same, if that object is unknown",
+    "The object may be a renamed object, but the operator does not know its old name.",
     f"If this is the new name of another object, set the annotation {keys.MOVED_FROM} to the old name",
 )
 ALLOW_MOVE = Remedy(
     "allow-move",
-    "The old object of a rename is in another Namespace",
+    "An object wants to take over the cloud resource of an object in another Namespace, and the old object has not "
+    "allowed that.",
     "To allow the move, before {target} is deleted",
     f"kubectl annotate {{object}} --overwrite {keys.MOVED_TO}={{new}}",
 )
 REPEAT_MOVE = Remedy(
     "repeat-move",
-    "A renamed object got its annotation after it had created a resource",
+    "You added the annotation `moved-from` to a renamed object too late: the object had already created a new cloud "
+    "resource.",
     "To discard the data of {new}, so that it takes the older resource when you apply it again",
     "&& kubectl delete {new_object}",
     annotations={keys.PROTECTION: "true"},
@@ -163,19 +183,19 @@ REPEAT_MOVE = Remedy(
 )
 TAKE_BACK = Remedy(
     "take-back",
-    "The new object of a rename is gone",
+    "An object has handed its cloud resource over in a rename, but the new object no longer manages the resource.",
     "To manage the resource with {target} again",
     annotations={keys.HANDED_OVER: None},
 )
 SEND_AGAIN = Remedy(
     "send-again",
-    "The cloud has not applied a change",
+    "The cloud has accepted a change, but has not applied it.",
     "To send the change again",
     annotations={keys.RECONCILE_AT: "{value}"},
 )
 MANAGE_HERE = Remedy(
     "manage-here",
-    "Another installation manages the object",
+    "Another installation of the operator manages the object.",
     "To manage the object from here",
     annotations={keys.INSTALLATION: THIS},
     first="stop the other installation",
@@ -183,7 +203,7 @@ MANAGE_HERE = Remedy(
 )
 DELETE_FROM_HERE = Remedy(
     "delete-from-here",
-    "The same, for an object that is being deleted",
+    "You have deleted an object that another installation of the operator manages.",
     "To delete {target} and any data in it from here",
     annotations={keys.INSTALLATION: THIS},
     first="stop the other installation",
@@ -192,7 +212,7 @@ DELETE_FROM_HERE = Remedy(
 )
 ADOPT_UNTAGGED = Remedy(
     "adopt-untagged",
-    "The cloud refuses the owner tag",
+    "The cloud refuses to create a resource with the owner tag, by which the operator recognizes its resources.",
     f"Create the resource in the cloud, and set the annotation {keys.RESOURCE_ID} to its ID",
 )
 
@@ -200,52 +220,53 @@ ADOPT_UNTAGGED = Remedy(
 
 RECREATE = Remedy(
     "recreate",
-    "The resource was deleted in the cloud",
+    "Somebody has deleted the object's resource directly in the cloud.",
     "To create a new resource, now and after each later loss",
     annotations={keys.ON_EXTERNAL_DELETE: "recreate"},
     once=True,
 )
 CORRECT_DRIFT = Remedy(
     "correct-drift",
-    "Drift is only reported",
+    "The cloud resource differs from the spec, and the operator only reports the difference.",
     "To give the resource the values of the spec",
     annotations={keys.DRIFT_POLICY: "correct"},
 )
 ALLOW_REPLACEMENT = Remedy(
     "allow-replacement",
-    "An edit would replace an adopted or orphaned resource",
+    "A change of the spec would replace a cloud resource that was adopted, or that has the delete policy `orphan`.",
     "To let the operator delete and replace the resource",
     annotations={keys.DELETE_POLICY: "delete"},
 )
 UNPROTECT = Remedy(
     "unprotect",
-    "Protection blocks a detachment or a resize",
+    "Deletion protection prevents the operator from detaching a resource, or from resizing a server.",
     "To end the protection of {target}",
     annotations={keys.PROTECTION: "false"},
 )
 ALLOW_FLAVOR = Remedy(
     "allow-flavor",
-    "A resize asks for an unknown flavor",
+    "You have changed a server's flavor to a value that is not in the operator's catalog.",
     "The server is deleted first. If you are sure that the cloud offers that value",
     annotations={keys.ALLOW_FLAVOR: "{value}"},
     once=True,
 )
 RENAME_SERVER = Remedy(
     "rename-server",
-    "A resize finds another server with the same name",
+    "A resize must replace a server, but another server in the cloud has the same name.",
     "To give the new server another name",
     annotations={keys.RESOURCE_NAME: "{new_name}"},
 )
 FORGET_REPLACED = Remedy(
     "forget-replaced",
-    "Nothing proves that a replaced resource was this object's",
+    "After a replacement, the operator cannot prove that the old cloud resource belongs to this object. "
+    "The command makes the operator forget the old resource instead of deleting it.",
     "If it is somebody else's",
     annotations={keys.REPLACED: "{value}"},
     once=True,
 )
 ALLOW_RESTORE = Remedy(
     "allow-restore",
-    "A restore has no consent",
+    "A restore would overwrite the data of an object that has not allowed this restore.",
     "To overwrite the data of {target}{caveat}",
     annotations={keys.ALLOW_RESTORE: "{value}"},
     once=True,
@@ -253,33 +274,33 @@ ALLOW_RESTORE = Remedy(
 )
 DOWNLOAD_BACKUP = Remedy(
     "download-backup",
-    "A database backup cannot be restored into another database or DBaaS",
+    "You want to restore a database backup into a database or DBaaS other than the original. The cloud cannot do that.",
     "For any other database, delete this object, and load the backup with a database client. To save it to a file",
     "kubectl aruba download {name} -n {namespace}",
 )
 RUN_NOW = Remedy(
     "run-now",
-    "The last copy of a schedule is missing",
+    "A schedule has not made its latest snapshot or backup.",
     "To make a copy now, once the cause has ended",
     annotations={keys.RUN_AT: "{value}"},
     once=True,
 )
 RECOVER_COPIES = Remedy(
     "recover-copies",
-    "The cloud has copies of a schedule that have no object",
+    "The cloud has snapshots or backups that a schedule has made, but the cluster has no objects for them.",
     "To give them objects, so that the retention applies to them",
     annotations={keys.ADOPTION_POLICY: "restore"},
     once=True,
 )
 IMPORT_COPIES = Remedy(
     "import-copies",
-    "The same, if nothing shows which schedule has made them",
+    "The cloud has snapshots or backups without objects, and the operator cannot tell which schedule has made them.",
     "To write manifests that keep them outside the retention, if no other cluster manages them",
     "kubectl aruba import --project {project} -n {namespace} --take-over {resources}",
 )
 CONTINUE_SCHEDULE = Remedy(
     "continue-schedule",
-    "A deleted schedule has left copies of the same source",
+    "A deleted schedule has left snapshots or backups of the source that this schedule also copies.",
     "To delete the data of those copies according to the retention of {target}, if it replaces {old}",
     annotations={keys.MOVED_FROM: "{old}"},
     destroys_data=True,
@@ -289,37 +310,39 @@ CONTINUE_SCHEDULE = Remedy(
 
 GRANT = Remedy(
     "grant",
-    "A Namespace may not use a tenant or adopt in a project, or `install --strict` finds a missing consent",
+    "A Namespace is not allowed to use a tenant, or to adopt resources in a project. `install --strict` also gives "
+    "this advice if such an annotation is missing.",
     "To allow it as a cluster administrator",
     annotations={"{key}": "{value}"},
 )
 GRANT_REFERENCES = Remedy(
     "grant-references",
-    "A reference leads to another Namespace",
+    "An object refers to an object in another Namespace, and that Namespace does not allow the reference.",
     "Ask the owner of Namespace {other} to add {own} to its annotation {key}",
 )
 GRANT_OBJECT = Remedy(
     "grant-object",
-    "A reference leads to a database or a user in another Namespace",
+    "An object refers to a database or a database user in another Namespace. That database or user must allow the "
+    "reference too.",
     "Ask the owner of {other} to add {own} to its annotation {key}",
 )
 BIND_SECRETS_ROLE = Remedy(
     "bind-secrets-role",
-    "The operator may not read or write Secrets in the Namespace",
+    "The operator has no permission to read or write Secrets in the object's Namespace.",
     "To allow it as a cluster administrator",
     f"kubectl create rolebinding {SECRETS_ROLE} -n {{namespace}} --clusterrole={SECRETS_ROLE} "
     f"--serviceaccount={{account}}",
 )
 RETYPE_SECRET = Remedy(
     "retype-secret",
-    "A Secret is missing, or has another type",
+    "The spec names a Secret that does not exist, or that does not have the required type.",
     "If the Secret has another type, replace it with a copy, because the type cannot change. To do so",
     "kubectl patch {object} --type=merge -p {patch} --dry-run=client -o yaml | kubectl replace --force -f -",
     first="set the new type in its manifest or chart too",
 )
 CONFIRM_SECRET = Remedy(
     "confirm-secret",
-    "An adopted resource may have another password or key than its Secret",
+    "The password or key of an adopted cloud resource may differ from the value in the object's Secret.",
     "To give the resource the value of the Secret, so that its present value stops working",
     f"kubectl annotate {{object}} --overwrite {CONFIRMED}={{value}}",
 )

@@ -5,6 +5,6 @@ from hooks.common.advice import Remedy
 
 ORPHAN_BY_POLICY = Remedy(
     "orphan-by-policy",
-    "`--cascade=orphan` is refused.",
+    "Local mode has refused `kubectl delete --cascade=orphan` for a cloud object.",
     f"To keep all cloud resources, set {DELETE_POLICY}=orphan on it, and delete it without --cascade=orphan",
 )

@@ -6,11 +6,13 @@ from hooks.component.model.names import PRUNE
 
 MARK_RENAME = Remedy(
     "mark-rename",
-    "A plan looks like a rename.",
+    "`plan` finds that one object would be deleted with its data, and that another object of the same kind would be "
+    "created.",
     f"If this is a rename, add the annotation {MOVED_FROM}: {{old}} to the manifest of the new object",
 )
 GUARD_BEFORE_MOVE = Remedy(
     "guard-before-move",
-    "A plan moves data to another Component.",
+    "`plan` finds that one Component would delete an object with data, and that another Component would create it "
+    "again without the data.",
     f"To hand it over instead, first give Component {{giver}} the annotation {PRUNE}: confirm-data",
 )

@@ -3,5 +3,8 @@
 from hooks.common.advice import Remedy
 
 CLEAN_UP = Remedy(
-    "clean-up-probe", "A probe has left resources.", "To delete them", "aruba-hooks probe --cleanup {journal} {flags}"
+    "clean-up-probe",
+    "An earlier run of `probe` has left cloud resources behind.",
+    "To delete them",
+    "aruba-hooks probe --cleanup {journal} {flags}",
 )

@@ -5,21 +5,23 @@ from hooks.common.advice import Remedy
 
 REMOVE_WITH_DATA = Remedy(
     "remove-with-data",
-    "`remove` would delete data.",
+    "`remove` has deleted nothing, because some objects of the Component hold data.",
     "To delete {target} with this data",
     "kubectl component remove {object} --delete-data",
     destroys_data=True,
 )
 REMOVE_AT_SOURCE = Remedy(
     "remove-at-source",
-    "A tool applies the Component.",
+    "`remove` has deleted nothing, because objects hold data. Helm, another Component, Flux or Argo CD applies this "
+    "Component.",
     "To delete {target} with its objects and their data, take it out of {manifests}",
     destroys_data=True,
     shown_for=APPLYING_TOOLS,
 )
 DELETE_SOURCE = Remedy(
     "delete-source",
-    "The users of a source are unknown.",
+    "`remove` has kept the Component's source, because you have no permission to check whether other Namespaces use "
+    "it.",
     "To delete {target}, if no other Namespace uses it",
     "kubectl delete {object}",
 )

@@ -4,10 +4,15 @@ from hooks.common.advice import Remedy, Tool
 
 APPLYING_TOOLS = (Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD)
 
-START_LOCAL = Remedy("start-local", "There is no cluster.", "To start a cluster on this machine", "aruba-hooks local")
+START_LOCAL = Remedy(
+    "start-local",
+    "A command finds no kubeconfig, or you have passed `--local` while local mode is not running.",
+    "To start a cluster on this machine",
+    "aruba-hooks local",
+)
 START_PROXY = Remedy(
     "start-proxy",
-    "The kubeconfig has `auth-provider`.",
+    "The kubeconfig logs in with `auth-provider`, which these commands do not support.",
     "To let kubectl log in instead",
     "kubectl proxy {flags}",
     first="write a kubeconfig with the server http://127.0.0.1:8001 for this command",
@@ -15,18 +20,39 @@ START_PROXY = Remedy(
 
 # The everyday commands. `ObjectKey.advise` provides `{plugin}` and `{object}`.
 
-EXPLAIN = Remedy("explain-stuck-object", "An object is stuck.", "For the cause", "kubectl {plugin} why {object}")
+EXPLAIN = Remedy(
+    "explain-stuck-object",
+    "A command reports an object that does not become Ready.",
+    "For the cause",
+    "kubectl {plugin} why {object}",
+)
 CHECK_OPERATOR = Remedy(
-    "check-operator", "The operator does not act.", "To check the operator", "kubectl {plugin} doctor"
+    "check-operator",
+    "A command has waited for the operator, and the operator has not reacted.",
+    "To check the operator",
+    "kubectl {plugin} doctor",
 )
-LIST_OBJECTS = Remedy("list-objects", "A name is unknown.", "To see all objects", "kubectl {plugin} tree -A")
+LIST_OBJECTS = Remedy(
+    "list-objects",
+    "A command finds no object with the name that you have given.",
+    "To see all objects",
+    "kubectl {plugin} tree -A",
+)
 RECONCILE = Remedy(
-    "reconcile", "A retry or revert is due later.", "To {verb} now", "kubectl {plugin} reconcile {object}"
+    "reconcile",
+    "The operator will retry a step or revert a manual edit later, and you do not want to wait.",
+    "To {verb} now",
+    "kubectl {plugin} reconcile {object}",
 )
-RESUME = Remedy("resume", "An object is suspended.", "{purpose}", "kubectl {plugin} resume {object}")
+RESUME = Remedy(
+    "resume",
+    "An object is suspended, so the operator does not reconcile it.",
+    "{purpose}",
+    "kubectl {plugin} resume {object}",
+)
 RESUME_APPLIED = Remedy(
     "resume-applied",
-    "The same, if a tool applies it.",
+    "An object is suspended, and Helm, a Component, Flux or Argo CD applies it.",
     "{purpose}",
     "kubectl {plugin} resume {object}",
     first="remove {field} from {manifests} if it is set there",
@@ -34,15 +60,17 @@ RESUME_APPLIED = Remedy(
 )
 RESUME_SOURCE = Remedy(
     "resume-source",
-    "A source of Flux is suspended.",
+    "The Flux source of a Component is suspended, so no new revision arrives.",
     "To let Flux fetch it again",
     'kubectl patch {object} --type=merge -p {{"spec":{{"suspend":false}}}}',
 )
 KEEP_EDIT = Remedy(
     "keep-edit",
-    "A live edit will be reverted.",
+    "Somebody has edited an object of a Component in the cluster, and the operator will revert the edit.",
     "To keep an edit, put it into the source, or add its field to spec.ignoreFields of {target} in {manifests}. "
     "To stop the operator until then",
     "kubectl component suspend {object}",
 )
-RUN_TESTS = Remedy("run-tests", "A chart has tests.", "To run them", "kubectl component test {object}")
+RUN_TESTS = Remedy(
+    "run-tests", "`deploy` has installed a chart that has tests.", "To run them", "kubectl component test {object}"
+)

@@ -27,7 +27,7 @@ COMMAND_GROUPS = MappingProxyType(
             "notes": "print the notes of a Component's chart",
             "rollback": "roll a Component back to an earlier revision",
             "test": "run the tests of a Component's chart, and print their logs",
-            "undelete": "cancel the deletion of a Component, or one that has not reached the cloud yet",
+            "undelete": "cancel the deletion of a Component, or a deletion that the cloud has not begun",
             "download": "save a database backup to a file, also without a cluster",
             "dashboard": "serve a live page with objects and Events on this machine",
             "graph": "print a diagram of all objects and their references",

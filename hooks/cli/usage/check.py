@@ -17,7 +17,7 @@ EXAMPLES = """
 def add_arguments(parser: ArgumentParser) -> None:
     help_text = "folder with the manifests of one cluster, or a file of a repository (default: .)"
     parser.add_argument("paths", nargs="*", type=Path, default=[Path()], metavar="PATH", help=help_text)
-    help_text = "top folder of the repository (default: the nearest one that has the paths of the Components)"
+    help_text = "top folder of the repository (default: the nearest folder in which the paths of the Components exist)"
     parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
     help_text = "file with objects that exist elsewhere, such as CRDs, Secrets or a Project; repeatable"
     parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)

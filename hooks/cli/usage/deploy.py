@@ -59,9 +59,13 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def add_reuse_options(parser: ArgumentParser) -> None:
     group = parser.add_argument_group("values of the last run (by default, each run replaces them)")
-    help_text = "keep them, and merge in the values of this run; the defaults are those of the new chart"
+    help_text = (
+        "keep the values of the last run, and merge in the values of this run; the defaults come from the new chart"
+    )
     group.add_argument("--reuse-values", "--reset-then-reuse-values", action="store_true", help=help_text)
-    group.add_argument("--reset-values", action="store_true", help="replace them, even with --reuse-values")
+    group.add_argument(
+        "--reset-values", action="store_true", help="replace the values of the last run, even with --reuse-values"
+    )
     help_text = "continue even if objects with data, such as PersistentVolumeClaims, are deleted as a result"
     group.add_argument("--delete-data", action="store_true", help=help_text)
 

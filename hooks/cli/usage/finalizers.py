@@ -26,4 +26,6 @@ def add_arguments(parser: ArgumentParser) -> None:
     cloud.add_argument("--cloud", dest="all", action="store_true", help="all objects of KIND, or of all cloud kinds")
     help_text = "namespace (default: the context's namespace, or all namespaces with --cloud)"
     cloud.add_argument("-n", "--namespace", default="", help=help_text)
-    cloud.add_argument("--force", action="store_true", help="continue even if an active operator would undo it")
+    cloud.add_argument(
+        "--force", action="store_true", help="continue even if a running operator would add the finalizers again"
+    )

@@ -24,16 +24,22 @@ def add_arguments(parser: ArgumentParser) -> None:
     mode.add_argument("--list", action="store_true", help="list the projects in the cloud with their IDs")
     mode.add_argument("--project", metavar="ID", help="ID of the project in the cloud")
     help_text = (
-        "import only this object (NAME or KIND/NAME), or this cloud resource (also by ID) and the resources that it "
-        "refers to; repeatable"
+        "import only this object (NAME or KIND/NAME). A cloud resource can also be given by ID, and is "
+        "imported with the resources that it refers to; repeatable"
     )
     parser.add_argument("--resource", action="append", default=[], help=help_text)
     help_text = "namespace of the objects (default: that of the existing Project, or else of the context)"
     parser.add_argument("-n", "--namespace", help=help_text)
     parser.add_argument("-A", "--all-namespaces", action="store_true", help="import from all namespaces")
-    help_text = "read Flux's objects from this file, or from the folder of one cluster, in all namespaces; repeatable"
+    help_text = (
+        "read Flux's objects of all namespaces from this file, or from the folder that describes one cluster; "
+        "repeatable"
+    )
     parser.add_argument("-f", "--filename", action="append", default=[], metavar="PATH", help=help_text)
-    help_text = "repository with the folders of these Kustomizations (default: the Git checkout of -f, or else .)"
+    help_text = (
+        "repository with the folders that the Kustomizations apply (default: the Git checkout that contains "
+        "the path of -f, or else the current directory)"
+    )
     parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
     help_text = "spec.tenant of the objects (default: that of the existing Project)"
     parser.add_argument("--tenant", default="", help=help_text)
@@ -47,6 +53,9 @@ def add_arguments(parser: ArgumentParser) -> None:
     keep_abbreviations(parser, force)
     add_settings(parser)
     keep_abbreviations(parser)
-    help_text = "the release's chart, as for deploy (default: Helm's record, or else Helm's repositories)"
+    help_text = (
+        "the release's chart, written as for deploy (default: the copy that Helm has stored with the release, "
+        "or else a chart from Helm's repositories)"
+    )
     parser.add_argument("--chart", help=help_text)
     parser.add_argument("--plain-http", action="store_true", help="reach the chart's OCI registry without TLS")

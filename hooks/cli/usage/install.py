@@ -22,12 +22,13 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "location of the images, such as registry.example/team (default: that of the last run or the release)"
     parser.add_argument("--registry", type=_parse_registry, default="", help=help_text)
     help_text = (
-        "trust nothing across Namespaces without the owner's consent, keep cloud objects out of the role edit, and "
-        "prune data only after a confirmation; kept in upgrades"
+        "require the owner's consent for any use across Namespaces, do not let the role edit write cloud "
+        "objects, and prune data only after a confirmation. Upgrades keep this option"
     )
     parser.add_argument("--strict", action="store_true", help=help_text)
     help_text = (
-        "allow Components only in this Namespace, as its administrators, and separate it from others; repeatable"
+        "allow Components only in this Namespace, give them the permissions of its administrators, and "
+        "separate it from other Namespaces; repeatable"
     )
     parser.add_argument(
         "--restrict-to", type=_parse_namespace, action="append", default=[], metavar="NAMESPACE", help=help_text

@@ -19,4 +19,6 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "namespace of the objects (default: the context's namespace, or all namespaces with --all)"
     parser.add_argument("-n", "--namespace", default="", help=help_text)
     parser.add_argument("--yes", action="store_true", help="change the objects; without it, only show the changes")
-    parser.add_argument("--force", action="store_true", help="release objects even if an active operator would undo it")
+    parser.add_argument(
+        "--force", action="store_true", help="release objects even if a running operator would add the finalizers again"
+    )

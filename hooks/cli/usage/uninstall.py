@@ -14,4 +14,4 @@ EXAMPLES = """
 def add_arguments(parser: ArgumentParser) -> None:
     add_installation_options(parser, "operators to uninstall (default: both)")
     parser.add_argument("--dry-run", action="store_true", help="only show what would be removed and kept")
-    parser.add_argument("--yes", action="store_true", help="do not ask on a terminal")
+    parser.add_argument("--yes", action="store_true", help="do not ask for confirmation")

@@ -3,29 +3,44 @@
 from hooks.common.advice import Remedy
 
 ROLL_BACK = Remedy(
-    "roll-back", "An upgrade is stuck.", "To go back to revision {revision}", "kubectl component rollback {object}"
+    "roll-back",
+    "`why` finds that an upgrade is stuck, and the Component has stored an earlier revision.",
+    "To go back to revision {revision}",
+    "kubectl component rollback {object}",
 )
 DROP_DEPENDENCY = Remedy(
     "drop-dependency",
-    "A Component blocks a deletion.",
+    "A Component cannot be deleted, because another Component depends on it.",
     "To let the deletion continue, remove {dependency} from spec.dependencies of {target} in {manifests}",
 )
-DESCRIBE = Remedy("describe-object", "No cause is known.", "For details", "kubectl describe {object}")
+DESCRIBE = Remedy(
+    "describe-object",
+    "`why` cannot tell in more detail why an object is not ready or is not deleted.",
+    "For details",
+    "kubectl describe {object}",
+)
 RESUME_ROLLOUT = Remedy(
-    "resume-rollout", "Somebody paused a Deployment.", "To continue", "kubectl rollout resume {object}"
+    "resume-rollout",
+    "A Deployment does not become ready, because somebody has paused its rollout.",
+    "To continue",
+    "kubectl rollout resume {object}",
 )
 REPLACE_POD = Remedy(
-    "replace-pod", "A Pod is outdated.", "To replace {target} and keep its PVCs", "kubectl delete {object}"
+    "replace-pod",
+    "A Pod of a StatefulSet has an outdated template and is not ready, so Kubernetes does not replace it.",
+    "To replace {target} and keep its PVCs",
+    "kubectl delete {object}",
 )
 DROP_FINALIZER = Remedy(
     "drop-foreign-finalizer",
-    "A finalizer blocks a deletion.",
+    "The finalizer of another controller blocks the deletion of an object.",
     "To remove the finalizer, only if that controller no longer exists and you do not need its cleanup",
     "kubectl patch {object} --type=json -p {patch}",
 )
 RELEASE_VOLUME = Remedy(
     "release-volume",
-    "A finished Pod holds a PVC.",
+    "A PersistentVolumeClaim cannot be deleted, because a finished Pod still uses it. The command deletes that Pod, "
+    "or its Job.",
     "To delete the PVC with its data",
     "kubectl delete {object}",
     destroys_data=True,

@@ -3,5 +3,8 @@
 from hooks.common.advice.remedy import Remedy
 
 SHOW_OPTIONS = Remedy(
-    "show-options", "A status leaves out further advice", "For other options", "kubectl {plugin} why {object}"
+    "show-options",
+    "A status message shows only the most likely step, and there are other options.",
+    "For other options",
+    "kubectl {plugin} why {object}",
 )

@@ -18,8 +18,8 @@ _README_INTRO = """# Helm chart of the Component operator
 This chart installs the webhooks, the three CRDs, the RBAC objects and Metacontroller's controllers. A cluster can have
 only one release of it. [Install the Component operator](../../docs/operate/install-with-helm.md) describes all steps.
 
-You must set the image, which you build with `make image OPERATOR=component`, and how the webhooks authenticate
-Metacontroller. A chart from a release already names its image.
+You must set two things: the image, which you build with `make image OPERATOR=component`, and how the webhooks
+authenticate Metacontroller. A chart from a release already names its image.
 
 ```sh
 helm install component-operator ./helm/component-operator --namespace component-system \\

@@ -35,9 +35,9 @@ _COMPONENT_EXPLANATION = (
     " [Annotations](../annotations.md#on-a-manifest) override the policies for single objects."
 )
 _BLUEPRINT_EXPLANATION = (
-    "[Components](component.md) use a Blueprint as their source. It is deleted only when none of them uses it."
+    "[Components](component.md) use a Blueprint as their source. Its deletion waits until no Component uses it."
 )
-_VERSION_NOTE = "It belongs to a [Blueprint](blueprint.md). Do not create or change such objects."
+_VERSION_NOTE = "Each BlueprintVersion belongs to a [Blueprint](blueprint.md). Do not create or change one yourself."
 _RECORDS = (
     "processingDigest",
     "lastProcessingDigest",
@@ -99,7 +99,7 @@ def _page_of(banner: str, kind: ServedKind) -> str:
 def _describe_status(singular: str, status: Schema, links: Mapping[str, str]) -> str:
     """Describes the status fields that people and their programs read, and names the others."""
     fields = {name: _without_records(name, node) for name, node in status["properties"].items() if name not in _RECORDS}
-    text = f"`kubectl explain {singular}.status` describes all fields, also the inner ones that this page omits."
+    text = f"`kubectl explain {singular}.status` describes all fields, including nested fields that this page omits."
     if records := [name for name in status["properties"] if name in _RECORDS]:
         text += f" {describe_records(records)}"
     return f"{text}\n\n{_describe_fields('status', status | {'properties': fields}, links)}"

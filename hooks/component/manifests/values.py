@@ -38,18 +38,25 @@ def _option(setting: str, schema: Schema, description: str) -> ChartValue:
 
 
 OPTIONS = (
-    _option("mode", one_of("manage", "observe"), "`observe`: write no dependents, and only report what would change"),
+    _option(
+        "mode",
+        one_of("manage", "observe"),
+        "with `observe`, the operator does not write the objects of Components, and only reports what would change",
+    ),
     _option(
         "default_service_account",
         NAME,
         "ServiceAccount for Components without `spec.serviceAccountName`; if empty, they get the operator's "
         "permissions",
     ),
-    _option("remote_clusters", BOOLEAN, "allow kubeconfigs in Components and their templates"),
+    _option(
+        "remote_clusters", BOOLEAN, "allow Components and their templates to reach other clusters with a kubeconfig"
+    ),
     _option(
         "prune",
         one_of("automatic", "confirm-data"),
-        "`confirm-data`: prune data only after a confirmation, unless a Component's annotation `prune` says otherwise",
+        "with `confirm-data`, the operator prunes objects that hold data only after a confirmation. A "
+        "Component can override this with its annotation `prune`",
     ),
     _option(
         "watched",
@@ -57,7 +64,9 @@ OPTIONS = (
         "resources to watch besides workloads, such as `[configmaps, ingresses.networking.k8s.io]`; Metacontroller "
         "gets permission to watch them",
     ),
-    _option("events", one_of("changes", "all"), "`all`: also emit Events for each step and each write"),
+    _option(
+        "events", one_of("changes", "all"), "with `all`, the operator also emits an Event for each step and each write"
+    ),
     _option("events_address", _ADDRESS, "URL of the Flux notification controller; if empty, nothing is sent"),
     _option("cross_namespace_dependencies", BOOLEAN, "allow dependencies on Components in other Namespaces"),
     _option("cross_namespace_sources", BOOLEAN, "allow sources in other Namespaces"),
@@ -65,19 +74,21 @@ OPTIONS = (
         "options.httpSources",
         list(Settings().http_sources),
         _HTTP_SOURCES,
-        "allowed targets of an `httpRepository` and its redirects: `[any]`, `[none]`, or URLs, including their "
-        "subpaths",
+        "URLs that an `httpRepository` and its redirects may point to: `[any]`, `[none]`, or a list of URLs. "
+        "Each URL also allows its subpaths",
     ),
     _option(
         "shared_sources",
         BOOLEAN,
-        "without `crossNamespaceSources`, allow a Flux source in another Namespace if its annotation consents",
+        "if `crossNamespaceSources` is false, still allow a Flux source in another Namespace whose annotation "
+        "`allow-references-from` lists the Component's Namespace",
     ),
     ChartValue(
         "options.artifactServers",
         list(Settings().artifact_servers),
         _HTTP_SOURCES,
-        "where the artifacts of Flux may be: `[any]`, `[none]`, or the URLs of the source controller",
+        "servers from which the operator may download the artifacts of Flux sources: `[any]`, `[none]`, or "
+        "the URLs of Flux's source controller",
     ),
     _option("render_workers", integer(1, 64), "render processes per Pod; each needs up to 450 MiB"),
     _option(

@@ -11,9 +11,9 @@ class BlueprintSpec(ApiModel):
     binaryFiles: StringMap = None
     """Base64 content of other files, by path: packed subcharts, images, and text that is not UTF-8."""
     secretFilesDigest: str | None = None
-    """Digest of the additional files in the Secret blueprint-files-NAME. Set by deploy --secret-files."""
+    """Digest of the additional files in the Secret blueprint-files-NAME. The command deploy --secret-files sets it."""
     archive: str | None = None
-    """Additional files as a gzipped tar archive in base64. Set by deploy if the files are too large otherwise."""
+    """Additional files as a gzipped tar archive in base64. The command deploy uses it for large sources."""
 
 
 class BlueprintStatus(ApiModel):
@@ -22,7 +22,7 @@ class BlueprintStatus(ApiModel):
     observedGeneration: int | None = None
     """Generation that this status describes."""
     message: str | None = None
-    """What the deletion waits for."""
+    """While the Blueprint is being deleted: what the deletion waits for."""
 
 
 class BlueprintVersionSpec(ApiModel):

@@ -19,35 +19,53 @@ def _adds_patch(name: str, when: str, action: str, destroys_data: bool = False) 
 _AS_PATCH = "To add a patch that gives {objects} the annotation {annotation}"
 
 ANNOTATE_MANIFEST = Remedy(
-    "annotate-manifest", "A manifest needs an annotation", "To {goal}, annotate {objects} with {annotation} in {place}"
+    "annotate-manifest",
+    "One of a Component's manifests needs an annotation, for example to set a policy.",
+    "To {goal}, annotate {objects} with {annotation} in {place}",
 )
-SET_UPDATE_POLICY = _adds_patch("set-update-policy", "The same, for an update policy", _AS_PATCH)
-SET_ORDER = _adds_patch("set-order", "The same, for a wave", _AS_PATCH)
-KEEP_OWN_NAMESPACE = _adds_patch("keep-own-namespace", "The same, to keep the Component's Namespace", _AS_PATCH)
+SET_UPDATE_POLICY = _adds_patch(
+    "set-update-policy",
+    "An object cannot be updated with its present update policy. The command sets another policy without a change of "
+    "the source.",
+    _AS_PATCH,
+)
+SET_ORDER = _adds_patch(
+    "set-order",
+    "An object must be applied or deleted in another wave. The command sets the wave without a change of the source.",
+    _AS_PATCH,
+)
+KEEP_OWN_NAMESPACE = _adds_patch(
+    "keep-own-namespace",
+    "The manifests no longer contain the Namespace that the Component itself is in. Pruning that Namespace would "
+    "delete the Component.",
+    _AS_PATCH,
+)
 ADOPT = _adds_patch(
     "overwrite-object",
-    "A ConfigMap or Secret exists already",
+    "The manifests contain a ConfigMap or Secret that already exists, and that does not belong to this Component.",
     "To overwrite the data of {objects} with the manifests, use {annotation}. To add it with a patch",
     destroys_data=True,
 )
 TAKE_OWNERSHIP = _adds_patch(
     "take-ownership",
-    "Another object exists already",
+    "The manifests contain an object that already exists, and that does not belong to this Component. The object is "
+    "not a ConfigMap or Secret.",
     "To adopt {objects} and apply the manifests, use {annotation}. To add it with a patch",
 )
 CHANGE_WAVE = Remedy(
     "change-wave",
-    "Objects are held back",
+    "The operator holds some objects back until the other objects are ready. If one of the other objects "
+    "needs an object that is held back, the wait never ends.",
     "If an object needs one of them, annotate that {kind} with {annotation} in {place}",
 )
 MOVE = Remedy(
     "move-object",
-    "Another Component owns an object",
+    "The manifests contain an object that belongs to another Component.",
     f"To move an object here, annotate it with {MOVED}=true in the manifests of {{owner}}",
 )
 HAND_OVER = Remedy(
     "hand-over",
-    "A Component was renamed",
+    "A Component may have been renamed, and its objects still belong to the Component with the old name.",
     "If this Component is the new name of {target}, and should take over its objects",
     f"kubectl label {{object}} {DROPPED}=true",
 )
@@ -56,63 +74,78 @@ HAND_OVER = Remedy(
 
 KEEP_LIVE_VALUE = Remedy(
     "keep-live-value",
-    "A field must not change",
+    "The manifests change a field that cannot be changed, or whose change would delete data.",
     "To keep {target} as it is, give the field its live value in the source, the values or spec.postBuild.patches",
 )
-RENAME = Remedy("rename-object", "An object exists already", "To keep the existing object, use another name")
+RENAME = Remedy(
+    "rename-object",
+    "The manifests contain an object whose name is already in use.",
+    "To keep the existing object, use another name",
+)
 RESTORE_FILES = Remedy(
-    "restore-files", "The source is empty", "To keep the objects, restore the files or correct spec.path"
+    "restore-files",
+    "The source has no manifests any more, so the operator would delete all objects of the Component.",
+    "To keep the objects, restore the files or correct spec.path",
 )
 MATCH_RELEASE = Remedy(
     "match-release",
-    "A takeover would change objects",
+    "A Component is about to take over from Helm or Flux, but its manifests differ from the installed objects.",
     "To change nothing, correct {inputs}. `aruba-hooks plan` shows the differences",
 )
 IMPORT_FLUX = Remedy(
     "import-flux",
-    "A takeover would lose an object or a setting of Flux",
+    "A Component is about to take over from Flux, but lacks an object or a setting that Flux applies.",
     "To print a matching Component, and the steps of the switch",
     "aruba-hooks import --flux -n {flux_namespace} --resource {resource}",
 )
 INSTALL_CRD = Remedy(
-    "install-crd", "A kind is unknown", "Correct apiVersion and kind, or install the CRD, which can be in the source"
+    "install-crd",
+    "The manifests contain a kind that the cluster does not know.",
+    "Correct apiVersion and kind, or install the CRD, which can be in the source",
 )
-ENABLE_KINDS = Remedy("enable-cloud-kinds", "A kind is not enabled", "Ask an administrator to enable {what}")
+ENABLE_KINDS = Remedy(
+    "enable-cloud-kinds",
+    "The manifests contain a cloud kind that is not enabled in this installation.",
+    "Ask an administrator to enable {what}",
+)
 RESTORE_MANIFESTS = Remedy(
-    "restore-manifests", "A pruning is blocked", "To cancel the pruning, put the objects back into the source"
+    "restore-manifests",
+    "You have removed objects from the source, and their deletion is blocked.",
+    "To cancel the pruning, put the objects back into the source",
 )
 NAME_PREDECESSOR = Remedy(
     "name-predecessor",
-    "A new object may be a dropped one under another name",
+    "One object was removed from the manifests and a similar object was added, which looks like a rename.",
     "If {new} is the new name of {old}, give its manifest the annotation {annotation}",
 )
 KEEP_RELEASE_NAME = Remedy(
     "keep-release-name",
-    "A renamed Component gives its objects new names",
+    "A Component may have been renamed. Its objects would get new names, because their names contain the release name.",
     "If {new} is the new name of {old}, set its spec.name to {release}, so that it takes over those objects",
 )
 DELETE_SUCCESSOR = Remedy(
     "delete-successor",
-    "A renamed object has got an empty resource",
+    "A renamed object has created a new, empty cloud resource instead of taking over the old resource.",
     "To delete that resource with its data, so that {target} is created again and takes over",
     "kubectl delete {object}",
     destroys_data=True,
 )
 REPEAT_RENAME = Remedy(
     "repeat-rename",
-    "The same, and another object uses it",
+    "A renamed object has created a new, empty cloud resource, and another object already uses the renamed object.",
     "If {new} is the new name of {old}, go back to the old name in the source, confirm the deletion of {new},"
     " and rename it again, with the annotation {annotation} in the same commit",
 )
 DELETE_PREDECESSOR = Remedy(
     "delete-predecessor",
-    "A new object cannot exist beside a dropped one without data",
+    "A new object may be unable to exist beside an old object that was removed from the manifests. The old object "
+    "holds no data.",
     "If {new} replaces {target} and cannot exist beside it, delete the old one now",
     "kubectl delete {object}",
 )
 KEEP_STORED_VERSION = Remedy(
     "keep-stored-version",
-    "A CRD drops a stored version",
+    "The new manifest of a CRD lacks an API version in which existing objects may be stored.",
     "Keep that version in spec.versions until its objects are migrated and status.storedVersions no longer has it",
 )
 
@@ -120,78 +153,104 @@ KEEP_STORED_VERSION = Remedy(
 
 SKIP_CRDS = Remedy(
     "skip-crds",
-    "A chart's `crds` drop a stored version",
+    "A CRD in a chart's `crds` folder lacks an API version in which existing objects may be stored.",
     "To continue like Helm, and no longer create or update any CRD of the chart",
     _MERGE,
     edits_spec=True,
 )
 UPDATE_CRDS = Remedy(
     "update-crds",
-    "Another installer has written a chart's CRD",
+    "Another installer has written CRDs that differ from the chart's copies. The operator leaves these CRDs unchanged.",
     "If the chart needs newer ones, update them with that installer",
 )
 OVERWRITE_CRDS = Remedy(
     "overwrite-crds",
-    "The same",
+    "Another installer has written CRDs that differ from the chart's copies, and you want the chart's copies instead.",
     "To overwrite them and discard the data in all fields that the chart's copies lack, in all objects of these kinds",
     _MERGE,
     edits_spec=True,
     destroys_data=True,
 )
-SKIP_HOOKS = Remedy("skip-hooks", "A hook does not succeed", "To {verb} without hooks", _MERGE, edits_spec=True)
-KEEP_OBJECTS = Remedy("keep-objects", "A deletion may be meant to orphan", "To keep the objects", _MERGE)
-IGNORE_TYPES = Remedy("ignore-managed-types", "A foreign object blocks a deletion", "To keep that object", _MERGE)
+SKIP_HOOKS = Remedy(
+    "skip-hooks",
+    "A deletion or a rollback cannot finish, because a Helm hook does not succeed.",
+    "To {verb} without hooks",
+    _MERGE,
+    edits_spec=True,
+)
+KEEP_OBJECTS = Remedy(
+    "keep-objects",
+    "You have deleted a Component, and the operator cannot tell whether you used `--cascade=orphan`.",
+    "To keep the objects",
+    _MERGE,
+)
+IGNORE_TYPES = Remedy(
+    "ignore-managed-types",
+    "The deletion of a Component is blocked by an object that the Component does not own, but that "
+    "`spec.additionalManagedTypes` selects.",
+    "To keep that object",
+    _MERGE,
+)
 REMOVE_FINALIZER = Remedy(
-    "abandon-objects", "A deletion cannot reach the objects", "To leave the objects behind instead", _MERGE
+    "abandon-objects",
+    "You have deleted a Component, but the operator cannot reach its objects, for example because their cluster no "
+    "longer exists. The command removes the operator's finalizers. If the Component also has finalizers of other "
+    "controllers, the patch lists them instead of `null`.",
+    "To leave the objects behind instead",
+    _MERGE,
 )
 
 # Requests and confirmations
 
 RETRY = Remedy(
     "retry-job",
-    "A Job or hook has failed",
+    "A Job or a Helm hook has failed.",
     "Correct the cause. To run it again without a change of the source",
     "kubectl component reconcile {name} -n {namespace}",
 )
 UNDO_ROLLBACK = Remedy(
     "undo-rollback",
-    "After a requested rollback",
+    "You have rolled a Component back with the command `rollback`, so the operator does not apply the current source.",
     "To apply the unchanged source again",
     "kubectl component rollback {name} -n {namespace} --undo",
 )
 UNDELETE = Remedy(
     "undelete-component",
-    "A deletion is blocked",
+    "You have deleted a Component, and the deletion is blocked or has not finished yet.",
     "To cancel the deletion of {target}",
     "kubectl component undelete {name} -n {namespace}",
 )
 CANCEL_ROLLBACK = Remedy(
-    "cancel-rollback", "A revision is not stored", "To cancel the rollback", annotations={ROLLBACK: None}, once=True
+    "cancel-rollback",
+    "You have requested a rollback to a revision that the Component has not stored.",
+    "To cancel the rollback",
+    annotations={ROLLBACK: None},
+    once=True,
 )
 CONFIRM_MOVE = Remedy(
     "confirm-cluster",
-    "The target cluster has changed",
+    "A Component now targets another cluster, but its objects are still in the previous cluster.",
     "To leave the old objects behind instead",
     annotations={CLUSTER: "{server}"},
     once=True,
 )
 CONFIRM_TAKEOVER = Remedy(
     "confirm-takeover",
-    "A takeover would change objects",
+    "A Component is about to take over from Helm or Flux, and would change the installed objects.",
     "To apply the differences",
     annotations=_CONFIRMATION,
     once=True,
 )
 KEEP_NEEDED = Remedy(
     "keep-needed",
-    "An object blocks a deletion",
+    "A deletion is blocked by an object that cannot be deleted, for example because it is protected.",
     "To delete everything except {objects} and what {needs}",
     annotations=_CONFIRMATION,
     once=True,
 )
 CONFIRM_DELETION = Remedy(
     "confirm-deletion",
-    "A deletion needs confirmation",
+    "The operator waits for your confirmation before it deletes objects that may hold data.",
     "To delete {objects} with all data",
     annotations=_CONFIRMATION,
     once=True,
@@ -199,18 +258,20 @@ CONFIRM_DELETION = Remedy(
 )
 CONFIRM_NEW_VALUES = Remedy(
     "confirm-new-values",
-    "Generated values would change",
+    "Passwords or keys that a chart generates would get new values, and you accept that.",
     "To discard the affected passwords or keys and any data that needs them",
     annotations=_CONFIRMATION,
     once=True,
     destroys_data=True,
 )
 PASS_VALUES = Remedy(
-    "pass-values", "Generated values would change", "To keep the values, pass them to the chart in spec.valuesFrom"
+    "pass-values",
+    "Passwords or keys that a chart generates would get new values, and you want to keep the present values.",
+    "To keep the values, pass them to the chart in spec.valuesFrom",
 )
 RESTORE_KEY = Remedy(
     "restore-random-key",
-    "The random key is lost",
+    "The operator derives generated passwords from a random key in a Secret, and that key is lost.",
     "To keep the generated values, restore the Secret {secret} from a backup. If it exists, save and delete it first",
 )
 
@@ -218,79 +279,87 @@ RESTORE_KEY = Remedy(
 
 ORPHAN = Remedy(
     "orphan-object",
-    "An object cannot be deleted yet",
+    "The operator should delete an object of a Component, but the deletion is blocked or would destroy data.",
     "To keep {target} and stop managing it",
     annotations={DELETE_POLICY: "orphan"},
     shown_for=(Tool.HAND,),  # no manifest has the object any more
 )
 SUSPEND_FLUX = Remedy(
     "suspend-flux",
-    "Flux would delete the objects of a Component",
+    "The operator should delete a Kustomization or HelmRelease of Flux, but Flux would then delete objects that "
+    "belong to a Component.",
     "To suspend {target}, so that it is removed without them",
     f"kubectl patch {{object}} --type=merge --field-manager={FLUX_KEPT_MANAGER} -p {{patch}}",
 )
 ALLOW_DELETION = Remedy(
     "allow-deletion",
-    "A protected object blocks a deletion",
+    "A deletion is blocked because one of the affected objects is protected.",
     "To delete {target} with its data",
     annotations={"{key_name}": "{value}"},
     destroys_data=True,
     shown_for=(Tool.HAND,),
 )
 CREATE_NAMESPACE = Remedy(
-    "create-namespace", "A Namespace is missing", "To create {target}", "kubectl create namespace {name}"
+    "create-namespace",
+    "An object cannot be created, because its Namespace does not exist.",
+    "To create {target}",
+    "kubectl create namespace {name}",
 )
 REPLACE_OBJECT = Remedy(
-    "replace-object", "An object without data is in the way", "To replace {target}", "kubectl delete {object}"
+    "replace-object",
+    "An existing object must be deleted before the manifests can be applied. The object holds no data.",
+    "To replace {target}",
+    "kubectl delete {object}",
 )
 REPLACE_STATEFUL_SET = Remedy(
     "replace-statefulset",
-    "A field of a StatefulSet cannot change",
+    "The manifests change an immutable field of a StatefulSet.",
     "To replace the StatefulSet and keep its Pods and PersistentVolumeClaims",
     "kubectl delete {object} --cascade=orphan",
 )
 REPLACE_WITH_PODS = Remedy(
     "replace-statefulset-and-pods",
-    "Its Pods cannot be kept",
+    "The manifests change an immutable field of a StatefulSet, and the new StatefulSet cannot use the existing Pods.",
     "To replace the StatefulSet, stop all its Pods at once, and keep its PersistentVolumeClaims",
     "kubectl delete {object} --cascade=orphan && kubectl delete pod {pods} -n {namespace} --ignore-not-found",
 )
 EXPAND_AND_REPLACE = Remedy(
     "expand-and-replace",
-    "Its volumes grow too",
+    "The manifests change an immutable field of a StatefulSet, and also make its volumes larger.",
     "To expand the PersistentVolumeClaims, replace the StatefulSet, and {effect}",
     "kubectl patch pvc {claims} -n {namespace} --type=merge -p {patch} && {replacement}",
 )
 DELETE_OBJECT = Remedy(
     "delete-object",
-    "An object that may hold data is in the way",
+    "An existing object must be deleted before the operator can continue. The object may hold data.",
     "To delete {target} with its data",
     "kubectl delete {object}",
     destroys_data=True,
 )
 SCALE_DOWN = Remedy(
     "scale-down",
-    "A StatefulSet keeps its replicas",
+    "The manifests reduce the replicas of a StatefulSet. The operator has not scaled it down, because Kubernetes "
+    "would delete PersistentVolumeClaims.",
     "To delete the other replicas of {target} with their data",
     _MERGE,
     destroys_data=True,
 )
 MINIFY_KUBECONFIG = Remedy(
     "minify-kubeconfig",
-    "A kubeconfig is too large",
+    "The kubeconfig in the Secret that `spec.kubeConfig` names is too large.",
     "To get a smaller one for that Secret",
     "kubectl config view --minify --flatten",
     first="switch kubectl to that cluster",
 )
 ALLOW_NAMESPACE = Remedy(
     "allow-namespace",
-    "A restricted operator may not act in the Component's Namespace",
+    "The operator is restricted to certain Namespaces, and the Component is in another Namespace.",
     "To allow Components in this Namespace as a cluster administrator",
     "aruba-hooks install --operator component --restrict-to {namespace}",
 )
 SHARE_SOURCE = Remedy(
     "share-source",
-    "A Flux source in another Namespace has not allowed this one",
+    "A Component uses a Flux source in another Namespace, and the source does not allow the Component's Namespace.",
     "Ask its owner to add {namespace} to its annotation {key}",
 )
 

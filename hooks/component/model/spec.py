@@ -58,7 +58,7 @@ class DataKeyRef(DataRef):
     key: NonEmptyStr | None = None
     """Key in the Secret or ConfigMap."""
     targetPath: Annotated[str, Field(min_length=1, max_length=250)] | None = None
-    """Sets this one value, such as db.password, to the key's content, as Helm's --set does. It overrides all other values."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Path of a single value, such as db.password. The content of the key is assigned to this path, as with Helm's --set, and overrides all other values."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
 class HttpRepository(ApiModel):
@@ -109,7 +109,7 @@ class Decryption(ApiModel):
     provider: str | None = None
     """Only sops, the default, is supported."""
     secretRef: SecretRef
-    """Secret with the private keys: age identities under names ending in .agekey, PGP keys under .asc."""
+    """Secret with the private keys. Names of age identities must end in .agekey, and names of PGP keys in .asc."""
 
 
 class PatchTarget(ApiModel):
@@ -157,9 +157,9 @@ class CommonMetadata(ApiModel):
     """Labels and annotations for all objects. Pod templates and selectors do not get them."""
 
     labels: StringMap = None
-    """Labels, which replace those of the same name."""
+    """Labels to add. They replace existing labels with the same key."""
     annotations: StringMap = None
-    """Annotations, which replace those of the same name."""
+    """Annotations to add. They replace existing annotations with the same key."""
 
 
 class PostBuild(ApiModel):
@@ -170,17 +170,17 @@ class PostBuild(ApiModel):
     substituteFrom: tuple[DataRef, ...] | None = None
     """Secrets and ConfigMaps with additional variables. Values in substitute take precedence."""
     patches: tuple[Patch, ...] | None = None
-    """Patches, applied after substitution, or before it if syntax is Flux."""
+    """Patches. They are applied after variables are substituted. If syntax is Flux, they are applied before that."""
     images: tuple[Image, ...] | None = None
     """Container image overrides."""
     components: Annotated[tuple[NonEmptyStr, ...], Field(max_length=100)] | None = None
-    """Folders with kustomize components, relative to path. Needs syntax Flux."""
+    """Folders with kustomize components, relative to spec.path. Requires that syntax is Flux."""
     targetNamespace: Annotated[str, Field(min_length=1, max_length=63)] | None = None
-    """Namespace of all objects, also of those that specify another. Needs syntax Flux."""
+    """Namespace for all objects, even if their manifests specify another Namespace. Requires that syntax is Flux."""
     commonMetadata: CommonMetadata | None = None
-    """Labels and annotations that all objects get at the end, except the CRDs in a chart's crds folder."""
+    """Labels and annotations that are added to all objects as the last step. CRDs in a chart's crds folder get none."""
     syntax: Literal["SAP", "Flux"] | None = None
-    """With Flux, building, patching and substitution work as in Flux's kustomize-controller. Default: SAP."""
+    """If set to Flux, building, patching and substitution work as in Flux's kustomize-controller. Default: SAP."""
 
     @property
     def changes(self) -> dict[str, Any]:
@@ -193,9 +193,9 @@ class KubeConfig(ApiModel):
     """Access to another cluster."""
 
     secretRef: SecretKeyRef
-    """Secret with a kubeconfig. Default key: the first found of value, value.yaml and value.yml."""
+    """Secret with a kubeconfig. If key is not set, the operator tries value, value.yaml and value.yml in this order."""
     clusterGoesWithSecret: bool | None = None
-    """Declares that the Secret is deleted only together with its cluster, as for a KaaS. Deletion then never waits for the Secret."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Set this if the Secret is deleted only when its cluster is deleted, as is the case for a KaaS. If the Secret is missing, the deletion of the Component then does not wait for it."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
 class TypeSelector(ApiModel):
@@ -233,11 +233,11 @@ class HealthCheck(ApiModel):
     kind: NonEmptyStr
     """Kind."""
     current: Expression
-    """True if the object is ready."""
+    """CEL expression that is true if the object is ready."""
     inProgress: Expression | None = None
-    """True if the object is still progressing. Evaluated first."""
+    """CEL expression that is true if the object is still progressing. It is evaluated first."""
     failed: Expression | None = None
-    """True if the object has failed. Evaluated before current."""
+    """CEL expression that is true if the object has failed. It is evaluated before the expression in current."""
 
     @property
     def group_kind(self) -> tuple[str, str]:
@@ -251,7 +251,7 @@ class RollbackSpec(ApiModel):
     history: Annotated[int, Field(ge=1, le=10)]
     """Number of revisions to keep, each in a Secret."""
     retries: Annotated[int, Field(ge=0, le=100)] = 0
-    """Retries of a failed upgrade before the rollback. Default: 0."""
+    """How often the operator retries a failed upgrade before it rolls back. Default: 0."""
     automatic: bool = True
     """If false, only the rollback command starts a rollback. Default: true."""
 
@@ -264,11 +264,11 @@ class ComponentSpec(ApiModel):
     path: str | None = None
     """Folder with the manifests. Default: the root of the source."""
     revision: str | None = None
-    """Wait until the source has exactly this revision."""
+    """If set, the operator applies nothing until the source has exactly this revision."""
     digest: str | None = None
-    """Wait until the source has exactly this digest."""
+    """If set, the operator applies nothing until the source has exactly this digest."""
     sticky: bool | None = None
-    """While objects are being applied, ignore newer source versions until all objects are ready or timeout expires."""
+    """Finish applying one source version first: newer ones are ignored until all objects are ready or timeout ends."""
     namespace: str | None = None
     """Namespace for objects that specify none. Default: the Component's Namespace."""
     name: str | None = None
@@ -276,9 +276,9 @@ class ComponentSpec(ApiModel):
     values: Annotated[Any, Field(json_schema_extra={"x-kubernetes-preserve-unknown-fields": True})] = None
     """Values for charts and templates, as an object."""
     valuesFiles: Annotated[tuple[NonEmptyStr, ...], Field(max_length=100)] | None = None
-    """Values files, relative to path or, with a leading /, to the source's root. Later files override earlier ones; valuesFrom and values override all files."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Values files in the source. Each is relative to spec.path, or to the source's root if it begins with /. Later files override earlier files. spec.valuesFrom and spec.values override all files."""  # noqa: E501 - one text, shown whole by kubectl explain
     valuesFrom: tuple[DataKeyRef, ...] | None = None
-    """Secrets and ConfigMaps with YAML values. Later entries override earlier ones; values overrides all entries. Default key: the first found of values, values.yaml and values.yml."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Secrets and ConfigMaps with YAML values. Later entries override earlier entries, and spec.values overrides all entries. If an entry names no key, the operator tries the keys values, values.yaml and values.yml in this order."""  # noqa: E501 - one text, shown whole by kubectl explain
     decryption: Decryption | None = None
     """How to decrypt encrypted source files."""
     postBuild: PostBuild | None = None
@@ -288,15 +288,15 @@ class ComponentSpec(ApiModel):
     skipHooks: bool | None = None
     """Skip all Helm hooks, including delete hooks."""
     runTests: bool | None = None
-    """Run the chart's tests at the end of each installation and upgrade. If one fails, the operation has failed."""
+    """Run the chart's tests after each installation and upgrade. A failed test fails the installation or upgrade."""
     skipCrds: bool | None = None
     """Skip the CRDs in a chart's crds folder. Existing CRDs are kept."""
     dependencies: tuple[ObjectRef, ...] | None = None
-    """Components that must be ready before this one is applied. They are deleted after it."""
+    """Components that must be ready before this Component is applied. Their deletion waits until it is deleted."""
     serviceAccountName: str | None = None
-    """ServiceAccount in the Component's Namespace that is impersonated to read and write the objects."""
+    """ServiceAccount in the Component's Namespace. The operator impersonates it to read and write the objects."""
     kubeConfig: KubeConfig | None = None
-    """Creates the objects in another cluster."""
+    """Kubeconfig of another cluster. If set, the operator creates the objects in that cluster."""
     adoptionPolicy: AdoptionPolicy | None = None
     """Whether existing objects are adopted. Default: IfUnowned."""
     updatePolicy: UpdatePolicy | None = None
@@ -310,7 +310,7 @@ class ComponentSpec(ApiModel):
     requeueInterval: Duration | None = None
     """Reconciliation interval of a ready Component. Default: 10m."""
     retryInterval: Duration | None = None
-    """Reconciliation interval while waiting for other Components. Default: requeueInterval."""
+    """Reconciliation interval while the Component waits for other Components. Default: requeueInterval."""
     timeout: Duration | None = None
     """Time allowed for the objects to become ready. Reconciliation continues after it expires. Default: requeueInterval."""  # noqa: E501 - one text, shown whole by kubectl explain
     healthCheckExprs: Annotated[tuple[HealthCheck, ...], Field(max_length=50)] | None = None
@@ -322,4 +322,4 @@ class ComponentSpec(ApiModel):
     suspend: bool | None = None
     """Nothing is applied while this is true. Deletion still works."""
     additionalManagedTypes: tuple[TypeSelector, ...] | None = None
-    """Kinds whose CRDs this Component installs indirectly. Their objects are applied last and deleted first. Objects of these kinds that it does not own block its deletion."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Kinds whose CRDs this Component installs indirectly, for example through an operator that it deploys. The Component applies its objects of these kinds last and deletes them first. Its deletion is blocked while objects of these kinds exist that it does not own."""  # noqa: E501 - one text, shown whole by kubectl explain

@@ -232,7 +232,7 @@ class Item(ApiModel):
     received: bool = False
     """Another Component has handed the object over. Pruning its data, or this Component, needs confirmation."""
     keptFor: str | None = None
-    """The object is kept because of this other one."""
+    """If the object is kept instead of deleted: the other object because of which it is kept."""
     formerNames: tuple[str, ...] = ()
     """Earlier names of a renamed object."""
     hook: HookRun | None = None
@@ -329,9 +329,9 @@ class Revision(ApiModel):
     """A revision that was ready."""
 
     revision: int
-    """Revision in which the install or upgrade began."""
+    """Value of status.revision when the installation or upgrade began."""
     readyAt: datetime | None = None
-    """When it became ready."""
+    """When the revision became ready."""
     sourceRevision: str | None = None
     """Source revision."""
     chart: str | None = None
@@ -369,13 +369,13 @@ class Operation(ApiModel):
     """The last installation, upgrade, rollback or deletion."""
 
     type: OperationType
-    """Install until one has succeeded, then Upgrade, Rollback or Delete."""
+    """Install, Upgrade, Rollback or Delete. It remains Install until an installation has succeeded."""
     stage: OperationStage = OperationStage.PRE_HOOKS
     """PreHooks, Objects, PostHooks or Done."""
     revision: int
-    """Revision in which the operation began. Charts see it as the release revision of an upgrade."""
+    """Value of status.revision when the operation began. In an upgrade, charts see it as .Release.Revision."""
     startedAt: datetime | None = None
-    """Start time, unless it was in the first revision. In templates, `now` returns this time."""
+    """When the operation began. In templates, `now` returns this time. Not set if it began in the first revision."""
     digest: str | None = None
     """Digest of the values and files in use. A change starts the next operation."""
     processingDigest: str | None = None
@@ -422,7 +422,7 @@ class StoredRelease(ApiModel):
     """The manifests in the Secret component-release-NAME. The operator applies them only if they have these digests."""
 
     render: str | None = None
-    """Short digest of the objects in target."""
+    """Short digest of the objects in the manifests that the field target identifies."""
     target: str | None = None
     """Digest of the manifests that are being applied, or were applied last."""
     applied: str | None = None
@@ -430,14 +430,14 @@ class StoredRelease(ApiModel):
     problem: str | None = None
     """Why the manifests are not stored."""
     repaired: tuple[str, ...] = ()
-    """The last objects that were created again while an upgrade could not start."""
+    """The objects that the operator most recently re-created from these manifests while an upgrade could not start."""
 
 
 class RequestedTests(ApiModel):
     """A run of the chart's tests that the test-at annotation has requested."""
 
     request: str
-    """Value of the annotation."""
+    """Value of the test-at annotation that requested this run."""
     result: HookResult | None = None
     """Succeeded or Failed, once finished."""
     message: str | None = None
@@ -494,14 +494,14 @@ class ShortRevisions(ApiModel):
     applied: str | None = None
     """The revision with which all objects were last ready, or to which a person has rolled back."""
     attempted: str | None = None
-    """The revision that the operator has read last, if it is another one."""
+    """The revision that the operator has read last, if it differs from the applied revision."""
 
 
 class SinceReady(ApiModel):
     """What has happened since the Component was last Ready. Each list has only the first objects."""
 
     source: str | None = None
-    """Digest of the source with which the Component stopped being Ready, or last changed an object."""
+    """Digest of the source at the time when the Component stopped being Ready, or when it last changed an object."""
     changed: tuple[str, ...] = ()
     """Objects that were written with a changed manifest."""
     added: tuple[str, ...] = ()
@@ -511,11 +511,11 @@ class SinceReady(ApiModel):
     ran: tuple[str, ...] = ()
     """Helm hooks that were started."""
     notices: tuple[str, ...] = ()
-    """Which of staleSource and unconfirmed the last Ready status had, so that they are not reported again."""
+    """Lists staleSource and unconfirmed if the last Ready status had them, so that they are not reported again."""
     reported: str | None = None
-    """Identifies the failure or other lasting state of the last notification."""
+    """Identifies the failure, or other lasting state, that the last notification reported."""
     reportedFor: str | None = None
-    """Revision of the source with which that state was last seen."""
+    """Revision of the source at the time when the state in the field reported was last seen."""
 
 
 class ComponentCondition(ApiModel):
@@ -553,15 +553,15 @@ class ComponentStatus(ApiModel):
     lastProcessingDigest: str | None = None
     """Digest for which revision was last incremented."""
     revision: int | None = None
-    """Number of versions processed. Charts see it as the release revision of an upgrade."""
+    """Counts the versions of the Component that were processed. In an upgrade, charts see it as .Release.Revision."""
     revisedAt: datetime | None = None
     """When this revision began, unless it is the first."""
     operation: Operation | None = None
     """The last installation, upgrade, rollback or deletion."""
     release: StoredRelease | None = None
-    """The stored manifests from which the running version is repaired."""
+    """Identifies the stored manifests that the operator uses to repair the running version."""
     history: tuple[Revision, ...] = ()
-    """With spec.rollback: the revisions that became ready, most recently used last."""
+    """The revisions that became ready, if spec.rollback is set. The most recently used revision is last."""
     rollbackRequest: str | None = None
     """Last handled value of the rollback annotation."""
     tests: RequestedTests | None = None
@@ -569,7 +569,7 @@ class ComponentStatus(ApiModel):
     releaseService: str | None = None
     """What charts see as .Release.Service; Helm by default. A Component taken over from SAP's operator keeps that operator's name."""  # noqa: E501 - one text, shown whole by kubectl explain
     keyFingerprint: str | None = None
-    """Identifies the random key and UID used to generate passwords. Not secret."""
+    """Fingerprint of the random key and the UID from which passwords are generated. The fingerprint is not secret."""
     createdAt: datetime | None = None
     """After an undelete or a restore: when the first Component was created."""
     beforeDeletion: str | None = None
@@ -577,33 +577,33 @@ class ComponentStatus(ApiModel):
     conditions: tuple[ComponentCondition, ...] = ()
     """The Ready condition."""
     details: Details | None = None
-    """The parts of the condition's message, for programs."""
+    """The cause, the advice and the objects of the Ready condition's message, as separate fields for programs."""
     waits: Waits | None = None
     """Set if that message gives the state of objects."""
     unconfirmed: tuple[str, ...] = ()
-    """Values for the confirm annotation, for the first objects whose deletion needs it."""
+    """Values to put in the confirm annotation to allow the deletions that wait for it. A long list is cut off."""
     staleSource: bool = False
-    """The source fails, so its last version is used."""
+    """True if the source is failing, so that the operator uses the last version that it got."""
     sinceReady: SinceReady | None = None
-    """Set while the Component is not Ready, for its notifications."""
+    """What has happened since the Component was last Ready. The operator uses it for notifications."""
     state: State | None = None
     """Overall state."""
     inventory: tuple[Item, ...] = ()
-    """The managed objects in deletion order, then the hooks. An object is created only after it is listed."""
+    """The managed objects in deletion order, followed by the Helm hooks. Each is listed before it is created."""
     existingObjects: ExistingObjects | None = None
     """Shows that no object was created recently, so that a deletion need not wait for late requests."""
     leftResources: tuple[LeftResource, ...] = ()
     """The pruned objects whose external resources remain, for a rollback."""
     cluster: str | None = None
-    """Where the objects are: local, or the URL of another API server."""
+    """The cluster that has the objects: either local, or the URL of another API server."""
     clusterID: str | None = None
-    """UID of that cluster's kube-system Namespace, if readable."""
+    """UID of the kube-system Namespace in the cluster that has the objects, if the operator can read it."""
     clusterSecret: str | None = None
     """With spec.kubeConfig.clusterGoesWithSecret: that cluster's Secret, as NAME/UID."""
     sourceRef: SourceStatus | None = None
     """The source version in use."""
     sourceWait: SourceWait | None = None
-    """Set while the source's server is throttling the operator, which then sends it no requests."""
+    """Set while the source's server throttles the operator. The operator sends it no requests during that time."""
     lastAttemptedDigest: str | None = None
     """Digest of the source last applied, successfully or not."""
     lastAttemptedRevision: str | None = None
@@ -613,4 +613,4 @@ class ComponentStatus(ApiModel):
     lastAppliedRevision: str | None = None
     """Revision of the source with which all objects were last ready."""
     shortRevisions: ShortRevisions | None = None
-    """The applied and the attempted revision, as kubectl get shows them."""
+    """Short forms of the applied and the attempted source revision, for the columns of kubectl get."""

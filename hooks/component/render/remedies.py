@@ -5,12 +5,12 @@ from hooks.component.model.names import DISABLE_SUBSTITUTION
 
 ESCAPE_VARIABLE = Remedy(
     "escape-variable",
-    "A text is no valid variable",
+    "A manifest contains `${` followed by text that is not a valid variable for substitution.",
     f'For a literal ${{{{, write $${{{{, or give the manifest the annotation {DISABLE_SUBSTITUTION}: "true"',
 )
 BUILD_DEPENDENCIES = Remedy(
     "build-dependencies",
-    "A chart lacks a subchart",
+    "A chart declares a subchart that is missing from its `charts` folder.",
     "Use a Flux HelmChart as the source. Or, to add the dependency",
     "helm dependency build",
     first="change to the chart's folder",

@@ -48,7 +48,7 @@ GO_CHART_VALUES: tuple[tuple[str, Schema, str], ...] = (
             "additionalProperties": False,
             "properties": {"repository": {"type": "string"}, "tag": {"type": "string"}},
         },
-        "used if `image.repository` is empty; the Go operator's image is rejected",
+        ("image to use if `image.repository` is empty; the chart rejects the image of Aruba's Go operator"),
     ),
     ("controller.manager.args", {"type": "array"}, "must be empty: the Go operator's arguments are not supported"),
     ("metricsService.ports", {"type": "array"}, "must be empty: metrics are always plain HTTP on port 8081"),

@@ -42,8 +42,8 @@ def _secret_key_ref(path: str, content: str) -> tuple[ChartValue, ChartValue]:
 _CONFIG = (
     name_value(
         "config.existingConfigMap",
-        "existing ConfigMap with the settings; the chart then creates none and uses only the credentials below "
-        "`config`",
+        "existing ConfigMap with the settings. The chart then creates no ConfigMap, and ignores all values "
+        "below `config` except the credentials",
     ),
     name_value(
         "config.existingSecret",
@@ -59,7 +59,7 @@ _CONFIG = (
         "config.auth.mode",
         "single",
         one_of("single", "multi"),
-        "`single`: one API key for all tenants; `multi`: one for each tenant, from Vault",
+        "`single`: one API key for all tenants; `multi`: each tenant has its own API key, which is read from Vault",
     ),
     text_value("config.auth.single.clientId", "setting `client-id`; the chart stores it in a Secret"),
     text_value("config.auth.single.clientSecret", "setting `client-secret`; the chart stores it in a Secret"),
@@ -94,8 +94,8 @@ _CONFIG = (
     *_secret_key_ref(f"{_VAULT}.roleIdFrom", "the role_id; used instead of `roleId`"),
     *_secret_key_ref(f"{_VAULT}.roleSecretFrom", "the secret_id; used instead of `roleSecret`"),
     name_value(f"{_VAULT}.ca.configMap", "ConfigMap with the CA of Vault's certificate, for setting `vault-ca-file`"),
-    name_value(f"{_VAULT}.ca.secret", "Secret with that CA, instead of a ConfigMap"),
-    ChartValue(f"{_VAULT}.ca.key", "ca.crt", KEY, "key in that ConfigMap or Secret"),
+    name_value(f"{_VAULT}.ca.secret", "Secret with the CA of Vault's certificate, instead of a ConfigMap"),
+    ChartValue(f"{_VAULT}.ca.key", "ca.crt", KEY, "key of the CA in its ConfigMap or Secret"),
     ChartValue(
         "settings",
         {},
@@ -114,8 +114,8 @@ _CLUSTER_INTEGRATION = (
     flag_value(
         "rbac.aggregateToEdit",
         True,
-        "if false, only `view` gets the kinds. Writing them needs a binding to the ClusterRole "
-        "`aruba-cloud-operator-edit`",
+        "if false, the kinds are added only to the role `view`. Users then need a binding to the ClusterRole "
+        "`aruba-cloud-operator-edit` to write them",
     ),
     ChartValue(
         "rbac.userDataSecrets",
@@ -151,7 +151,8 @@ _CLUSTER_INTEGRATION = (
     flag_value(
         "admission.cascadeOrphan.enabled",
         True,
-        "the API server rejects `kubectl delete --cascade=orphan`, which would delete the dependents, too",
+        "the API server rejects `kubectl delete --cascade=orphan`, because the operator would delete the "
+        "object's children despite that flag",
     ),
     flag_value(
         "admission.names.enabled", True, "`kubectl apply` warns about names, tags and values that the cloud rejects"
@@ -159,7 +160,8 @@ _CLUSTER_INTEGRATION = (
     flag_value(
         "admission.connectionSecrets.enabled",
         True,
-        "if a group of kinds is enabled, the operator may only write connection Secrets",
+        "the API server prevents the operator from writing Secrets other than connection Secrets; applies "
+        "only if additional kinds are enabled",
     ),
     flag_value(
         "admission.tenants.enabled",
