@@ -40,7 +40,7 @@ async def server_state_after(system: System, hours: float) -> str:
 
 @pytest.mark.core
 async def test_the_jobs_of_the_guide_stop_a_server_at_night_and_over_the_weekend() -> None:
-    [text] = [step.text for step in steps("docs/cloud/schedule.md") if step.file]
+    [text] = [step.text for step in steps("docs/cloud/servers.md", "Power a server") if step.file]
     jobs = [cloud_object(JOB, item["metadata"]["name"], item["spec"]) for item in yaml.safe_load_all(text)]
     async with running_system() as system:
         server = cloud_object("CloudServer", "web-1", kinds.subject("CloudServer")["spec"])
