@@ -87,7 +87,11 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} get secret renamed", fails=True)
 
 
-PEERING_SECTIONS = ["1. Describe the second VPC", "2. Add a peering and a route", "Check the result"]
+PEERING_SECTIONS = [
+    "Connect two VPCs/1. Describe the second VPC",
+    "Connect two VPCs/2. Add a peering and a route",
+    "Connect two VPCs/Check the result",
+]
 VPN_SECTIONS = ["1. Create the pre-shared key", "2. Create the tunnel"]
 # Adds localCIDR to the route, and renames the objects.
 PRINT_WITH_LOCAL_CIDR = "sed 's|  remoteCIDR|  localCIDR: 10.20.1.0/24\\n&|; s/^metadata: {name: /&new-/' office.yaml"
@@ -98,7 +102,7 @@ async def test_the_guides_connect_two_vpcs_and_an_office(tmp_path: Path) -> None
     async with install_environment(tmp_path) as env:
         await install_with_network(env)
         printed = await env.sh(enable.replace("databases", "connectivity"))
-        printed += await follow_page(env, "docs/cloud/peering.md", PEERING_SECTIONS)
+        printed += await follow_page(env, "docs/cloud/networks.md", PEERING_SECTIONS)
         await env.sh(allow_secrets)
         printed += await follow_page(env, "docs/cloud/vpn.md", VPN_SECTIONS)
         assert "Warning" not in printed
