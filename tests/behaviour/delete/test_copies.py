@@ -1,4 +1,4 @@
-"""Tests when the data of a copy (Snapshot or Backup) is kept, with the manifests of docs/cloud/volume-backups.md."""
+"""Tests when the data of a copy (Snapshot or Backup) is kept, with the manifests of docs/cloud/backups.md."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.support.system import SERVER_KINDS, System, running_system
 
 pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 
-PAGE = "docs/cloud/volume-backups.md"
+PAGE = "docs/cloud/backups.md"
 PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")  # each is an object's kind and name
 SNAPSHOT, BACKUP = ("Snapshot", "before-upgrade"), ("Backup", "year-end")
 RECREATE_BY_DEFAULT = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"}
