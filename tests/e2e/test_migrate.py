@@ -157,7 +157,7 @@ async def test_the_migration_from_a_helm_release_and_its_undo_lose_nothing(tmp_p
         assert "CustomResourceDefinition" not in manifest
         await check_observe_mode(baseline)
         await leave_observe_mode(baseline)
-        await undo_migration(baseline, "Undo: restart the Go operator")
+        await undo_migration(baseline, "Restart the Go operator")
         await env.sh(f"{UPGRADE_GO} --reuse-values --set controller.replicas=0 && {INSTALL_OURS}")
         await env.until(lambda: _are_all_taken_over(env))
         await follow_page(env, PAGE, ["6. Remove the Go operator"])
