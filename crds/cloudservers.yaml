@@ -109,15 +109,14 @@ spec:
                   description: Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory.
                   type: string
                 resizePolicy:
-                  description: With Replace, an edit of flavorName replaces the server, which is down meanwhile. If omitted,
-                    it is Refuse.
+                  description: With Replace, an edit of flavorName replaces the server, with downtime. The default is Refuse.
                   type: string
                   enum:
                     - Refuse
                     - Replace
                 rebuildPolicy:
-                  description: With Replace, another boot volume, key pair or user data replaces the server. If omitted,
-                    it is Refuse.
+                  description: With Replace, an edit of the boot volume, key pair or user data replaces the server. The
+                    default is Refuse.
                   type: string
                   enum:
                     - Refuse
@@ -330,8 +329,8 @@ spec:
                   description: ID of the cloud resource.
                   type: string
                 lostResourceID:
-                  description: ID of the resource that the cloud stopped showing, until there is a new one. It is used again
-                    if it reappears.
+                  description: ID of a resource that has disappeared from the cloud. If it reappears before it is replaced,
+                    it is used again.
                   type: string
                 origin:
                   description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
@@ -368,8 +367,8 @@ spec:
                   type: string
                   format: date-time
                 lastError:
-                  description: Response of the cloud to the create or change request that the operator repeats or waits
-                    for.
+                  description: The cloud's response to the last create or change request, while the operator retries or
+                    waits.
                   type: string
                 readFailure:
                   description: Time and digest of the failed read that the message describes. Similar failures do not change
@@ -441,7 +440,7 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
                   type: object
                   additionalProperties:
                     type: string
@@ -460,8 +459,8 @@ spec:
                   items:
                     type: string
                 flavorName:
-                  description: The flavor that the spec asked for and the server has. Only an edit away from it resizes
-                    the server.
+                  description: The last flavor on which the spec and the cloud agreed. A resize starts when you change the
+                    spec from it.
                   type: string
                 resize:
                   description: The resize or rebuild that is under way.
@@ -474,7 +473,7 @@ spec:
                       description: The value from before the resize. You can always set the spec back to it.
                       type: string
                     stopped:
-                      description: Whether the resource was switched off, so that the new one is switched off too.
+                      description: Whether the old resource was switched off. If so, the new resource is switched off too.
                       type: boolean
                     deleteAccepted:
                       description: Whether the cloud has accepted the request to delete the resource.
@@ -490,7 +489,7 @@ spec:
                       items:
                         type: string
                     losses:
-                      description: What the new resource may not get of the old one.
+                      description: What may be lost in the replacement, such as the private address.
                       type: array
                       items:
                         type: string
@@ -551,8 +550,8 @@ spec:
                   description: ID of the cloud resource that spec.elasticIPReference refers to (ElasticIP).
                   type: string
                 conditions:
-                  description: One condition for each phase that the object has been in, Ready, Stalled, and those that
-                    record a fact.
+                  description: Ready, Stalled, one condition for each phase that the object has been in, and others such
+                    as DeletionBlocked.
                   type: array
                   items:
                     description: A standard Kubernetes condition.

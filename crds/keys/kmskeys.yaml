@@ -57,8 +57,8 @@ spec:
           priority: 1
       schema:
         openAPIV3Schema:
-          description: A key in a KMS. In the cloud, its name ends with the owner tag. Data encrypted with it is lost with
-            it.
+          description: A key in a KMS. Deleting it makes data encrypted with it unreadable. Its name in the cloud ends with
+            an ID.
           type: object
           properties:
             apiVersion:
@@ -178,8 +178,8 @@ spec:
                   description: ID of the cloud resource.
                   type: string
                 lostResourceID:
-                  description: ID of the resource that the cloud stopped showing, until there is a new one. It is used again
-                    if it reappears.
+                  description: ID of a resource that has disappeared from the cloud. If it reappears before it is replaced,
+                    it is used again.
                   type: string
                 origin:
                   description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
@@ -216,8 +216,8 @@ spec:
                   type: string
                   format: date-time
                 lastError:
-                  description: Response of the cloud to the create or change request that the operator repeats or waits
-                    for.
+                  description: The cloud's response to the last create or change request, while the operator retries or
+                    waits.
                   type: string
                 readFailure:
                   description: Time and digest of the failed read that the message describes. Similar failures do not change
@@ -289,7 +289,7 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
                   type: object
                   additionalProperties:
                     type: string
@@ -318,8 +318,8 @@ spec:
                   description: ID of the cloud resource that spec.kmsReference refers to (KMS).
                   type: string
                 conditions:
-                  description: One condition for each phase that the object has been in, Ready, Stalled, and those that
-                    record a fact.
+                  description: Ready, Stalled, one condition for each phase that the object has been in, and others such
+                    as DeletionBlocked.
                   type: array
                   items:
                     description: A standard Kubernetes condition.

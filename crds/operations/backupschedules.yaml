@@ -111,8 +111,8 @@ spec:
                           additionalProperties:
                             type: string
                         annotations:
-                          description: Annotations of each copy. Of the operator's, only timeout, delete-policy and deletion-protection
-                            are allowed.
+                          description: Annotations of each copy. Under arubacloud.com/, set only timeout, delete-policy
+                            or deletion-protection.
                           type: object
                           additionalProperties:
                             type: string
@@ -143,8 +143,8 @@ spec:
                           required:
                             - name
                         retentionDays:
-                          description: 'For a Backup: the days after which the cloud deletes it. The default is 30 days
-                            more than spec.keep needs.'
+                          description: Days until the cloud deletes each Backup. Defaults to the time needed for spec.keep
+                            copies, plus 30 days.
                           type: integer
                           format: int32
                           minimum: 1
@@ -249,7 +249,8 @@ spec:
                   description: Name of the newest copy, which may be unfinished.
                   type: string
                 lastCompleteCopy:
-                  description: Name of the newest complete copy of the resource that the source has now.
+                  description: Name of the newest complete copy. Copies of a volume or database that has since been lost
+                    do not count.
                   type: string
                 lastScheduleTime:
                   description: Scheduled time of the last run.
@@ -264,8 +265,8 @@ spec:
                   type: string
                   format: date-time
                 overdueTime:
-                  description: 'Time from which the last success is too old: two hours after the following run, or its timeout
-                    if that is longer. A suspension adds up to a week.'
+                  description: 'Deadline for the next complete copy: two hours after the run that follows the last success,
+                    or the copy''s timeout if that is longer. A suspension adds up to a week.'
                   type: string
                   format: date-time
                 lastHandledRunAt:

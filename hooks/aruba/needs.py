@@ -68,7 +68,7 @@ NEEDS = (
         Need(
             member,
             ("SecurityRule",),
-            "tells what an edit replaces",
+            "tells which rule in the cloud an edit replaces",
             "Aruba's Terraform provider reads it",
             only_if=only_if,
         )

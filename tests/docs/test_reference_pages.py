@@ -98,7 +98,7 @@ def test_a_row_shows_type_default_requirement_and_mutability():
 
 
 def test_the_row_of_a_connection_secret_lists_its_keys():
-    for kind, key in (("KaaS", "key value"), ("KMIP", "tls.crt"), ("DBaaSGrant", "publicHost")):
+    for kind, key in (("KaaS", 'key "value"'), ("KMIP", "tls.crt"), ("DBaaSGrant", "publicHost")):
         assert key in rows(page(kind), "Spec")["connectionSecret.name"][2]
 
 

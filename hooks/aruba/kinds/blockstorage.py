@@ -27,13 +27,13 @@ class BlockStorageSpec(RegionalSpec):
     zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
     """Data center of the volume, for example ITBG-1. "" means no zone, so a server in any zone can use it."""
     sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384)] = 20
-    """Size in GB. It can be increased later, but not decreased. A volume from a copy gets at least the copy's size."""
+    """Size in GB. It can be increased, but not decreased. A restored volume gets at least the original's size."""
     billingPeriod: Annotated[Period, At("billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the volume. The API accepts only Hour."""
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None
     """Type of the disk. By default the platform chooses it."""
     bootable: Annotated[bool | None, At("bootable")] = None
-    """Whether a server can boot from this volume. Requires spec.image, or a copy of a bootable volume."""
+    """Whether a server can boot from this volume. Requires spec.image, or a snapshot or backup of a boot volume."""
     image: Annotated[str | None, At("image"), CaseInsensitive()] = None
     """Image of a bootable volume, for example LU24-001."""
     snapshotReference: Annotated[Ref | None, To("Snapshot"), At("snapshot"), Seed(), CREATE_ONLY] = None
@@ -48,9 +48,9 @@ class BlockStorageStatus(CommonStatus):
     sizeGB: Annotated[int | None, At("sizeGb"), Column("Size", type="integer")] = None
     """Size of the volume in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
     usedBy: Annotated[str | None, UsedBy(used_by), Column("Used By", priority=1)] = None
-    """The object that uses the volume, or else the cloud resource, as collection and ID."""
+    """The object that uses the volume. A cloud resource without an object is shown by its API collection and ID."""
     minimumSizeGB: Annotated[int | None, SeedMinimum("sizeGB")] = None
-    """Initial size of a volume that was made from a copy. A smaller spec.sizeGB has no effect."""
+    """Initial size of a volume that was made from a snapshot or backup. A smaller spec.sizeGB has no effect."""
 
 
 def image_when_bootable(spec: BlockStorageSpec) -> str | None:

@@ -99,9 +99,9 @@ class CloudServerSpec(InVpcSpec):
     flavorName: Annotated[str, At("flavorName"), ReadBy(flavor), CaseInsensitive(), Column("Flavor")]
     """Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory."""
     resizePolicy: Annotated[Literal["Refuse", "Replace"] | None, Ignored("it only permits a resize")] = None
-    """With Replace, an edit of flavorName replaces the server, which is down meanwhile. If omitted, it is Refuse."""
+    """With Replace, an edit of flavorName replaces the server, with downtime. The default is Refuse."""
     rebuildPolicy: Annotated[Literal["Refuse", "Replace"] | None, Ignored("it only permits a rebuild")] = None
-    """With Replace, another boot volume, key pair or user data replaces the server. If omitted, it is Refuse."""
+    """With Replace, an edit of the boot volume, key pair or user data replaces the server. The default is Refuse."""
     vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
     """The VPC of the server's subnets."""
     subnetReferences: Annotated[tuple[Ref, ...], To("Subnet"), At("subnets"), ReadBy(subnet_ids), Field(min_length=1)]
@@ -138,7 +138,7 @@ class CloudServerStatus(CommonStatus):
     volumeIDs: list[str] | None = None
     """IDs of the boot volume and of all data volumes."""
     flavorName: str | None = None
-    """The flavor that the spec asked for and the server has. Only an edit away from it resizes the server."""
+    """The last flavor on which the spec and the cloud agreed. A resize starts when you change the spec from it."""
     resize: ResizeRecord | None = None
     """The resize or rebuild that is under way."""
     builtFrom: list[str] | None = None

@@ -53,7 +53,7 @@ class ContainerRegistryStatus(CommonStatus):
     url: Annotated[str | None, ReadBy(public_url), Column("URL")] = None
     """Public URL of the registry."""
     passwordState: Annotated[str | None, ReadBy(password_state)] = None
-    """Set, or Missing while the administrator has no password. The operator cannot set it: use Aruba's console."""
+    """Whether the administrator's password is Set or Missing. You can set the password only in Aruba's console."""
 
 
 RESERVED_NAME_TEXT = "spec.adminUsername must not be admin, which the cloud reserves: choose another name"

@@ -57,7 +57,7 @@ def database_advice(spec: DBaaSBackupSpec) -> str:
 
 DBAAS_BACKUP = Kind(
     names=Names("DBaaSBackup", "dbaasbackups", "dbaasbkp", "arudbbkp"),
-    evidence="OpenAPI, clients, reports; tags and the wait for a new database unconfirmed",
+    evidence="OpenAPI, clients, reports; tags, and whether a new database can be backed up at once, are unconfirmed",
     group="databases",
     spec=DBaaSBackupSpec,
     status=DBaaSBackupStatus,

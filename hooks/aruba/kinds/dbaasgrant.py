@@ -26,7 +26,7 @@ class DBaaSGrantSpec(InDbaasSpec):
     role: Annotated[str, At("role.name"), CaseInsensitive(), Column("Role"), Field(min_length=1)] = "liteadmin"
     """Role of the user in the database: liteadmin, readwrite or readonly. The cloud checks the value."""
     connectionSecret: ConnectionSecret | None = None
-    """Secret for the keys host, port, database, username, password and, if the DBaaS has an ElasticIP, publicHost."""
+    """Secret that gets the keys host, port, database, username, password and, with an ElasticIP, publicHost."""
 
 
 class DBaaSGrantStatus(ConnectedStatus):

@@ -58,7 +58,7 @@ def password_advice(spec: DBaaSUserSpec) -> str | None:
 
 DBAAS_USER = Kind(
     names=Names("DBaaSUser", "dbaasusers", "dbaasusr", "arudbuser"),
-    evidence="OpenAPI, clients, reports; a new password: OpenAPI",
+    evidence="OpenAPI, clients, reports; changing a password is known only from OpenAPI",
     spec=DBaaSUserSpec,
     status=DBaaSUserStatus,
     collection=Collection(

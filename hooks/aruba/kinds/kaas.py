@@ -78,7 +78,7 @@ class KaaSSpec(InVpcSpec):
     deleteLoadBalancerIPs: Annotated[bool, OnDelete("deleteOnCascade"), Ignored("it is only used at deletion")] = False
     """Whether deleting the cluster deletes its load balancers' addresses, even those with an ElasticIP object."""
     connectionSecret: ConnectionSecret | None = None
-    """Secret for the kubeconfig, under the key value. It is downloaded again daily and after an upgrade."""
+    """Secret that gets the kubeconfig in the key "value". The operator refreshes it daily and after an upgrade."""
 
 
 class KaaSStatus(ConnectedStatus):

@@ -16,7 +16,7 @@ from hooks.aruba.model.tag_in_name import TagInName
 
 
 class KMIPSpec(InKmsSpec):
-    """Access to a KMS through the KMIP protocol. In the cloud, its name ends with the owner tag."""
+    """Access to a KMS through the KMIP protocol. The operator appends an ID (k8s-...) to its name in the cloud."""
 
     kmsReference: Annotated[Ref, To("KMS"), Column("KMS")]
     """The KMS that it gives access to."""

@@ -10,7 +10,7 @@ from hooks.aruba.model.tag_in_name import TagInName
 
 
 class KMSKeySpec(InKmsSpec):
-    """A key in a KMS. In the cloud, its name ends with the owner tag. Data encrypted with it is lost with it."""
+    """A key in a KMS. Deleting it makes data encrypted with it unreadable. Its name in the cloud ends with an ID."""
 
     kmsReference: Annotated[Ref, To("KMS"), Column("KMS")]
     """The KMS that contains the key."""

@@ -65,7 +65,7 @@ class ScheduledJobSpec(LocatedSpec):
     cron: Annotated[str | None, At("cron"), Column("Cron"), Field(max_length=200)] = None
     """Minute, hour, day, month and weekday of the runs, in UTC, such as "0 20 * * 1-5". Requires spec.until."""
     until: Annotated[str | None, At("executeUntil"), ReadBy(end_time), Field(max_length=40)] = None
-    """Time when cron ends, such as "2035-12-31T00:00:00Z"."""
+    """Time after which the job stops running, such as "2035-12-31T00:00:00Z"."""
     at: Annotated[str | None, At("scheduleAt"), ReadBy(single_run_time), Field(max_length=40)] = None
     """Time of a single run, instead of cron."""
     enabled: Annotated[bool, At("enabled"), Column("Enabled", type="boolean")] = True
@@ -160,7 +160,7 @@ _SAMPLE = {
 
 SCHEDULED_JOB = Kind(
     names=Names("ScheduledJob", "scheduledjobs", "sjob", "arusjob"),
-    evidence="OpenAPI, clients, reports; the time zone: Terraform examples",
+    evidence="OpenAPI, clients, reports; the time zone is known only from Terraform examples",
     group="operations",
     spec=ScheduledJobSpec,
     status=ScheduledJobStatus,

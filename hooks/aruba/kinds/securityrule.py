@@ -42,9 +42,9 @@ class Target(Schema):
     securityGroupReference: Annotated[
         Ref | None, To("SecurityGroup"), Supplies("target.value"), Column("Target group", priority=1)
     ] = None
-    """The SecurityGroup whose members are the other side, instead of value. Only for the type SecurityGroup."""
+    """The SecurityGroup from or to which traffic is allowed. Use it instead of value, with the type SecurityGroup."""
     elasticIPReference: Annotated[Ref | None, To("ElasticIP"), Supplies("target.value", host_range)] = None
-    """The ElasticIP whose address is the other side, instead of value. Only for the type Ip."""
+    """The ElasticIP from or to which traffic is allowed. Use it instead of value, with the type Ip."""
 
 
 class SecurityRuleSpec(InVpcSpec):
@@ -61,7 +61,7 @@ class SecurityRuleSpec(InVpcSpec):
     securityGroupReference: Annotated[Ref, To("SecurityGroup")]
     """The SecurityGroup that this rule belongs to."""
     vpcReference: Annotated[Ref | None, To("VPC"), Inherited("securityGroupReference")] = None
-    """The VPC of that SecurityGroup, which is also the default."""
+    """The VPC that contains the rule's SecurityGroup. Defaults to the VPC of that group."""
 
 
 class SecurityRuleStatus(CommonStatus):

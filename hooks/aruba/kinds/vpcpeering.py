@@ -31,7 +31,7 @@ _SAMPLE = {**VPC_FIELD, "remoteVpcReference": {"name": "shop-tools", "namespace"
 
 VPC_PEERING = Kind(
     names=Names("VPCPeering", "vpcpeerings", "vpcpeer", "aruvpcpeer"),
-    evidence="OpenAPI, clients, reports; how to tell a mirror: OpenAPI",
+    evidence="OpenAPI, clients, reports; how the other VPC shows the peering is known only from OpenAPI",
     spec=VPCPeeringSpec,
     status=VPCPeeringStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/vpcPeerings"),

@@ -16,19 +16,19 @@ class VPCPeeringRouteSpec(InVpcSpec):
     peeringReference: Annotated[Ref, To("VPCPeering"), Column("Peering")]
     """The VPCPeering that this route belongs to."""
     vpcReference: Annotated[Ref | None, To("VPC"), Inherited("peeringReference")] = None
-    """The VPC of that peering, which is also the default."""
+    """The VPC that contains the peering. Defaults to the peering's vpcReference."""
     localSubnetReference: Annotated[
         Ref | None, To("Subnet"), Supplies("localCIDR", subnet_range), Within("peeringReference", "vpcReference")
     ] = None
-    """A Subnet of that VPC."""
+    """A Subnet of the VPC that contains the peering."""
     remoteSubnetReference: Annotated[
         Ref | None, To("Subnet"), Supplies("remoteCIDR", subnet_range), Within("peeringReference", "remoteVpcReference")
     ] = None
-    """A Subnet of the other VPC."""
+    """A Subnet of the peering's remote VPC."""
     localCIDR: Annotated[str | None, At("localNetworkAddress"), IS_RANGE] = None
-    """Exact range of a local subnet that has no object, instead of the reference."""
+    """Exact range of a local subnet that has no object. Use it instead of localSubnetReference."""
     remoteCIDR: Annotated[str | None, At("remoteNetworkAddress"), IS_RANGE] = None
-    """Exact range of a remote subnet that has no object, instead of the reference."""
+    """Exact range of a remote subnet that has no object. Use it instead of remoteSubnetReference."""
     billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the route."""
 

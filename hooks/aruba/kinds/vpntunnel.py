@@ -24,7 +24,7 @@ class KeyFrom(Schema):
     """Where the key comes from."""
 
     secretKeyRef: Annotated[SecretKey, Confidential(f"{CLIENT}.psk.secret", PASSWORD, plain=True)]
-    """The pre-shared key, in a Secret with the type arubacloud.com/password. Every change sends it."""
+    """The pre-shared key, in a Secret with the type arubacloud.com/password. It is sent with every update."""
 
 
 class Psk(Schema):
@@ -39,7 +39,7 @@ class Psk(Schema):
 
 
 class VPNTunnelSpec(InVpcSpec):
-    """An IKEv2 tunnel between a VPC and another site. Defaults for a new tunnel are in parentheses."""
+    """An IKEv2 tunnel between a VPC and another site. Fields show a new tunnel's defaults in parentheses."""
 
     vpcReference: Annotated[Ref, To("VPC"), At("ipConfigurations.vpc")]
     """The VPC of the tunnel."""
@@ -106,7 +106,7 @@ _SAMPLE = {
 
 VPN_TUNNEL = Kind(
     names=Names("VPNTunnel", "vpntunnels", "vpntun", "aruvpntun"),
-    evidence="OpenAPI, clients, reports; new keys and settings: OpenAPI",
+    evidence="OpenAPI, clients, reports; changing keys and settings is known only from OpenAPI",
     spec=VPNTunnelSpec,
     status=VPNTunnelStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/vpnTunnels"),

@@ -10,29 +10,35 @@ PATH = "docs/reference/needs.md"
 _INTRO = """\
 # What the operator needs from the cloud
 
-The operator has not run against the live cloud, so it relies on few members of the cloud's responses. If a GET lacks
-one of these, the step that needs it waits, and the message names the member. [`probe`](commands/probe.md) checks each
-row with your account. [Krateo](../background/aruba-api.md#14-reports-from-the-live-cloud) is another operator, which
-publishes the logs of its live tests. The first two rows do not apply to databases, users, grants, keys and KMIP
-endpoints.
+The operator has not run against the live cloud, so it relies on as few *members* (JSON fields) of the cloud's responses
+as possible. The table lists them. If a response lacks one of these members, the step that needs the member waits, and
+the object's message names it. [`probe`](commands/probe.md) checks each row with your account.
+
+[Krateo](../background/aruba-api.md#14-reports-from-the-live-cloud) is another operator, which publishes the logs of its
+live tests. The first two rows do not apply to databases, users, grants, keys and KMIP endpoints.
 """
 _REST = """\
-Any other member may be missing. A field that the cloud does not show is unknown: an edit is sent if a request
-can carry it, but drift goes unnoticed. `make exhaustive` omits each member of each kind in turn, and runs the life of
-an object. If the subnet of a tunnel or the mirror of a peering shows neither a name nor a link, it blocks the deletion
-of its Project, and the message gives its ID.
+Any other member may be missing. If the cloud does not show a field, the operator still sends your edits of that field
+where the API accepts them, but it cannot notice drift. `make exhaustive` tests this: it omits each member of each kind
+in turn, and creates, changes and deletes an object.
 
-A list's `total` must be correct, or nothing is created. If a DBaaS hides whether autoscaling is on, set
-`spec.autoscaling`; if a KaaS hides `ha`, set `spec.highAvailability`. Otherwise a change guesses them.
+Some missing members have further consequences:
 
-A hidden `apiServerAccessProfile` of a KaaS looks like an API server without restrictions. A change could then clear an
-allow-list that the spec does not have, so keep the list in `spec.apiServer`. `probe --managed` exits with 1 if the
-cloud hides the profile or a part of it.
+- The cloud creates a subnet for each VPN tunnel, and a counterpart of each peering in the other VPC. If it shows
+  neither a name nor a link for such a resource, that resource blocks the deletion of its Project. The message gives
+  its ID.
+- If the `total` of a list is wrong, the operator creates nothing.
+- If the cloud does not show whether a DBaaS has autoscaling, set `spec.autoscaling`. If it does not show `ha` for a
+  KaaS, set `spec.highAvailability`. Otherwise the operator must guess these values when it sends a change.
+- If the cloud does not show the `apiServerAccessProfile` of a KaaS, the cluster's API server seems to have no
+  restrictions. A change could then clear a list of allowed addresses that is not in the spec, so keep that list in
+  `spec.apiServer`. `probe --managed` exits with 1 if the cloud hides the profile or a part of it.
 
-If the response to a create is lost, the operator also needs the owner tag to recognise the resource. For a security
-rule, the name, the creation time and the values of the request are enough. Otherwise the object reports `Ambiguous`
-until you [name the resource](adoption.md#adoption-by-id-or-name); it creates no second one, provided that the cloud's
-clock and its creation of the resource are not more than a minute late.
+If the response to a create request is lost, the operator also needs its own tag on the resource to recognise it. For a
+security rule, the name, the creation time and the values of the request are enough. If the operator cannot recognise
+the resource, the object reports `Ambiguous` until you [give it the ID](adoption.md#adoption-by-id-or-name).
+The operator does not create a second resource, provided that the cloud creates the first within a minute, and that the
+cloud's clock is at most a minute behind.
 """
 
 

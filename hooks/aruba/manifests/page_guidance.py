@@ -47,7 +47,10 @@ _EXAMPLES = {
     "BlockStorage": PageExample(
         "shop-web1-data",
         "This creates an empty volume of 20 GB, which a server attaches through `dataVolumeReferences`. Deleting the"
-        " object deletes the data, unless you [protect it](../deletion.md#what-protects-data).",
+        " object deletes the data, unless you [protect it](../deletion.md#what-protects-data)."
+        "\n\nYou can increase `sizeGB` later, but"
+        " [Aruba's sources disagree](../../background/aruba-api.md#14-reports-from-the-live-cloud) on whether the live"
+        " cloud can grow a volume.",
     ),
     "DBaaS": PageExample(
         "shop-dbaas",

@@ -50,8 +50,8 @@ _STATUS_INTRO = (
     " reference that follows from another, the status has that reference too."
 )
 _COMMON_SPEC_INTRO = (
-    "The page of a kind lists which of these fields it has. Its `projectReference` names the Project that the resource"
-    " belongs to."
+    "The page of a kind lists which of these fields it has. A kind's `projectReference` names the Project that the"
+    " resource belongs to."
 )
 _RECORDS = (
     "refusedSince",
@@ -74,11 +74,12 @@ _RECORDS = (
 )
 """Status fields that only the operator reads. The common page names them, and the CRDs describe them."""
 _INDEX_INTRO = (
-    "Each page describes the fields of one kind, except for the [common fields](common.md). A"
-    " [group](../../operate/install.md#enable-more-kinds) is disabled until you enable it. One more kind,"
+    "Each page describes the fields of one kind, except for the [common fields](common.md). If the table names a group"
+    " for a kind, you must first [enable that group](../../operate/install.md#enable-more-kinds). One more kind,"
     " [BackupSchedule](backupschedule.md), has no cloud resource, but creates other objects.\n\n"
-    "**No kind has run against the live cloud.** *OpenAPI* means Aruba's published files. *Clients* are its Go SDK and"
-    " its Terraform provider, whose code we read. *Reports* are"
+    "**No kind has run against the live cloud.** The last column says where our knowledge of each kind comes from."
+    " *OpenAPI* means Aruba's published files. *Clients* are Aruba's Go SDK and"
+    " Terraform provider, whose code we read. *Reports* are"
     " [what others saw in the live cloud](../../background/aruba-api.md#14-reports-from-the-live-cloud)."
     " [`probe`](../commands/probe.md) can try each kind with your account."
 )
@@ -216,13 +217,14 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
     facts.append(f"API path: `{kind.collection.path}{action}`")
     if kind.max_job_duration:
         minutes = kind.max_job_duration.total_seconds() / 60
-        exception = ", except when it creates an empty resource" if kind.created_quickly else ""
-        facts.append(f"The cloud may work for {minutes:.0f} minutes before the timeout starts{exception}.")
+        exception = " This does not apply to creating an empty resource." if kind.created_quickly else ""
+        timeout = "[timeout](../phases.md#timeouts)"
+        facts.append(f"While the cloud is busy, the {timeout} is extended by up to {minutes:.0f} minutes.{exception}")
     if kind.overwrites:
         anchor = "restore-a-database" if kind.invocation else "overwrite-a-volume-with-a-backup"
         facts.append(f"It [runs at most once](../../reference/backups.md#{anchor}).")
     elif not kind.recreate:
-        facts.append("It is [not recreated by default](../annotations.md#policies).")
+        facts.append("If it disappears from the cloud, it is [not recreated by default](../annotations.md#policies).")
     return "\n".join(f"- {fact}" for fact in facts)
 
 

@@ -44,7 +44,7 @@ class ResizeRecord(Schema):
     previous: str
     """The value from before the resize. You can always set the spec back to it."""
     stopped: bool
-    """Whether the resource was switched off, so that the new one is switched off too."""
+    """Whether the old resource was switched off. If so, the new resource is switched off too."""
     deleteAccepted: bool | None = None
     """Whether the cloud has accepted the request to delete the resource."""
     rebuiltFields: list[str] | None = None
@@ -52,4 +52,4 @@ class ResizeRecord(Schema):
     tags: list[str] | None = None
     """Tags of the old resource that the spec does not have. The new resource gets them too."""
     losses: list[str] | None = None
-    """What the new resource may not get of the old one."""
+    """What may be lost in the replacement, such as the private address."""

@@ -129,7 +129,7 @@ class CommonStatus(Schema):
     resourceID: str | None = None
     """ID of the cloud resource."""
     lostResourceID: str | None = None
-    """ID of the resource that the cloud stopped showing, until there is a new one. It is used again if it reappears."""
+    """ID of a resource that has disappeared from the cloud. If it reappears before it is replaced, it is used again."""
     origin: str | None = None
     """Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed before)."""
     cloudState: str | None = None
@@ -147,7 +147,7 @@ class CommonStatus(Schema):
     missingSince: datetime | None = None
     """During a deletion: when the operator first found both the resource and its project missing in the cloud."""
     lastError: str | None = None
-    """Response of the cloud to the create or change request that the operator repeats or waits for."""
+    """The cloud's response to the last create or change request, while the operator retries or waits."""
     readFailure: str | None = None
     """Time and digest of the failed read that the message describes. Similar failures do not change the message."""
     remainingCopies: int | None = None
@@ -177,11 +177,11 @@ class CommonStatus(Schema):
     replaces: list[str] | None = None
     """API paths of earlier resources of this object. They are deleted once the current one is ready."""
     inheritedPolicies: dict[str, str] | None = None
-    """The policies from the Namespace or the settings that hold back the resource's deletion."""
+    """The policies from the Namespace or the settings that prevent or delay the resource's deletion."""
     lastHandledReconcileAt: str | None = None
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None
-    """One condition for each phase that the object has been in, Ready, Stalled, and those that record a fact."""
+    """Ready, Stalled, one condition for each phase that the object has been in, and others such as DeletionBlocked."""
 
 
 class RotatingStatus(CommonStatus):

@@ -43,7 +43,7 @@ class CopySpec(Schema):
     databaseReference: SourceRef | None = None
     """For a DBaaSBackup: the DBaaSDatabase to copy."""
     retentionDays: Annotated[int | None, Field(ge=1, le=3650)] = None
-    """For a Backup: the days after which the cloud deletes it. The default is 30 days more than spec.keep needs."""
+    """Days until the cloud deletes each Backup. Defaults to the time needed for spec.keep copies, plus 30 days."""
     region: str | None = None
     """Region of each copy. The default is the region of the source."""
     tags: tuple[str, ...] | None = None
@@ -58,7 +58,7 @@ class CopyMetadata(Schema):
     labels: dict[str, str] = Field(default_factory=dict)
     """Labels of each copy."""
     annotations: dict[str, str] = Field(default_factory=dict)
-    """Annotations of each copy. Of the operator's, only timeout, delete-policy and deletion-protection are allowed."""
+    """Annotations of each copy. Under arubacloud.com/, set only timeout, delete-policy or deletion-protection."""
 
 
 class CopyTemplate(Schema):
@@ -100,7 +100,7 @@ class BackupScheduleStatus(Schema):
     lastCopy: str | None = None
     """Name of the newest copy, which may be unfinished."""
     lastCompleteCopy: str | None = None
-    """Name of the newest complete copy of the resource that the source has now."""
+    """Name of the newest complete copy. Copies of a volume or database that has since been lost do not count."""
     lastScheduleTime: datetime | None = None
     """Scheduled time of the last run."""
     lastSuccessTime: datetime | None = None
@@ -108,7 +108,7 @@ class BackupScheduleStatus(Schema):
     nextScheduleTime: datetime | None = None
     """Time of the next run. A suspended schedule has none."""
     overdueTime: datetime | None = None
-    """Time from which the last success is too old: two hours after the following run, or its timeout if that is longer. A suspension adds up to a week."""  # noqa: E501 - one sentence, shown whole by kubectl explain
+    """Deadline for the next complete copy: two hours after the run that follows the last success, or the copy's timeout if that is longer. A suspension adds up to a week."""  # noqa: E501 - one sentence, shown whole by kubectl explain
     lastHandledRunAt: str | None = None
     """Value of the annotation arubacloud.com/run-at, once its copy has been created."""
     movedFrom: str | None = None

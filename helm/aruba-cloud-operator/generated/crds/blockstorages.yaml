@@ -105,8 +105,8 @@ spec:
                   type: string
                   default: ITBG-1
                 sizeGB:
-                  description: Size in GB. It can be increased later, but not decreased. A volume from a copy gets at least
-                    the copy's size.
+                  description: Size in GB. It can be increased, but not decreased. A restored volume gets at least the original's
+                    size.
                   type: integer
                   format: int32
                   default: 20
@@ -127,8 +127,8 @@ spec:
                     - Standard
                     - Performance
                 bootable:
-                  description: Whether a server can boot from this volume. Requires spec.image, or a copy of a bootable
-                    volume.
+                  description: Whether a server can boot from this volume. Requires spec.image, or a snapshot or backup
+                    of a boot volume.
                   type: boolean
                 image:
                   description: Image of a bootable volume, for example LU24-001.
@@ -230,8 +230,8 @@ spec:
                   description: ID of the cloud resource.
                   type: string
                 lostResourceID:
-                  description: ID of the resource that the cloud stopped showing, until there is a new one. It is used again
-                    if it reappears.
+                  description: ID of a resource that has disappeared from the cloud. If it reappears before it is replaced,
+                    it is used again.
                   type: string
                 origin:
                   description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
@@ -268,8 +268,8 @@ spec:
                   type: string
                   format: date-time
                 lastError:
-                  description: Response of the cloud to the create or change request that the operator repeats or waits
-                    for.
+                  description: The cloud's response to the last create or change request, while the operator retries or
+                    waits.
                   type: string
                 readFailure:
                   description: Time and digest of the failed read that the message describes. Similar failures do not change
@@ -341,7 +341,7 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
                   type: object
                   additionalProperties:
                     type: string
@@ -354,18 +354,20 @@ spec:
                   type: integer
                   format: int64
                 usedBy:
-                  description: The object that uses the volume, or else the cloud resource, as collection and ID.
+                  description: The object that uses the volume. A cloud resource without an object is shown by its API collection
+                    and ID.
                   type: string
                 minimumSizeGB:
-                  description: Initial size of a volume that was made from a copy. A smaller spec.sizeGB has no effect.
+                  description: Initial size of a volume that was made from a snapshot or backup. A smaller spec.sizeGB has
+                    no effect.
                   type: integer
                   format: int64
                 projectID:
                   description: ID of the cloud resource that spec.projectReference refers to (Project).
                   type: string
                 conditions:
-                  description: One condition for each phase that the object has been in, Ready, Stalled, and those that
-                    record a fact.
+                  description: Ready, Stalled, one condition for each phase that the object has been in, and others such
+                    as DeletionBlocked.
                   type: array
                   items:
                     description: A standard Kubernetes condition.

@@ -143,8 +143,8 @@ spec:
                         object.
                       type: string
                     securityGroupReference:
-                      description: The SecurityGroup whose members are the other side, instead of value. Only for the type
-                        SecurityGroup.
+                      description: The SecurityGroup from or to which traffic is allowed. Use it instead of value, with
+                        the type SecurityGroup.
                       type: object
                       properties:
                         name:
@@ -156,7 +156,8 @@ spec:
                       required:
                         - name
                     elasticIPReference:
-                      description: The ElasticIP whose address is the other side, instead of value. Only for the type Ip.
+                      description: The ElasticIP from or to which traffic is allowed. Use it instead of value, with the
+                        type Ip.
                       type: object
                       properties:
                         name:
@@ -182,7 +183,7 @@ spec:
                   required:
                     - name
                 vpcReference:
-                  description: The VPC of that SecurityGroup, which is also the default.
+                  description: The VPC that contains the rule's SecurityGroup. Defaults to the VPC of that group.
                   type: object
                   properties:
                     name:
@@ -275,8 +276,8 @@ spec:
                   description: ID of the cloud resource.
                   type: string
                 lostResourceID:
-                  description: ID of the resource that the cloud stopped showing, until there is a new one. It is used again
-                    if it reappears.
+                  description: ID of a resource that has disappeared from the cloud. If it reappears before it is replaced,
+                    it is used again.
                   type: string
                 origin:
                   description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
@@ -313,8 +314,8 @@ spec:
                   type: string
                   format: date-time
                 lastError:
-                  description: Response of the cloud to the create or change request that the operator repeats or waits
-                    for.
+                  description: The cloud's response to the last create or change request, while the operator retries or
+                    waits.
                   type: string
                 readFailure:
                   description: Time and digest of the failed read that the message describes. Similar failures do not change
@@ -386,7 +387,7 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
                   type: object
                   additionalProperties:
                     type: string
@@ -433,8 +434,8 @@ spec:
                   description: ID of the cloud resource that spec.vpcReference refers to (VPC).
                   type: string
                 conditions:
-                  description: One condition for each phase that the object has been in, Ready, Stalled, and those that
-                    record a fact.
+                  description: Ready, Stalled, one condition for each phase that the object has been in, and others such
+                    as DeletionBlocked.
                   type: array
                   items:
                     description: A standard Kubernetes condition.

@@ -114,7 +114,7 @@ spec:
                   required:
                     - name
                 vpcReference:
-                  description: The VPC of that peering, which is also the default.
+                  description: The VPC that contains the peering. Defaults to the peering's vpcReference.
                   type: object
                   properties:
                     name:
@@ -126,7 +126,7 @@ spec:
                   required:
                     - name
                 localSubnetReference:
-                  description: A Subnet of that VPC.
+                  description: A Subnet of the VPC that contains the peering.
                   type: object
                   properties:
                     name:
@@ -138,7 +138,7 @@ spec:
                   required:
                     - name
                 remoteSubnetReference:
-                  description: A Subnet of the other VPC.
+                  description: A Subnet of the peering's remote VPC.
                   type: object
                   properties:
                     name:
@@ -150,11 +150,11 @@ spec:
                   required:
                     - name
                 localCIDR:
-                  description: Exact range of a local subnet that has no object, instead of the reference.
+                  description: Exact range of a local subnet that has no object. Use it instead of localSubnetReference.
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
                 remoteCIDR:
-                  description: Exact range of a remote subnet that has no object, instead of the reference.
+                  description: Exact range of a remote subnet that has no object. Use it instead of remoteSubnetReference.
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
                 billingPeriod:
@@ -245,8 +245,8 @@ spec:
                   description: ID of the cloud resource.
                   type: string
                 lostResourceID:
-                  description: ID of the resource that the cloud stopped showing, until there is a new one. It is used again
-                    if it reappears.
+                  description: ID of a resource that has disappeared from the cloud. If it reappears before it is replaced,
+                    it is used again.
                   type: string
                 origin:
                   description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
@@ -283,8 +283,8 @@ spec:
                   type: string
                   format: date-time
                 lastError:
-                  description: Response of the cloud to the create or change request that the operator repeats or waits
-                    for.
+                  description: The cloud's response to the last create or change request, while the operator retries or
+                    waits.
                   type: string
                 readFailure:
                   description: Time and digest of the failed read that the message describes. Similar failures do not change
@@ -356,7 +356,7 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that hold back the resource's deletion.
+                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
                   type: object
                   additionalProperties:
                     type: string
@@ -409,8 +409,8 @@ spec:
                   description: ID of the cloud resource that spec.remoteSubnetReference refers to (Subnet).
                   type: string
                 conditions:
-                  description: One condition for each phase that the object has been in, Ready, Stalled, and those that
-                    record a fact.
+                  description: Ready, Stalled, one condition for each phase that the object has been in, and others such
+                    as DeletionBlocked.
                   type: array
                   items:
                     description: A standard Kubernetes condition.
