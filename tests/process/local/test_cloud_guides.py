@@ -20,7 +20,11 @@ from tests.support.skips import needs_linux
 pytestmark = pytest.mark.real_time
 
 TUTORIAL = "docs/cloud/tutorial.md"
-DOWNLOAD_GUIDE = "docs/cloud/download-backup.md"
+SERVERS = "docs/cloud/servers.md"
+NETWORKS = "docs/cloud/networks.md"
+BACKUPS = "docs/cloud/backups.md"
+DELETION = "docs/cloud/deletion.md"
+IMPORT = "docs/cloud/import.md"
 GET_RESOURCE_IDS = "kubectl get aruba -A -o jsonpath='{.items[*].status.resourceID}'"
 STUB_COMMANDS = """
 curl() { echo curl "$@"; }
@@ -46,9 +50,10 @@ def follow_tutorial(reader: GuideReader, *sections: str) -> str:
     )
 
 
-def apply_diffs(page: str, file: Path) -> None:
-    """Makes the edits that the page shows in `diff` blocks."""
-    for block in re.findall(r"^```diff\n(.*?)^```", (REPO_ROOT / page).read_text(), re.DOTALL | re.MULTILINE):
+def apply_diffs(page: str, title: str, file: Path) -> None:
+    """Makes the edits that the section with this title shows in `diff` blocks."""
+    section = (REPO_ROOT / page).read_text().split(f"\n## {title}\n")[1].partition("\n## ")[0]
+    for block in re.findall(r"^```diff\n(.*?)^```", section, re.DOTALL | re.MULTILINE):
         old, new = ("".join(line[1:] for line in block.splitlines(keepends=True) if line[0] != sign) for sign in "+-")
         assert old in file.read_text()
         file.write_text(file.read_text().replace(old, new))
@@ -83,11 +88,11 @@ def test_the_samples_become_ready_and_an_invalid_name_warns(reader: GuideReader)
 @with_kubectl_and_in_component()
 def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
-    apply_diffs("docs/cloud/resize-server.md", checkout / "website/server.yaml")
-    reader.follow_page("docs/cloud/resize-server.md")
+    apply_diffs(SERVERS, "Resize a server", checkout / "website/server.yaml")
+    reader.follow_page(SERVERS, "Resize a server")
     before = reader.resource_ids()
-    reader.follow_page("docs/cloud/undelete.md")
-    apply_diffs("docs/cloud/rename.md", checkout / "website/server.yaml")
+    reader.follow_page(DELETION, "Cancel a deletion")
+    apply_diffs("docs/cloud/rename.md", "Rename an object in its Namespace", checkout / "website/server.yaml")
     reader.follow_page("docs/cloud/rename.md")
     assert set(reader.run(GET_RESOURCE_IDS).split()) == reader.resource_ids() == before
 
@@ -96,24 +101,63 @@ def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, 
 def test_the_guide_to_a_rebuild_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     before = reader.resource_ids()
-    apply_diffs("docs/cloud/rebuild-server.md", checkout / "website/server.yaml")
-    assert "Warning" not in reader.follow_page("docs/cloud/rebuild-server.md")
+    apply_diffs(SERVERS, "Rebuild a server", checkout / "website/server.yaml")
+    assert "Warning" not in reader.follow_page(SERVERS, "Rebuild a server")
     assert len(before - reader.resource_ids()) == len(reader.resource_ids() - before) == 1, "only the server is new"
 
 
 @pytest.mark.parametrize(
     "guides",
-    [("firewall", "user-data", "schedule", "volume-backups", "peering"), ("database", "kubernetes", "vpn")],
-    ids=lambda guides: guides[0],
+    [
+        [
+            (NETWORKS, "Allow traffic"),
+            (SERVERS, "Pass user data"),
+            (SERVERS, "Power a server"),
+            (BACKUPS, "Copy a volume once"),
+            (BACKUPS, "Overwrite a volume"),
+            (NETWORKS, "Connect two VPCs"),
+        ],
+        [("docs/cloud/database.md", ""), ("docs/cloud/kubernetes.md", ""), ("docs/cloud/vpn.md", "")],
+    ],
+    ids=["firewall", "database"],
 )
 @with_kubectl_and_in_component()
 @pytest.mark.sample(1)
-def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, guides: tuple[str, ...]) -> None:
+def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, guides: list[tuple[str, str]]) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     before = reader.resource_ids()
-    for guide in guides:
-        assert "Warning" not in reader.follow_page(f"docs/cloud/{guide}.md")
-        assert reader.resource_ids() == before, guide
+    for page, section in guides:
+        assert "Warning" not in reader.follow_page(page, section)
+        assert reader.resource_ids() == before, (page, section)
+
+
+def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: Path) -> None:
+    follow_tutorial(reader, "1.", "2.")
+    reader.run("kubectl wait --for=condition=Ready -f website/ --timeout=1m")
+    before = reader.resource_ids()
+    reader.follow_page(DELETION, "Delete a resource")
+    assert reader.resource_ids() == before
+
+    reader.follow_page(DELETION, "Keep a resource/1.", "Keep a resource/2.")
+    assert reader.resource_ids() - before == {(checkout / "archive.id").read_text()}
+    reader.follow_page(DELETION, "Keep a resource/Undo")
+    assert reader.resource_ids() == before
+
+    reader.follow_page(DELETION, "Protect a resource/Set")
+    reader.run("kubectl delete -f ledger.yaml --wait=false")
+    is_blocked = """jsonpath='{.status.conditions[?(@.type=="Ready")].reason}'=DeletionBlocked"""
+    reader.run(f"kubectl wait --for={is_blocked} -f ledger.yaml --timeout=20s")
+    assert len(reader.resource_ids() - before) == 1
+    reader.follow_page(DELETION, "Protect a resource/Undo")
+    assert reader.resource_ids() == before
+
+
+def test_drift_can_be_tried_in_local_mode(reader: GuideReader) -> None:
+    follow_tutorial(reader, "1.", "2.", "3.")
+    reader.run("kubectl wait --for=condition=Ready -f website/ --timeout=1m")
+    before = reader.resource_ids()
+    reader.follow_page("docs/cloud/how-it-works.md")
+    assert len(reader.resource_ids() - before) == 1, "the added rule is kept"
 
 
 @with_kubectl_and_in_component()
@@ -121,7 +165,9 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     reader.follow_page("docs/cloud/database.md", "1.", "2.")
     before = reader.resource_ids()
-    assert "Warning" not in reader.follow_page("docs/cloud/backups.md")
+    printed = reader.follow_page(BACKUPS, "Back up on a schedule/1.", "Back up on a schedule/2.", "Restore after")
+    printed += reader.follow_page(BACKUPS, "Back up on a schedule/Undo")
+    assert "Warning" not in printed
     assert reader.resource_ids() == before
     calls = reader.simulator("GET", "calls")
     assert [call["method"] for call in calls if call["path"].endswith("/restore")] == ["POST"]
@@ -131,7 +177,7 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
 def follow_guide_to_downloads(reader: GuideReader) -> None:
     """Downloads a backup by name, then by ID without its DBaaS or a cluster. The stub `mysql` prints its input."""
     reader.follow_page("docs/cloud/database.md", "Back up")
-    reader.follow_page(DOWNLOAD_GUIDE, "1.", "Undo")
+    reader.follow_page(BACKUPS, "Download/1.", "Download/Undo")
     rows = reader.simulator("GET", "state")["resources"]
     ids = {row["kind"]: row["id"] for row in rows}
     reader.simulator("DELETE", f"resources/{ids['DBaaS']}")
@@ -140,8 +186,7 @@ def follow_guide_to_downloads(reader: GuideReader) -> None:
     )
     *_, loaded = (
         reader.follow(step._replace(text=f"{variables}; mysql() {{ cat; }}\n{step.text}"))
-        for step in steps(DOWNLOAD_GUIDE)
-        if step.section.startswith(("If the cluster is lost", "2."))
+        for step in steps(BACKUPS, "Download/Without a cluster", "Download/2.")
     )
     assert ids["DBaaSDatabase"] in loaded
 
@@ -150,12 +195,12 @@ def follow_guide_to_downloads(reader: GuideReader) -> None:
 def test_a_project_is_imported_and_then_taken_over_from_terraform(reader: GuideReader) -> None:
     foreign = reader.in_cloud(lambda http: make_foreign_project(http, server=False))  # http: a client of the cloud
     before = reader.resource_ids()
-    for step in steps("docs/cloud/import.md"):
+    for step in steps(IMPORT, "Import a project"):
         reader.follow(step._replace(text=f"PROJECT_ID={foreign.project}\n{step.text}"))
     assert reader.resource_ids() == before
 
     reader.follow(Step("", "kubectl apply -f imported/\nkubectl wait --for=condition=Ready -f imported/ --timeout=1m"))
-    reader.follow_page("docs/cloud/from-terraform.md")
+    reader.follow_page(IMPORT, "Migrate from Terraform")
     assert set(reader.run(GET_RESOURCE_IDS).split()) == before
     reader.follow(Step("", "kubectl delete -f imported/elasticip-spare-ip.yaml"))  # a command without a section
     assert before - reader.resource_ids() == {foreign.id("ElasticIP", "Spare-Ip")}
