@@ -48,30 +48,17 @@ nav:
       - contents.md
   - Cloud resources:
       - Tutorial: cloud/tutorial.md
-      - With a Component or GitOps: cloud/with-gitops.md
-      - Servers:
-          - cloud/user-data.md
-          - cloud/resize-server.md
-          - cloud/rebuild-server.md
-          - cloud/schedule.md
-      - Networks:
-          - cloud/firewall.md
-          - cloud/peering.md
-          - cloud/vpn.md
-      - Managed services:
-          - cloud/database.md
-          - cloud/kubernetes.md
-      - Keep your data:
-          - cloud/backups.md
-          - cloud/download-backup.md
-          - cloud/volume-backups.md
-          - cloud/rename.md
-          - cloud/undelete.md
-      - Existing resources:
-          - cloud/import.md
-          - cloud/from-terraform.md
-          - cloud/from-go-operator.md
       - How it works: cloud/how-it-works.md
+      - cloud/servers.md
+      - cloud/networks.md
+      - cloud/vpn.md
+      - cloud/database.md
+      - cloud/kubernetes.md
+      - cloud/backups.md
+      - cloud/deletion.md
+      - cloud/rename.md
+      - cloud/import.md
+      - cloud/from-go-operator.md
       - Reference:
           - Kinds: [reference/kinds/*]
           - reference/catalog.md
@@ -80,90 +67,51 @@ nav:
           - reference/annotations.md
           - reference/phases.md
           - reference/messages.md
-          - reference/secrets.md
-          - reference/backups.md
-          - reference/resizing.md
-          - reference/deletion.md
-          - reference/adoption.md
-          - reference/go-operator.md
   - Applications:
       - Tutorial: apps/tutorial.md
-      - Deploy:
-          - apps/helm-chart.md
-          - apps/kustomize.md
-          - apps/git.md
-          - apps/secrets.md
-          - apps/order.md
-          - apps/other-cluster.md
-      - Change safely:
-          - apps/preview.md
-          - apps/pipeline.md
-          - apps/rollback.md
-          - apps/drift.md
-          - apps/protect-data.md
-          - apps/reorganise.md
-          - apps/describe-kind.md
-      - Existing applications:
-          - apps/from-helm.md
-          - apps/from-flux.md
-          - apps/from-sap.md
       - How it works: apps/how-it-works.md
+      - apps/sources.md
+      - apps/charts.md
+      - apps/kustomize.md
+      - apps/secrets.md
+      - apps/order.md
+      - apps/upgrades.md
+      - apps/drift.md
+      - apps/deletion.md
+      - apps/other-cluster.md
+      - apps/cloud-objects.md
+      - apps/from-helm.md
+      - apps/from-flux.md
+      - apps/from-sap.md
       - Reference:
           - Kinds: [reference/component-operator/kinds/*]
           - reference/component-operator/states.md
           - reference/component-operator/annotations.md
-          - reference/component-operator/sources.md
-          - reference/component-operator/charts.md
-          - reference/component-operator/upgrades.md
           - reference/component-operator/templates.md
           - reference/component-operator/release.md
-          - reference/component-operator/post-build.md
-          - reference/component-operator/applying.md
-          - reference/component-operator/deletion.md
-          - reference/component-operator/rollback.md
           - reference/component-operator/kind-descriptions.md
-          - reference/component-operator/plan.md
-          - reference/component-operator/permissions.md
-          - reference/component-operator/takeover.md
           - reference/component-operator/flux-fields.md
-          - reference/component-operator/sap.md
-  - Both together:
-      - together/check.md
-      - A server and its application: together/environment.md
-      - A whole platform: together/platform.md
   - Operate:
-      - Install and upgrade:
-          - operate/install.md
-          - operate/install-with-helm.md
-          - operate/install-without-helm.md
-          - operate/gitops.md
-          - operate/proxy.md
-          - operate/upgrade.md
-          - operate/uninstall.md
-      - Monitor:
-          - operate/monitor.md
-          - operate/notifications.md
-      - Back up:
-          - operate/restore-cloud.md
-          - operate/restore-components.md
-          - operate/restore-both.md
-          - operate/move-project.md
-      - Teams and security:
-          - operate/teams-cloud.md
-          - operate/teams-components.md
-          - operate/vault.md
-          - operate/tls.md
-          - operate/rotate.md
-      - Capacity:
-          - operate/sizing.md
-          - operate/performance.md
+      - operate/install.md
+      - operate/install-with-helm.md
+      - operate/upgrade.md
+      - operate/uninstall.md
+      - operate/gitops.md
+      - operate/pipelines.md
+      - operate/monitor.md
+      - operate/restore-cloud.md
+      - operate/restore-components.md
+      - operate/teams-cloud.md
+      - operate/teams-components.md
+      - operate/vault.md
+      - operate/rotate.md
+      - operate/sizing.md
+      - operate/performance.md
       - Reference:
           - reference/advice.md
           - reference/installation.md
           - reference/strict.md
           - reference/security.md
-          - reference/outages.md
-          - reference/restores.md
           - Aruba Cloud operator:
               - Settings: reference/settings.md
               - Helm values: repository/helm/aruba-cloud-operator/README.md
@@ -172,7 +120,6 @@ nav:
               - Settings: reference/component-operator/settings.md
               - Helm values: repository/helm/component-operator/README.md
               - Metrics: reference/component-operator/metrics.md
-              - reference/component-operator/notifications.md
   - Commands:
       - Overview: reference/commands.md
       - reference/commands/common-options.md

@@ -6,6 +6,8 @@ import re
 from functools import cache
 from pathlib import Path
 
+from tools.docs.contents import heading_anchor
+
 BLOCK = re.compile(r"^( *)```.*?^\1```$", re.DOTALL | re.MULTILINE)
 
 
@@ -19,6 +21,6 @@ def anchors(text: str) -> set[str]:
     """Returns the anchors that GitHub gives the headings of a page."""
     repeats: dict[str, int] = {}
     for title in re.findall(r"^#+ (.+)$", text, re.MULTILINE):
-        anchor = re.sub(r"[^\w\- ]", "", title.lower()).strip().replace(" ", "-")
+        anchor = heading_anchor(title)
         repeats[anchor] = repeats.get(anchor, -1) + 1
     return {f"{anchor}-{n}" if n else anchor for anchor, count in repeats.items() for n in range(count + 1)}

@@ -1,4 +1,4 @@
-"""Writes the page that links to every other page, in the order of the site's navigation."""
+"""Writes the page that links to every other page, and to the sections of the guides, in the order of the navigation."""
 
 from __future__ import annotations
 
@@ -14,6 +14,15 @@ from tools.docs.site.navigation import expand_nav
 PATH = "contents.md"
 _OUTSIDE = "repository/"
 """The navigation has the files outside docs/ below this folder."""
+_GUIDES = ("cloud/", "apps/", "operate/", "troubleshooting.md")
+_STEP = re.compile(r"\d\. |(Check the result|Undo|Next steps|Before you start)$")
+"""Matches the headings that say nothing without the rest of their page."""
+_CODE_BLOCK = re.compile(r"^```.*?^```$", re.DOTALL | re.MULTILINE)
+
+
+def heading_anchor(title: str) -> str:
+    """Returns the anchor that GitHub gives the first heading with this title."""
+    return re.sub(r"[^\w\- ]", "", title.lower()).strip().replace(" ", "-")
 
 
 def contents_page(docs: Path, generated: dict[str, str]) -> str:
@@ -42,4 +51,12 @@ def _list_items(entry: Any, docs: Path, pages: dict[str, str], indent: str) -> I
         path = f"../{entry.removeprefix(_OUTSIDE)}" if entry.startswith(_OUTSIDE) else entry
         text = pages.get(path) or (docs / path).read_text("utf-8")
         heading = re.search(r"^# (.+)", text, re.MULTILINE)
-        yield f"{indent}- [{heading[1] if heading else path}]({path})"
+        item = f"{indent}- [{heading[1] if heading else path}]({path})"
+        if path.startswith(_GUIDES) and (sections := _section_links(path, text)):
+            item += f": {' · '.join(sections)}"
+        yield item
+
+
+def _section_links(path: str, text: str) -> list[str]:
+    titles = re.findall(r"^## (.+)", _CODE_BLOCK.sub("", text), re.MULTILINE)
+    return [f"[{title}]({path}#{heading_anchor(title)})" for title in titles if not _STEP.match(title)]

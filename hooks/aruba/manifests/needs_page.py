@@ -36,7 +36,7 @@ Some missing members have further consequences:
 
 If the response to a create request is lost, the operator also needs its own tag on the resource to recognise it. For a
 security rule, the name, the creation time and the values of the request are enough. If the operator cannot recognise
-the resource, the object reports `Ambiguous` until you [give it the ID](adoption.md#adoption-by-id-or-name).
+the resource, the object reports `Ambiguous` until you [give it the ID](../cloud/import.md#adopt-a-single-resource).
 The operator does not create a second resource, provided that the cloud creates the first within a minute, and that the
 cloud's clock is at most a minute behind.
 """

@@ -19,7 +19,7 @@ _EXAMPLES = {
     "Project": PageExample(
         "shop-prod",
         "This creates the project `shop-prod`, to which the other examples belong. Deleting it"
-        " [deletes their resources too](../deletion.md). You need `tenant` only with Vault.",
+        " [deletes their resources too](../../cloud/deletion.md). You need `tenant` only with Vault.",
     ),
     "VPC": PageExample(
         "shop-net",
@@ -47,7 +47,7 @@ _EXAMPLES = {
     "BlockStorage": PageExample(
         "shop-web1-data",
         "This creates an empty volume of 20 GB, which a server attaches through `dataVolumeReferences`. Deleting the"
-        " object deletes the data, unless you [protect it](../deletion.md#what-protects-data)."
+        " object deletes the data, unless you [protect it](../../cloud/deletion.md#protect-a-resource)."
         "\n\nYou can increase `sizeGB` later, but"
         " [Aruba's sources disagree](../../background/aruba-api.md#14-reports-from-the-live-cloud) on whether the live"
         " cloud can grow a volume.",
@@ -60,7 +60,7 @@ _EXAMPLES = {
     "DBaaSDatabase": PageExample(
         "shop",
         "This creates the empty database `shop` on the server `shop-dbaas`. Deleting the object drops the database,"
-        " unless you [protect it](../deletion.md#what-protects-data).",
+        " unless you [protect it](../../cloud/deletion.md#protect-a-resource).",
     ),
     "DBaaSUser": PageExample(
         "shop",
@@ -91,21 +91,20 @@ SCHEDULE_EXPLANATION = (
 
 _REFERENCES = "../manifests.md#references"
 _ZONES = "../catalog.md#regions-and-zones"
-_PASSWORDS = "../secrets.md#passwords-and-vpn-keys"
 _SCALING = "../../cloud/kubernetes.md#3-scale-and-upgrade"
-_RULE_CHANGE = "../../cloud/firewall.md#2-change-the-rule"
-_VOLUME_FROM_COPY = "../../cloud/volume-backups.md#2-restore-into-a-new-volume"
+_RULE_CHANGE = "../../cloud/networks.md#2-change-the-rule"
+_VOLUME_FROM_COPY = "../../cloud/backups.md#2-restore-into-a-new-volume"
 FIELD_LINKS = {
     "tenant": "../manifests.md#tenants",
     "tags": "../manifests.md#names-and-tags",
     "region": _ZONES,
     "zone": _ZONES,
-    "connectionSecret": "../secrets.md#connection-secrets",
-    "BackupSchedule.schedule": "../backups.md#when-a-schedule-runs",
-    "BackupSchedule.timeZone": "../backups.md#when-a-schedule-runs",
-    "BackupSchedule.keep": "../backups.md#when-a-schedule-deletes-a-copy",
-    "BackupSchedule.template": "../backups.md#schedules",
-    "BackupSchedule.template.spec.retentionDays": "../backups.md#when-a-schedule-deletes-a-copy",
+    "connectionSecret": "../manifests.md#connection-secrets",
+    "BackupSchedule.schedule": "../../cloud/backups.md#when-a-schedule-runs",
+    "BackupSchedule.timeZone": "../../cloud/backups.md#when-a-schedule-runs",
+    "BackupSchedule.keep": "../../cloud/backups.md#when-a-schedule-deletes-a-copy",
+    "BackupSchedule.template": "../../cloud/backups.md#how-schedules-work",
+    "BackupSchedule.template.spec.retentionDays": "../../cloud/backups.md#when-a-schedule-deletes-a-copy",
     "BlockStorage.sizeGB": "../catalog.md#storage",
     "BlockStorage.type": "../catalog.md#storage",
     "BlockStorage.billingPeriod": "../catalog.md#storage",
@@ -114,26 +113,26 @@ FIELD_LINKS = {
     "BlockStorage.snapshotReference": _VOLUME_FROM_COPY,
     "BlockStorage.backupReference": _VOLUME_FROM_COPY,
     "CloudServer.flavorName": "../catalog.md#flavors",
-    "CloudServer.resizePolicy": "../resizing.md",
-    "CloudServer.rebuildPolicy": "../resizing.md",
+    "CloudServer.resizePolicy": "../../cloud/servers.md#how-a-server-is-replaced",
+    "CloudServer.rebuildPolicy": "../../cloud/servers.md#how-a-server-is-replaced",
     "CloudServer.dataVolumeReferences": "../phases.md#a-server-with-a-missing-data-volume",
     "CloudServer.powerState": "../../cloud/how-it-works.md#changes-and-drift",
-    "CloudServer.userData": "../secrets.md#user-data",
-    "CloudServer.userDataFrom": "../secrets.md#user-data",
+    "CloudServer.userData": "../../cloud/servers.md#pass-user-data-from-a-secret",
+    "CloudServer.userDataFrom": "../../cloud/servers.md#pass-user-data-from-a-secret",
     "DBaaS.engine": "../catalog.md#databases",
     "DBaaS.flavorName": "../catalog.md#databases",
-    "DBaaSUser.passwordFrom": _PASSWORDS,
+    "DBaaSUser.passwordFrom": "../../cloud/database.md#change-the-password",
     "KaaS.kubernetesVersion": "../catalog.md#kubernetes-clusters",
     "KaaS.nodeCIDR": "../../cloud/kubernetes.md#1-create-the-cluster",
     "KaaS.nodePools": _SCALING,
     "KaaS.nodePools.flavorName": "../catalog.md#kubernetes-clusters",
     "KaaS.nodePools.zone": _ZONES,
-    "KaaS.deleteLoadBalancerIPs": "../deletion.md#what-the-cloud-leaves-behind",
+    "KaaS.deleteLoadBalancerIPs": "../../cloud/deletion.md#what-the-cloud-leaves-behind",
     "SecurityRule.protocol": _RULE_CHANGE,
     "SecurityRule.port": _RULE_CHANGE,
     "SecurityRule.direction": _RULE_CHANGE,
-    "SecurityRule.target": "../../cloud/firewall.md#1-add-a-rule-that-targets-a-group",
-    "VPNTunnel.psk.secretFrom": _PASSWORDS,
+    "SecurityRule.target": "../../cloud/networks.md#1-add-a-rule-that-targets-a-group",
+    "VPNTunnel.psk.secretFrom": "../../cloud/vpn.md#change-the-key",
 }
 """Where the behaviour of a spec field is described. A key without a kind applies to all kinds."""
 

@@ -25,12 +25,12 @@ _MUTABILITY_LEGEND = {
     Mutability.BOUND: "The field is [immutable](../manifests.md#immutable-fields) once the cloud resource exists.",
     Mutability.RENAMES: (
         "Once the resource exists, the reference can only change to"
-        " [the new name](../adoption.md#renaming-an-object) of the same resource."
+        " [the new name](../../cloud/rename.md) of the same resource."
     ),
     Mutability.GROWS: "Once the resource exists, the value can only increase.",
     Mutability.REPLACES: "A change [replaces](../manifests.md#immutable-fields) the cloud resource.",
-    Mutability.RESIZES: "With `resizePolicy: Replace`, a change [replaces the server](../resizing.md).",
-    Mutability.REBUILDS: "With `rebuildPolicy: Replace`, a change [replaces the server](../resizing.md).",
+    Mutability.RESIZES: "With `resizePolicy: Replace`, a change [replaces the server](../../cloud/servers.md#how-a-server-is-replaced).",
+    Mutability.REBUILDS: "With `rebuildPolicy: Replace`, a change [replaces the server](../../cloud/servers.md#how-a-server-is-replaced).",
     Mutability.SEEDS: "The field can change, but has no effect once the resource exists.",
 }
 _COMMON_INTRO = (
@@ -222,7 +222,7 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
         facts.append(f"While the cloud is busy, the {timeout} is extended by up to {minutes:.0f} minutes.{exception}")
     if kind.overwrites:
         anchor = "restore-a-database" if kind.invocation else "overwrite-a-volume-with-a-backup"
-        facts.append(f"It [runs at most once](../../reference/backups.md#{anchor}).")
+        facts.append(f"It [runs at most once](../../cloud/backups.md#{anchor}).")
     elif not kind.recreate:
         facts.append("If it disappears from the cloud, it is [not recreated by default](../annotations.md#policies).")
     return "\n".join(f"- {fact}" for fact in facts)

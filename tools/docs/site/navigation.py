@@ -38,6 +38,6 @@ def _replace_patterns(item: Any, matches: dict[str, list[str]]) -> Any:
 
 def search_weight(page: str) -> float:
     """Puts guides first among the results of a search. Most who search want to do something, and read English."""
-    if page.startswith(("start/", "cloud/", "apps/", "together/", "operate/", "troubleshooting.md")):
+    if page.startswith(("start/", "cloud/", "apps/", "operate/", "troubleshooting.md")):
         return 2
     return 0.02 if page.startswith(("it/", "background/", "repository/C", "repository/tests/")) else 1
