@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.annotations import PROTECTION, REQUESTED
+from hooks.aruba.model.phases import API_VERSION
 from tests.support import console
 from tests.support.checks import owner_tags, whole_message
 from tests.support.cloud_plans import plan_report
@@ -92,7 +93,22 @@ async def test_a_boot_volume_that_is_renamed_without_moved_from_and_pruned_is_no
         await until_replaced(system, old_id)
         await system.until_reason("BlockStorage", "shop", "DeletionBlocked", within=600)
         await asyncio.sleep(120)
+        volume = await system.get("BlockStorage", "shop")
+        (blocked,) = (item for item in volume["status"]["conditions"] if item["type"] == "DeletionBlocked")
+        assert blocked["observedGeneration"] == volume["metadata"]["generation"], "kubectl wait would ignore it"
         assert any("default/shop is protected from deletion" in text for text in await system.event_messages())
+
+
+async def test_a_return_to_a_snapshot_does_not_protect_the_old_boot_volume() -> None:
+    async with running_server() as (system, old_id):
+        snapshot = {"apiVersion": API_VERSION, "kind": "Snapshot", "metadata": {"name": "before"}}
+        await system.apply(snapshot | {"spec": {"volumeReference": ref("shop")}})
+        restored = boot_volume("shop-next", snapshotReference=ref("before"))
+        del restored["spec"]["image"]
+        await system.apply(restored)
+        await rebuild(system, **NEW_BOOT)
+        await until_rebuilt(system, old_id)
+        assert PROTECTION not in (await system.get("BlockStorage", "shop"))["metadata"]["annotations"]
 
 
 async def test_a_revert_returns_to_the_old_boot_volume() -> None:

@@ -44,9 +44,13 @@ def _is_return(old: OtherObject, new: OtherObject) -> bool:
 
 
 def _has_other_contents(old: OtherObject, new: OtherObject) -> bool:
-    """Whether the new object sets a value that the old resource can never get, such as another image or snapshot."""
+    """Whether the new object sets a value that the old resource can never get, such as another image or snapshot.
+
+    The specs are read as they were written, because `OtherObject.spec` omits the snapshot of an existing volume.
+    """
+    old_spec, new_spec = raw_at(old.raw, "spec"), raw_at(new.raw, "spec")
     fixed = (f for f in new.kind.fields if f.name not in new.kind.mutable and (f.seed or (f.compared and not f.to)))
-    return any(raw_at(new.spec, field.name) not in (None, raw_at(old.spec, field.name)) for field in fixed)
+    return any(raw_at(new_spec, field.name) not in (None, raw_at(old_spec, field.name)) for field in fixed)
 
 
 async def protect(objects: list[OtherObject], kube: KubePort, deadline: Deadline) -> Stale | KubeFailure | None:

@@ -121,6 +121,8 @@ def with_remembered(assessment: Assessment, report: PassReport, status: Raw, end
         conditions.append(Condition(WAITING_FOR_SOURCE, "True", "DeletedTogether", "It was deleted with its source"))
     if facts.may_have_run and assessment.kind.invocation:
         conditions.append(Condition(MAY_HAVE_RUN, "True", "OutcomeUnknown", "A request may have reached the cloud"))
+    # `kubectl wait` ignores a condition that is older than the object's generation.
+    conditions = [item._replace(observedGeneration=assessment.parent.metadata.generation) for item in conditions]
     others = [item for item in status.get("conditions", ()) if item.get("type") not in _REMEMBERED]
     own = [with_transition_time(item, previous.conditions.get(item.type), format_time(ended)) for item in conditions]
     return {**status, "conditions": others + own} if others or own else status
