@@ -21,6 +21,7 @@ from hooks.manifests.pages import describe_columns, markdown_table
 from hooks.manifests.schema import Schema, is_required_at, node_at
 
 _SPEC_TITLES = ["Field", "Type", "Can it change?", "Description"]
+_REPLACES_SERVER = "[replaces the server](../../cloud/servers.md#how-a-server-is-replaced)"
 _MUTABILITY_LEGEND = {
     Mutability.BOUND: "The field is [immutable](../manifests.md#immutable-fields) once the cloud resource exists.",
     Mutability.RENAMES: (
@@ -29,8 +30,8 @@ _MUTABILITY_LEGEND = {
     ),
     Mutability.GROWS: "Once the resource exists, the value can only increase.",
     Mutability.REPLACES: "A change [replaces](../manifests.md#immutable-fields) the cloud resource.",
-    Mutability.RESIZES: "With `resizePolicy: Replace`, a change [replaces the server](../../cloud/servers.md#how-a-server-is-replaced).",
-    Mutability.REBUILDS: "With `rebuildPolicy: Replace`, a change [replaces the server](../../cloud/servers.md#how-a-server-is-replaced).",
+    Mutability.RESIZES: f"With `resizePolicy: Replace`, a change {_REPLACES_SERVER}.",
+    Mutability.REBUILDS: f"With `rebuildPolicy: Replace`, a change {_REPLACES_SERVER}.",
     Mutability.SEEDS: "The field can change, but has no effect once the resource exists.",
 }
 _COMMON_INTRO = (
@@ -221,7 +222,7 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
         timeout = "[timeout](../phases.md#timeouts)"
         facts.append(f"While the cloud is busy, the {timeout} is extended by up to {minutes:.0f} minutes.{exception}")
     if kind.overwrites:
-        anchor = "restore-a-database" if kind.invocation else "overwrite-a-volume-with-a-backup"
+        anchor = "how-restores-work" if kind.invocation else "overwrite-a-volume-with-a-backup"
         facts.append(f"It [runs at most once](../../cloud/backups.md#{anchor}).")
     elif not kind.recreate:
         facts.append("If it disappears from the cloud, it is [not recreated by default](../annotations.md#policies).")
