@@ -122,6 +122,13 @@ async def test_components_that_are_not_in_the_checkout_are_planned_if_they_follo
         assert output.verbs == dict.fromkeys(("shop", "settings", "data"), "delete")
 
 
+async def test_a_checkout_without_components_is_planned_with_the_component_that_has_applied_it(tmp_path):
+    async with git_team(tmp_path, folder("apps", SETTINGS, claim("data"))) as team:
+        team.root = {}  # somebody has applied the only Component by hand
+        assert (await team.plan(folder("apps", SETTINGS))).verbs == {"data": "delete"}
+        assert (await team.plan(folder("apps", config_map("of-another-repository")))).verbs == {}
+
+
 async def test_a_root_that_flux_would_prune_is_not_overlooked(tmp_path):
     async with git_team(tmp_path, SHOP | folder("other", config_map("other"))) as team:
         await team.user.apply(child("other"))

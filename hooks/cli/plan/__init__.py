@@ -32,6 +32,11 @@ from hooks.component.planning.offline import intended_kind
 from hooks.component.render.process import WorkerProcess
 from hooks.kube import KubeconfigError
 
+_ADD_PRUNE = (
+    "some cloud objects in the checkout belong to no Component. To see which objects a prune would delete, add --prune"
+)
+_NAME_COMPONENT = "pass the folder with their manifests, or a Component from elsewhere with `-f FILE --files FOLDER`"
+
 
 def run(args: Namespace) -> int:
     """Returns 0; 1 for an error or an object that would not reach its goal; with --detailed-exitcode, 2 for changes."""
@@ -68,8 +73,6 @@ def _read_checkout(args: Namespace, notes: list[str]) -> CheckoutRoots:
     namespace = args.namespace or cluster_access(args).namespace
     roots = asyncio.run(read_checkout(args.folder, args.files, namespace, WorkerProcess()))
     notes += roots.notes
-    if _has_cloud_objects(roots.documents()) and not (args.prune or args.delete):
-        notes.append("no Component applies some cloud objects, so add --prune to see those that the checkout lacks")
     return roots
 
 
@@ -89,12 +92,14 @@ def _read_files(args: Namespace, notes: list[str]) -> Documents:
 def _build_reports(inputs: Documents | CheckoutRoots, notes: list[str], args: Namespace) -> dict[str, PlanReport]:
     documents = inputs.documents() if isinstance(inputs, CheckoutRoots) else inputs
     has_components = _has_components(documents) or bool(args.files and not args.folder)
+    if isinstance(inputs, CheckoutRoots) and not (has_components or args.delete):
+        has_components = asyncio.run(components.is_applied_by_component(inputs, args))
     if has_components and args.delete:
         raise CannotPlan("--delete does not support Components or Blueprints: remove them from the files")
     if has_components and (problem := check_installed("component")):
         raise CannotPlan(problem)
     if not (has_components or _has_cloud_objects(documents) or any(is_password_secret(raw) for _, raw in documents)):
-        step = "pass the folder with their manifests" if args.folder else "check -f and apiVersion"
+        step = _NAME_COMPONENT if args.folder else "check -f and apiVersion"
         raise CannotPlan(f"the files have no object of {API_VERSION} and no Component: {step}")
     reports, rendered = {}, NOTHING_RENDERED
     if has_components:
@@ -102,6 +107,8 @@ def _build_reports(inputs: Documents | CheckoutRoots, notes: list[str], args: Na
         reports["component"], rendered, documents = asyncio.run(planning)
     if _has_cloud_objects(documents) or not has_components:
         cloud_notes = [] if has_components else notes
+        if args.folder and not (args.prune or args.delete):
+            cloud_notes.append(_ADD_PRUNE)
         return {"aruba": uvloop.run(plan_files(documents, cloud_notes, rendered, args))} | reports
     return ({"aruba": uvloop.run(check_rendered(rendered, args))} if rendered else {}) | reports
 

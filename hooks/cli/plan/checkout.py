@@ -1,6 +1,7 @@
 """Reads what `plan FOLDER` previews: the root objects of a checkout, and the sources that stand for it."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import aclosing
 from pathlib import Path
 from secrets import token_bytes
@@ -28,7 +29,6 @@ from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker, WorkerPool
 from hooks.component.sources.flux import FluxSource
-from hooks.component.sources.interface import Source
 
 Documents = list[tuple[str, Raw]]
 """Objects, each with the name of its file."""
@@ -41,20 +41,29 @@ class CheckoutRoots(NamedTuple):
     files: SourceFolder
     notes: list[str]
 
-    @property
-    def local_files(self) -> LocalFiles:
-        return LocalFiles(self.files, _own_sources(self.objects, self.files), is_whole_checkout=True)
+    def local_files(self, live_components: Iterable[Raw]) -> LocalFiles:
+        """Returns the checkout with its sources. A repository without Components is known only from the live ones."""
+        sources = [*_own_sources(self.objects, self.files), *map(_flux_source, self.find_appliers(live_components))]
+        return LocalFiles(self.files, list(dict.fromkeys(filter(None, sources))), is_whole_checkout=True)
 
     def documents(self, live_components: Iterable[Raw] = ()) -> Documents:
         """Returns the objects, except those in the folder of a live Component whose own manifest is elsewhere.
 
         That Component applies them, and only its plan shows what it prunes.
         """
-        keys = {obj.key for obj in self.objects}
-        own = self.local_files.sources
-        rendered = {path_of_component(raw) for raw in live_components if _renders_any(raw, keys, own)}
-        roots = (obj for obj in self.objects if rendered.isdisjoint((obj.origin.path, *parents_of(obj.origin.path))))
+        rendered = {path_of_component(raw) for raw in self.find_appliers(live_components)}
+        roots = (obj for obj in self.objects if rendered.isdisjoint(_places_of(obj)))
         return [(obj.origin.path, obj.raw) for obj in roots]
+
+    def find_appliers(self, live_components: Iterable[Raw]) -> list[Raw]:
+        """Returns the live Components outside the checkout that have applied objects from their folder in it."""
+        keys_by_folder: dict[str, set[Key]] = defaultdict(set)
+        for obj in self.objects:
+            for place in _places_of(obj):
+                keys_by_folder[place].add(obj.key)
+        keys = {obj.key for obj in self.objects}
+        outside = (raw for raw in live_components if Key.of(raw) not in keys and _flux_source(raw))
+        return [raw for raw in outside if _has_applied_any(raw, keys_by_folder[path_of_component(raw)])]
 
     def find_removed(self, live_components: Sequence[Raw]) -> Iterator[ComponentPlan]:
         """Yields the Components that Flux or Argo CD has applied with the roots, and that the checkout lacks."""
@@ -95,12 +104,19 @@ def _own_sources(objects: Sequence[CheckedObject], files: SourceFolder) -> list[
     return OwnSources(objects, folders_of(files)).sources
 
 
-def _renders_any(component: Raw, keys: set[Key], own: Collection[Source]) -> bool:
-    """Says whether a live Component gets one of these objects from the checkout, without being one of them."""
+def _places_of(obj: CheckedObject) -> tuple[str, ...]:
+    return obj.origin.path, *parents_of(obj.origin.path)
+
+
+def _flux_source(component: Raw) -> FluxSource | None:
     source = source_of(CheckedObject(component, FileOrigin("")))
-    if Key.of(component) in keys or source is None or FluxSource(source.namespace, source.name, source.kind) not in own:
-        return False
-    parsed = read_component(component)
+    if source is None or source.kind == "HelmChart":
+        return None
+    return FluxSource(source.namespace, source.name, source.kind)
+
+
+def _has_applied_any(component: Raw, keys: set[Key]) -> bool:
+    parsed = read_component(component) if keys else None
     return isinstance(parsed, Component) and any(item.key in keys for item in parsed.status.inventory)
 
 

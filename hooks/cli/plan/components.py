@@ -64,6 +64,14 @@ async def plan_components(
     return report, find_rendered(planned.plans), planned.documents
 
 
+async def is_applied_by_component(checkout: CheckoutRoots, args: Namespace) -> bool:
+    """Says whether a Component in the cluster applies the checkout."""
+    kube, _ = open_client(args, SAP_OPERATOR_NAME, lean=True)
+    async with kube:
+        found = await ApiClient(kube, SystemClock()).list_items(component_path(""))
+    return isinstance(found, list) and bool(checkout.find_appliers(found))
+
+
 class PlannedInputs(NamedTuple):
     plans: list[ComponentPlan]
     documents: Documents
@@ -81,7 +89,7 @@ async def plan_inputs(
     removed: dict[ComponentName, ComponentPlan] = {}
     if isinstance(inputs, CheckoutRoots):
         live = await planner.list_components()
-        documents, local = inputs.documents(live), inputs.local_files
+        documents, local = inputs.documents(live), inputs.local_files(live)
         removed = {plan.name: plan for plan in inputs.find_removed(live)}
     else:
         documents = inputs
