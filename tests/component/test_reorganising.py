@@ -80,6 +80,18 @@ async def test_a_split_and_its_revert_keep_every_object(tmp_path, where, spec):
         assert await team.uids() == uids
 
 
+@pytest.mark.core
+async def test_a_split_without_data_keeps_every_object(tmp_path):
+    worker = workload("worker"), config_map("worker")
+    together = folder("apps", child("shop")) | folder("shop", WEB, *worker)
+    async with git_team(tmp_path, together, prune=CONFIRM_DATA) as team:
+        uids = await team.uids()
+        split = folder("apps", child("shop"), child("worker")) | folder("shop", WEB) | folder("worker", *worker)
+        output = await team.commit(split)
+        assert output.says("Deployment default/worker (is taken from Component default/shop)")
+        assert await team.uids() == uids
+
+
 async def test_the_parent_prunes_a_child_soon_after_a_late_hand_over(tmp_path):
     async with git_team(tmp_path, one_application(), prune=CONFIRM_DATA) as team:
         await team.commit(split_application())

@@ -30,7 +30,7 @@ from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key, Reason
 
 OFFER_TIME = timedelta(seconds=15)
-"""For this long, a Component prunes nothing that it has dropped together with data, so that a taker gets all of it."""
+"""For this long, a Component does not prune what it has dropped, so that a taker gets all of it."""
 PATIENCE = timedelta(seconds=30)
 """For this long after its own change, a Component expects an offer, because the giver may see the commit later."""
 POLL_DELAY = timedelta(seconds=2)

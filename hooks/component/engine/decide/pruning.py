@@ -1,6 +1,6 @@
 """Decides what happens next to objects that are no longer needed (docs/background/component-inventory.md)."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from itertools import accumulate, groupby, starmap
 
@@ -27,12 +27,24 @@ from hooks.component.engine.observe.ownership import (
 )
 from hooks.component.engine.read.workloads import claim_names
 from hooks.component.model import remedies
-from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, PVC, SECRET, SERVING_KINDS, covers_kind
+from hooks.component.model.kinds import (
+    COMPONENT_KIND,
+    CONFIG_MAP,
+    CRD,
+    JOB,
+    NAMESPACE,
+    PVC,
+    SECRET,
+    SERVING_KINDS,
+    covers_kind,
+)
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
+_REPLACED_IN_EACH_RELEASE = (CONFIG_MAP, JOB)
+"""Their names often contain a hash or a version, so an offer of them would delay every release."""
 _MAX_TOKENS_LENGTH = 900
 """Characters of the tokens in one message. Two of the longest names fit."""
 
@@ -44,8 +56,10 @@ class PrunePlanner(PlanBuilder):
         self._unconfirmed: dict[Key, str] = {}
         self._data_dropped_at: set[datetime] = set()
         """When the manifests dropped the data that waits for a confirmation, and that another Component may take."""
+        self._offers_since: set[datetime] = set()
+        """When the manifests dropped objects that may be moving to another Component."""
         self._offered: dict[Key, datetime] = {}
-        """The objects without data that were dropped at the same time, each with the end of its offer."""
+        """The objects without data that were dropped at such a time, each with the end of its offer."""
         self._postponed = False
         self._removal = Removal()
         unneeded = (item for item in records.values() if item.since)
@@ -70,6 +84,7 @@ class PrunePlanner(PlanBuilder):
         if left != self._snapshot.policies.left_resources and not self._snapshot.deleting:
             return self.build(store=True)._replace(left_resources=left)
         self._note_unconfirmed([item for item in unneeded if verdicts.get(item.key) is Verdict.AFTER_CONSENT])
+        self._offers_since = self._data_dropped_at | self._find_possible_moves(verdicts)
         ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
         for _, batch in groupby(ordered, key=lambda item: delete_key(item, self._managed_types)[:2]):
             for item in batch:
@@ -93,8 +108,16 @@ class PrunePlanner(PlanBuilder):
             if item.since and not snapshot.deleting and (snapshot.policies.confirms_pruning or item.received):
                 self._data_dropped_at.add(item.since)
 
+    def _find_possible_moves(self, verdicts: Mapping[Key, Verdict]) -> set[datetime]:
+        """Returns when objects were dropped whose deletion would be an outage if they are only moving."""
+        policies = self._snapshot.policies
+        if self._snapshot.deleting or policies.rolls_back or not policies.confirms_pruning:
+            return set()
+        doomed = (self._records[key] for key, verdict in verdicts.items() if verdict is Verdict.YES)
+        return {item.since for item in doomed if item.since and item.key[:2] not in _REPLACED_IN_EACH_RELEASE}
+
     def _with_offer(self, plan: Plan) -> Plan:
-        """Returns a plan that waits until the objects that were dropped together with data have been offered."""
+        """Returns a plan that waits until the dropped objects have been offered for long enough."""
         seconds = OFFER_TIME.total_seconds()
         names = list_first(list(map(str, self._offered)))
         wait = Message(f"waiting {seconds:g} s before pruning {names}, in case another Component takes over")
@@ -172,7 +195,7 @@ class PrunePlanner(PlanBuilder):
             pass
         elif item.since in self._data_dropped_at and item.key[:2] == SECRET:
             self.remarks.append(about(item.key, f"{item.key} is kept too, because the data may need its password"))
-        elif item.since in self._data_dropped_at and self._snapshot.now < item.since + OFFER_TIME:
+        elif item.since in self._offers_since and self._snapshot.now < item.since + OFFER_TIME:
             self._offered[item.key] = item.since + OFFER_TIME
         elif workload := self._find_mounting(item.key):
             self._waits.append(about(item.key, f"{item.key} is deleted when {workload} no longer mounts it"))
