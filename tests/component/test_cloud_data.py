@@ -443,6 +443,30 @@ async def test_a_renamed_server_that_waits_for_the_old_one_gets_the_advice_to_us
         await platform.user.until_status("Processing", f"annotation {ARUBA}moved-from=shop")
 
 
+@pytest.mark.parametrize("annotations", [{}, PROTECTED, ORPHANED], ids=["plain", "protected", "orphaned"])
+async def test_one_commit_retires_a_server_and_gives_its_volume_to_another_server(annotations) -> None:
+    rest = *NETWORK, BOOT_DISK, disk("second", bootable=True, image="LU22-001"), disk("data")
+    with_data = {"dataVolumeReferences": [{"name": "data"}]}
+    async with running_both_operators() as platform:
+        await platform.deploy(*rest, server(**with_data), server("second", bootVolumeReference="second"))
+        await platform.annotate("CloudServer", "shop", annotations)
+        heir = server("second", bootVolumeReference="second", **with_data)
+        await platform.deploy(*rest, heir, state="Processing" if annotations else "Ready")
+        await asyncio.sleep(120)
+        old = await platform.user.get("CloudServer", "shop")
+        assert bool(old and not old["metadata"].get("deletionTimestamp")) == bool(annotations)
+        assert (await platform.cloud_kinds()).count("BlockStorage") == 3
+
+
+async def test_the_message_begins_with_a_failed_object_and_not_with_those_that_wait_for_it() -> None:
+    async with running_both_operators() as platform:
+        refused = cloud_manifest("Project", tags=["not:valid"])
+        await platform.deploy(refused, *(disk(f"data-{number}") for number in range(8)), state="Processing")
+        await asyncio.sleep(60)
+        message = await platform.user.until_state("Processing", "app")
+        assert message.index("Project default/shop is not ready") < message.index("BlockStorage")
+
+
 async def test_an_object_that_refers_to_an_earlier_name_of_its_parent_blocks_the_pruning() -> None:
     async with running_both_operators(kinds=ONLY_DISKS) as platform:
         await platform.deploy(PROJECT)

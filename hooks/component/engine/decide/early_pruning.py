@@ -3,11 +3,14 @@
 Usually a renamed workload serves until its successor is ready. But the successor may need its volume, its host port or
 its share of a quota. Helm never waits in that case, because it always prunes first. That would make every rename an
 outage.
+
+A dropped server is pruned early too, if another server is to get its volume or its address.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import timedelta
 from itertools import islice, product
+from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
@@ -16,9 +19,11 @@ from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.order import WEBHOOK_KINDS, delete_key
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, loses_data, may_delete
+from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.observe.relations import Relations
+from hooks.component.engine.read.described import resource_id
 from hooks.component.engine.read.workloads import claim_names, pod_spec, values_at
 from hooks.component.model import remedies
 from hooks.component.model.kinds import DEPLOYMENT, HPA, SERVING_KINDS, is_custom
@@ -37,6 +42,7 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
     if any(_may_be_blocked(live, snapshot) for live in successors):
         kinds |= SERVING_KINDS | WEBHOOK_KINDS  # a webhook without its server would refuse all Pods
     due = [item for item in dropped if item.key[:2] in kinds and _may_be_first(item, dropped, snapshot)]
+    due += _find_retired(plan, dropped, snapshot)
     if due and snapshot.policies.current_rules:
         changes = {"phase": Phase.DELETING, "status": Readiness.TERMINATING}
         ordered = sorted((delete_key(item, ()).priority, item.key, item) for item in due)
@@ -53,20 +59,60 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
     return plan._replace(held_back=sentences(plan.held_back, advice))
 
 
+class _Rivals(NamedTuple):
+    """A dropped object, an unready object of the same kind, and the objects with data that both use."""
+
+    old: Key
+    new: Item
+    shared: list[Key]
+
+
+def _find_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Iterator[_Rivals]:
+    kinds = snapshot.policies.kinds
+    old_keys = [item.key for item in dropped if kinds[item.key[:2]].uses or kinds[item.key[:2]].external]
+    used = Relations(snapshot.live, snapshot.dependents, kinds).used if old_keys else {}
+    unready = [item for item in plan.inventory if item.is_needed and item.status not in (None, Readiness.CURRENT)]
+    for old, new in product(old_keys, unready):
+        if old[:2] == new.key[:2]:
+            yield _Rivals(old, new, [key for key in used[old] & used[new.key] if kinds[key[:2]].data])
+
+
+def _find_retired(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> list[Item]:
+    """Returns the dropped objects without data that hold a volume or an address for which another object waits.
+
+    That object must have an external resource of its own. Otherwise it may be the new name of the dropped object.
+    """
+    if snapshot.policies.rolls_back:
+        return []
+    kinds, retired = snapshot.policies.kinds, set()
+    for old, new, shared in _find_rivals(plan, dropped, snapshot):
+        new_id = resource_id(new.key, snapshot.live.get(new.key) or {}, kinds)
+        has_own_resource = new_id not in ("", resource_id(old, snapshot.live[old], kinds))
+        if shared and has_own_resource and kinds[old[:2]].external and not kinds[old[:2]].data:
+            retired.add(old)
+    return [item for item in dropped if item.key in retired and _may_go_alone(item, plan, dropped, snapshot)]
+
+
+def _may_go_alone(item: Item, plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> bool:
+    """Says whether pruning would delete this object and its external resource, even if it deleted nothing else."""
+    comes_later = any(other.deleteOrder < item.deleteOrder for other in dropped)
+    if comes_later or is_deleting(snapshot.live[item.key]) or _verdict(item, snapshot) is not Verdict.YES:
+        return False
+    removal = plan_removal({item.key: Verdict.YES}, {record.key: record for record in plan.inventory}, snapshot)
+    return not (removal.obstacles or removal.parts or item.key in {*removal.kept, *removal.orphaned})
+
+
 def _describe_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Iterator[Message]:
     """Names a dropped object for which an unready one of its kind may be waiting.
 
     That is likely if both use the same object with data, or if the new one has failed, as overlapping subnets do.
     """
     kinds, advisor = snapshot.policies.kinds, snapshot.advisor
-    old_keys = [item.key for item in dropped if kinds[item.key[:2]].uses or kinds[item.key[:2]].external]
-    used = Relations(snapshot.live, snapshot.dependents, kinds).used if old_keys else {}
-    unready = [item for item in plan.inventory if item.is_needed and item.status not in (None, Readiness.CURRENT)]
-    for old, new in ((old, new) for old, new in product(old_keys, unready) if old[:2] == new.key[:2]):
+    for old, new, shared in _find_rivals(plan, dropped, snapshot):
         kind = kinds[old[:2]]
         may_go = kind.external and not kind.data
         delete = advisor.for_dependent(remedies.DELETE_PREDECESSOR, old, new=new.key) if may_go else Message()
-        if shared := [key for key in used[old] & used[new.key] if kinds[key[:2]].data]:
+        if shared:
             values = {"new": new.key, "old": old, "annotation": f"{kind.rename and kind.rename.source}={old.name}"}
             rename = advisor.for_component(remedies.NAME_PREDECESSOR, **values) if kind.rename else Message()
             yield about(old, f"{new.key} needs {min(shared)}, which {old} still uses", rename, delete)

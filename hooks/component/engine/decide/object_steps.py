@@ -69,6 +69,7 @@ class ObjectPlanner(PlanBuilder):
         self._conflicts: list[Raw] = []
         self._unready: list[Item] = []
         self._has_failed_job = False
+        self._failed_waits = 0
         self._crds_of_others: list[Key] = []
 
     def describe_crds_of_others(self) -> list[Message]:
@@ -265,7 +266,11 @@ class ObjectPlanner(PlanBuilder):
             self._report_failed_job(key, live, can_retry=self._is_retried_on_request(key, live))
         else:
             cause = self._snapshot.related.pod_causes.get(key) or _cause_without_advice(live) or found.text
-            self._waits.append(object_wait(key, f"{key} is not ready: {cause}", cause))
+            # The message lists only the first objects, and the others often wait for a failed one.
+            has_failed = found.readiness is Readiness.FAILED
+            position = self._failed_waits if has_failed else len(self._waits)
+            self._waits.insert(position, object_wait(key, f"{key} is not ready: {cause}", cause))
+            self._failed_waits += has_failed
         # Metacontroller cannot cancel a late poll, but merges an early one with the event of a write.
         if self._records[key].lastAppliedAt != self._snapshot.now:
             self._unready.append(self._records[key])
