@@ -50,6 +50,13 @@ async def test_a_release_names_the_commit_and_its_changes_and_the_others_only_se
         assert await reasons(pipeline.user, "Component") == [*events, "Ready"]
 
 
+async def test_a_commit_that_only_removes_an_object_is_a_release():
+    async with running_pipeline(FILES) as pipeline:
+        await pipeline.merge({"shop/old.yaml": None}, 60)
+        (message,) = (body["message"] for body in pipeline.take_notifications() if "Released" in body["message"])
+        assert message.endswith("no longer applies ConfigMap default/old. All objects are ready (1)")
+
+
 async def test_a_normal_fetch_changes_no_status_and_a_failed_one_is_reported_once():
     async with running_pipeline(FILES) as pipeline:
         before = await pipeline.status("db")

@@ -109,7 +109,7 @@ def _find_changes(before: Iterable[Raw], after: Iterable[Raw]) -> Iterator[tuple
     """
     earlier = {_identity(item): item for item in before}
     for item in after:
-        old, name = earlier.get(_identity(item), {}), str(Key(*(item.get(part) or "" for part in Key._fields)))
+        old, name = earlier.pop(_identity(item), {}), _name(item)
         has_new_manifest = item.get("digest") != old.get("digest")
         was_waiting = has_new_manifest or old.get("phase") == Phase.SCHEDULED_FOR_APPLICATION
         if hook := item.get("hook"):
@@ -122,6 +122,13 @@ def _find_changes(before: Iterable[Raw], after: Iterable[Raw]) -> Iterator[tuple
             yield "changed" if old.get("lastAppliedAt") else "added", name
         elif has_new_manifest:
             yield "", name
+    for old in earlier.values():  # one pass has dropped the object, and has also finished with it
+        if old.get("lastAppliedAt") and not (old.get("since") or old.get("hook")):
+            yield "dropped", _name(old)
+
+
+def _name(item: Raw) -> str:
+    return str(Key(*(item.get(part) or "" for part in Key._fields)))
 
 
 def _identity(item: Raw) -> tuple[object, ...]:
