@@ -209,17 +209,23 @@ def _run_kustomize(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes
         result = subprocess.run(command, input=b"", env=_OFFLINE_ENV, capture_output=True, check=False)  # noqa: S603 - no shell
     if result.returncode != 0:
         cause = _clean_error(result.stderr.decode(errors="replace"), scratch)
-        raise BadInput(_locate_yaml_error(cause, folder) or f"{origin}: {cause or 'kustomize was stopped'}")
+        raise BadInput(_locate_yaml_error(cause, folder, tree) or f"{origin}: {cause or 'kustomize was stopped'}")
     return result.stdout
 
 
-def _locate_yaml_error(cause: str, folder: str) -> str | None:
+def _locate_yaml_error(cause: str, folder: str, tree: Mapping[str, bytes]) -> str | None:
     """Returns the file, the line and the error, if a resource is not YAML. kustomize names each base on the way."""
     error = _YAML_ERROR.search(cause)
     if error is None:
         return None
     innermost = [folder, *_BASE_IN_ERROR.findall(cause)][-1]
-    return f"{posixpath.normpath(posixpath.join(innermost, error['file']))}, line {error['line']}: {error['text']}"
+    path = posixpath.normpath(posixpath.join(innermost, error["file"]))
+    if path in tree:  # kustomize counts the lines from the start of the document, and our parser from that of the file
+        try:
+            read_objects({path: tree[path]})
+        except BadInput as fault:
+            return str(fault)
+    return f"{path}, line {error['line']}: {error['text']}"
 
 
 def _clean_error(errors: str, scratch: str) -> str:

@@ -147,6 +147,13 @@ def test_templates_can_be_switched_off():
     assert rendered_texts(chart(a=config_map_template("1")), skipTemplates=True) == {"shown": "1"}
 
 
+def test_a_yaml_error_in_a_later_document_of_a_kustomization_names_the_line_of_the_file():
+    first = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n"
+    second = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: b\n labels: {}\n"
+    message = render_error({"kustomization.yaml": "resources: [a.yaml]", "a.yaml": f"{first}---\n{second}"})
+    assert message.startswith("a.yaml, document 2, near line 8: ")
+
+
 @pytest.mark.parametrize("pipeline", ['fail "no"', 'mustLookup "v1" "Secret" "a" "b"'])
 def test_a_deliberate_template_failure_gets_no_advice_to_skip_templates(pipeline):
     message = render_error({"checks.tpl": f"{{{{ {pipeline} }}}}", "README.md": "{{ .a }}"})
