@@ -17,6 +17,7 @@ from tests.support.component import pod_states
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.faults import refuse
+from tests.support.component.monitoring import events
 from tests.support.component.rollbacks import claim, history_secrets, version_manifests
 from tests.support.component.runs import hook_job
 from tests.support.component.user import component, config_map, secret
@@ -137,6 +138,17 @@ async def test_why_names_a_pod_that_must_be_deleted(user, kind, strategy, pod_re
     await user.set_status(kind, "web", **status)
     await add_pod(user, await user.live(kind, "web"), pod_states.BAD_IMAGE, {"controller-revision-hash": pod_revision})
     assert ("kubectl delete pod/pod-0 -n default" in await Commands(user)("component why app")) == advised
+
+
+async def test_why_does_not_quote_the_error_of_an_earlier_commit(cluster, user) -> None:
+    await user.install(deployment("web", ready_after="1s"))
+    refusal = refuse(cluster, "PATCH", "/deployments", 422, "a typing error")
+    await user.set_manifests(deployment("web", ready_after="never"))
+    await user.until_status("Error", "a typing error")
+    assert any("a typing error" in event["message"] for event in await events(user, "Deployment"))
+    refusal.remove()
+    await user.until_state("Processing", "app", "Deployment default/web is not ready", within=300)
+    assert "a typing error" not in await Commands(user)("component why app")
 
 
 async def test_a_denial_by_an_admission_policy_gets_no_advice_to_replace_the_object(cluster, user) -> None:

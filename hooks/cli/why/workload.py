@@ -33,6 +33,7 @@ from hooks.component.engine.observe.pods import (
     required_config,
 )
 from hooks.component.engine.observe.readiness import assess_readiness
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Readiness
 from hooks.component.sources import flux
 
@@ -203,7 +204,12 @@ async def _reference_causes(context: SearchContext, obj: Candidate, reason: str,
 
 
 async def _list_events(context: SearchContext, obj: Candidate, *, only_warnings: bool = True) -> list[Raw]:
-    """Returns the Events about an object, the newest first. They only add detail, so a failed list is ignored."""
+    """Returns the Events about an object, the newest first. They only add detail, so a failed list is ignored.
+
+    The operator's own Events are left out. They may be about an earlier commit, and a Component shows its current
+    error.
+    """
     found = await context.reader.list_related(ObjectKey("Event", obj.key.namespace or "default", "", ""), obj.raw)
-    events = [] if isinstance(found, KubeFailure) else found
+    listed = [] if isinstance(found, KubeFailure) else found
+    events = (event for event in listed if event.get("reportingComponent") != SAP_OPERATOR_NAME)
     return sorted((obj for obj in events if obj.get("type") == "Warning" or not only_warnings), key=event_time)[::-1]
