@@ -219,9 +219,11 @@ class CloudClient:
                 result = await operation(connection)
             if not isinstance(result, Failure):
                 return result
-            if result.cause is Cause.CREDENTIALS:
+            # The key of another account lacks every permission, so Vault may have a corrected key by now.
+            concerns_key = result.cause is Cause.CREDENTIALS or result.lacks_permission
+            if concerns_key:
                 self._credentials.report_rejected(tenant, connection.credential)
-            if no_retry or result.cause is not Cause.CREDENTIALS:
+            if no_retry or not concerns_key:
                 return self._attribute_failure(result, tenant, connection)
             renewed = await self._get_connection(tenant, deadline)
             if isinstance(renewed, Failure):

@@ -61,6 +61,18 @@ async def test_the_metrics_and_the_warnings_name_only_the_tenant_whose_key_fails
         assert readiness.json()["peers"]["token endpoint"]["state"] == "ok", "the installation has no fault"
 
 
+async def test_after_a_403_a_corrected_key_is_read_from_vault_before_the_cached_one_is_old() -> None:
+    async with two_tenants(ARUBA_CREDENTIALS_AGE="1h", ARUBA_CREDENTIALS_KEPT="2h") as system:
+        await system.apply_until_active(PROJECT)
+        await asyncio.sleep(30)
+        reads = len(system.vault.reads)
+        forbidden = {"status": 403, "body": {"title": "Forbidden", "status": 403}}
+        await system.inject_faults({"match": {"method": "GET"}, "then": forbidden})
+        await system.apply(VPC)
+        await system.until_reason("VPC", "shop", "Forbidden")
+        assert len(system.vault.reads) > reads
+
+
 @pytest.mark.parametrize(
     ("response", "advice", "concerns_key"),
     [
