@@ -463,6 +463,8 @@ async def test_a_copied_object_does_not_take_the_resource(kind: str, origin: str
         owner = f"belongs to {kind} default/{kinds.name(kind)}"
         before_owner = f"The resource {resource}" if origin == "adopted" else f"with ID {resource} and"
         assert f"{before_owner} {owner}" in copy["status"]["message"]
+        if origin == "created":
+            assert "moved-from" not in copy["status"]["message"], "the first advice is not to take the resource"
         await delete_subject(system, kind, namespace="team-b")
         assert await system.writes(since) == []
         status = await subject_status(system, kind)

@@ -32,7 +32,7 @@ def report_not_ours(assessment: Assessment, live: Live) -> PassReport:
         text = f"The recorded resource {live.id} {ownership}, so the operator does not change it. Delete this object"
         message = Message(text, (remedies.KEEP_WHEN_DELETED.advise(assessment.subject),))  # also for its children
     else:
-        message = with_other_name(assessment, _describe_name_conflict(assessment, live))
+        message = _advise_on_name_conflict(assessment, live)
     reason = "Ambiguous" if ambiguous else "AlreadyExists"
     report = PassReport(Phase.FAILED, Reason.INTENTION_FAILED, "", reason, stalled=True, error=message.cause)
     return report.with_message(message)
@@ -62,6 +62,14 @@ def _advise_adoption(assessment: Assessment, resource_id: str, purpose: str) -> 
     is_own = assessment.kind.collection.drops_tags and assessment.policies.deletion != "orphan"
     remedy = remedies.ADOPT_AS_OWN if is_own else remedies.ADOPT
     return remedy.advise(assessment.subject, id=resource_id, purpose=purpose)
+
+
+def _advise_on_name_conflict(assessment: Assessment, live: Live) -> Message:
+    """An object with the same name in another Namespace is more likely a copy for another environment than a move."""
+    conflict, owner = _describe_name_conflict(assessment, live), assessment.conflict_owner
+    if isinstance(owner, ObjectName) and owner.name == assessment.parent.metadata.name:
+        return with_other_name(assessment, Message(conflict.cause)).with_advice(*conflict.advice)
+    return with_other_name(assessment, conflict)
 
 
 def _describe_name_conflict(assessment: Assessment, live: Live) -> Message:
