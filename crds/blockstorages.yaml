@@ -112,7 +112,7 @@ spec:
                   minimum: 1
                   maximum: 16384
                 billingPeriod:
-                  description: Billing period of the volume. The API accepts only Hour.
+                  description: 'Billing period of the volume. Use Hour: the cloud refuses Month and Year for a volume.'
                   type: string
                   enum:
                     - Hour

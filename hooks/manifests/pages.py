@@ -26,11 +26,14 @@ _DESCRIBED_ELSEWHERE = ("details", "conditions")
 """Fields whose parts are not listed. The reference of advice has those of details, and conditions are standard."""
 STATUS_TITLES = ["Field", "Type", "Description"]
 
+_TAKEN_SHORT_NAMES = ("cs",)
+"""kubectl resolves these to built-in kinds. The CRDs have them only because the Go operator's do."""
+
 
 def kind_page(banner: str, api_version: str, kind: ServedKind, sections: Mapping[str, str]) -> str:
     """Returns the page of one kind. `sections` has the text below each heading."""
     names = kind.names
-    short_names = ", ".join(f"`{name}`" for name in names.get("shortNames", ()))
+    short_names = ", ".join(f"`{name}`" for name in names.get("shortNames", ()) if name not in _TAKEN_SHORT_NAMES)
     short = f" (or {short_names})" if short_names else ""
     parts = [
         f"<!-- {banner} -->\n# {names['kind']}",

@@ -29,7 +29,7 @@ class BlockStorageSpec(RegionalSpec):
     sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384)] = 20
     """Size in GB. It can be increased, but not decreased. A restored volume gets at least the original's size."""
     billingPeriod: Annotated[Period, At("billingPeriod"), ReadBy(billing_period)] = "Hour"
-    """Billing period of the volume. The API accepts only Hour."""
+    """Billing period of the volume. Use Hour: the cloud refuses Month and Year for a volume."""
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None
     """Type of the disk. By default the platform chooses it."""
     bootable: Annotated[bool | None, At("bootable")] = None
