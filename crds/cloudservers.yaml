@@ -459,8 +459,8 @@ spec:
                   items:
                     type: string
                 flavorName:
-                  description: The last flavor on which the spec and the cloud agreed. A resize starts when you change the
-                    spec from it.
+                  description: The last flavor that both the spec and the cloud had. Changing spec.flavorName from this
+                    value is a resize.
                   type: string
                 resize:
                   description: The resize or rebuild that is under way.

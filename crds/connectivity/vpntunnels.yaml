@@ -57,7 +57,7 @@ spec:
           priority: 1
       schema:
         openAPIV3Schema:
-          description: An IKEv2 tunnel between a VPC and another site. Fields show a new tunnel's defaults in parentheses.
+          description: An IKEv2 tunnel between a VPC and another site.
           type: object
           properties:
             apiVersion:
@@ -173,33 +173,34 @@ spec:
                   type: object
                   properties:
                     encryption:
-                      description: Cipher (aes256).
+                      description: Cipher. The default for a new tunnel is aes256.
                       type: string
                     hash:
-                      description: Hash (sha256).
+                      description: Hash algorithm. The default for a new tunnel is sha256.
                       type: string
                     dhGroup:
-                      description: Diffie-Hellman group ("14").
+                      description: Diffie-Hellman group. The default for a new tunnel is "14".
                       type: string
                     lifetime:
-                      description: Lifetime in seconds (86400).
+                      description: Lifetime of the keys in seconds. The default for a new tunnel is 86400.
                       type: integer
                       format: int64
                       minimum: 0
                     dpdAction:
-                      description: Reaction to a dead peer (restart).
+                      description: Reaction to a dead peer. The default for a new tunnel is restart.
                       type: string
                       enum:
                         - trap
                         - clear
                         - restart
                     dpdInterval:
-                      description: Seconds between checks (30).
+                      description: Seconds between two checks of the peer. The default for a new tunnel is 30.
                       type: integer
                       format: int64
                       minimum: 0
                     dpdTimeout:
-                      description: Seconds until the peer is dead (120).
+                      description: Seconds without a response until the peer counts as dead. The default for a new tunnel
+                        is 120.
                       type: integer
                       format: int64
                       minimum: 0
@@ -208,16 +209,16 @@ spec:
                   type: object
                   properties:
                     encryption:
-                      description: Cipher (aes256).
+                      description: Cipher. The default for a new tunnel is aes256.
                       type: string
                     hash:
-                      description: Hash (sha256).
+                      description: Hash algorithm. The default for a new tunnel is sha256.
                       type: string
                     pfs:
-                      description: Forward secrecy (dh-group14).
+                      description: Perfect forward secrecy. The default for a new tunnel is dh-group14.
                       type: string
                     lifetime:
-                      description: Lifetime in seconds (3600).
+                      description: Lifetime of the keys in seconds. The default for a new tunnel is 3600.
                       type: integer
                       format: int64
                       minimum: 0

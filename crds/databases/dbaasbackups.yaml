@@ -101,7 +101,8 @@ spec:
                   required:
                     - name
                 databaseReference:
-                  description: The database to back up. It and its DBaaS cannot be deleted while this object exists.
+                  description: The database to back up. Neither the database nor its DBaaS can be deleted while this object
+                    exists.
                   type: object
                   properties:
                     name:

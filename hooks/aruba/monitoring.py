@@ -23,13 +23,18 @@ class CloudMetrics:
         call = ("method", "collection")
         self._creates = metrics.counter("creates", "Attempts to create a resource in the cloud.", "kind", "outcome")
         self._calls = metrics.counter("cloud_requests", "Requests to the Aruba Cloud API.", *call, "status")
-        self._durations = metrics.histogram("cloud_request_duration_seconds", "Their duration.", *call)
+        self._durations = metrics.histogram(
+            "cloud_request_duration_seconds", "Duration of requests to the Aruba Cloud API.", *call
+        )
         self._credentials = metrics.counter("credentials", "Token requests.", "tenant_mode", "outcome")
         self._key_failures = metrics.counter(
             "tenant_key_failures", "Attempts to use a missing or refused API key of a tenant.", "tenant", "outcome"
         )
         self._ages = metrics.histogram(
-            "listing_age_seconds", "Age of listings when used.", "collection", buckets=_AGE_BUCKETS
+            "listing_age_seconds",
+            "Age of a cached listing at the time when the operator uses it.",
+            "collection",
+            buckets=_AGE_BUCKETS,
         )
 
     def count_create(self, kind: str, outcome: str) -> None:

@@ -74,7 +74,7 @@ def test_every_field_has_its_row(kind):
     parts = {f"{field.name}[].{part.name}" for field in CATALOG[kind].fields for part in field.parts}
     assert set(documented_rows(kind, "Spec")) == {field.name for field in CATALOG[kind].fields} | parts
     status = CRDS[kind]["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["status"]["properties"]
-    from_references = re.findall(r"`(\w+)`", "".join(re.findall("From references: .*", page(kind))))
+    from_references = re.findall(r"`(\w+)`", "".join(re.findall("from the references: .*", page(kind))))
     internal_fields = re.findall(r"`(\w+)`", "".join(re.findall("its own records in .*", page("common"))))
     assert set(status) <= {*documented_rows(kind, "Status"), *from_references, *internal_fields}
     columns = CRDS[kind]["spec"]["versions"][0]["additionalPrinterColumns"]
@@ -111,7 +111,7 @@ def test_fields_that_the_kinds_share_are_only_on_the_common_page():
 
 
 def test_a_page_names_the_owner_the_children_and_the_users_of_a_kind():
-    assert "Deleted with it: [SecurityGroup](securitygroup.md), [Subnet](subnet.md), [VPCPeering]" in page("VPC")
+    assert "its children: [SecurityGroup](securitygroup.md), [Subnet](subnet.md), [VPCPeering]" in page("VPC")
     assert "Used by: [CloudServer](cloudserver.md)\n" in page("KeyPair")
     assert rows(page("SecurityRule"), "Spec")["securityGroupReference"][2] == "**Owner.**"
     assert "Owner" not in page("Project")

@@ -138,7 +138,7 @@ class CloudServerStatus(CommonStatus):
     volumeIDs: list[str] | None = None
     """IDs of the boot volume and of all data volumes."""
     flavorName: str | None = None
-    """The last flavor on which the spec and the cloud agreed. A resize starts when you change the spec from it."""
+    """The last flavor that both the spec and the cloud had. Changing spec.flavorName from this value is a resize."""
     resize: ResizeRecord | None = None
     """The resize or rebuild that is under way."""
     builtFrom: list[str] | None = None

@@ -18,7 +18,7 @@ class DBaaSBackupSpec(LocatedSpec):
     projectReference: Annotated[Ref | None, To("Project"), Inherited("dbaasReference")] = None
     """The Project that this resource belongs to. Defaults to the Project of the DBaaS."""
     databaseReference: Annotated[Ref, To("DBaaSDatabase"), At("database.name"), Source(), Column("Database")]
-    """The database to back up. It and its DBaaS cannot be deleted while this object exists."""
+    """The database to back up. Neither the database nor its DBaaS can be deleted while this object exists."""
     dbaasReference: Annotated[Ref | None, To("DBaaS"), At("dbaas"), Inherited("databaseReference"), Source()] = None
     """The DBaaS that contains the database. Defaults to the database's DBaaS."""
     zone: Annotated[str, At("dataCenter"), CaseInsensitive(), DefaultFrom("dbaasReference")] = ""

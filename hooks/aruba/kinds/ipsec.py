@@ -18,35 +18,35 @@ _SECONDS = Field(ge=0)
 
 
 class Ike(Schema):
-    """The key exchange. Defaults for a new tunnel are in parentheses."""
+    """The key exchange."""
 
     encryption: Annotated[str | None, At(f"{CLIENT}.ike.encryption")] = None
-    """Cipher (aes256)."""
+    """Cipher. The default for a new tunnel is aes256."""
     hash: Annotated[str | None, At(f"{CLIENT}.ike.hash")] = None
-    """Hash (sha256)."""
+    """Hash algorithm. The default for a new tunnel is sha256."""
     dhGroup: Annotated[str | None, At(f"{CLIENT}.ike.dhGroup")] = None
-    """Diffie-Hellman group ("14")."""
+    """Diffie-Hellman group. The default for a new tunnel is "14"."""
     lifetime: Annotated[int | None, At(f"{CLIENT}.ike.lifetime"), _SECONDS] = None
-    """Lifetime in seconds (86400)."""
+    """Lifetime of the keys in seconds. The default for a new tunnel is 86400."""
     dpdAction: Annotated[Literal["trap", "clear", "restart"] | None, At(f"{CLIENT}.ike.dpdAction")] = None
-    """Reaction to a dead peer (restart)."""
+    """Reaction to a dead peer. The default for a new tunnel is restart."""
     dpdInterval: Annotated[int | None, At(f"{CLIENT}.ike.dpdInterval"), _SECONDS] = None
-    """Seconds between checks (30)."""
+    """Seconds between two checks of the peer. The default for a new tunnel is 30."""
     dpdTimeout: Annotated[int | None, At(f"{CLIENT}.ike.dpdTimeout"), _SECONDS] = None
-    """Seconds until the peer is dead (120)."""
+    """Seconds without a response until the peer counts as dead. The default for a new tunnel is 120."""
 
 
 class Esp(Schema):
-    """The encryption of the traffic. Defaults for a new tunnel are in parentheses."""
+    """The encryption of the traffic."""
 
     encryption: Annotated[str | None, At(f"{CLIENT}.esp.encryption")] = None
-    """Cipher (aes256)."""
+    """Cipher. The default for a new tunnel is aes256."""
     hash: Annotated[str | None, At(f"{CLIENT}.esp.hash")] = None
-    """Hash (sha256)."""
+    """Hash algorithm. The default for a new tunnel is sha256."""
     pfs: Annotated[str | None, At(f"{CLIENT}.esp.pfs")] = None
-    """Forward secrecy (dh-group14)."""
+    """Perfect forward secrecy. The default for a new tunnel is dh-group14."""
     lifetime: Annotated[int | None, At(f"{CLIENT}.esp.lifetime"), _SECONDS] = None
-    """Lifetime in seconds (3600)."""
+    """Lifetime of the keys in seconds. The default for a new tunnel is 3600."""
 
 
 FIELDS = (*(f"ike.{name}" for name in Ike.model_fields), *(f"esp.{name}" for name in Esp.model_fields))

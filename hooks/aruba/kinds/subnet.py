@@ -83,7 +83,7 @@ class SubnetSpec(InVpcSpec):
     """A subnet of a VPC."""
 
     type: Annotated[Literal["Advanced", "Basic"] | None, At("type")] = None
-    """Basic: the platform chooses the range and DHCP. Advanced: you set them. Defaults to Advanced if cidr is set."""
+    """Who chooses the range and DHCP settings: the cloud (Basic) or you (Advanced). With cidr, defaults to Advanced."""
     cidr: Annotated[str | None, At("network.address"), Field(pattern=CIDR)] = None
     """Private IPv4 address range of an Advanced subnet, for example 10.20.1.0/24. See status.cidr for a Basic one."""
     dhcp: Dhcp | None = None

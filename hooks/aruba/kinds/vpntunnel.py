@@ -39,7 +39,7 @@ class Psk(Schema):
 
 
 class VPNTunnelSpec(InVpcSpec):
-    """An IKEv2 tunnel between a VPC and another site. Fields show a new tunnel's defaults in parentheses."""
+    """An IKEv2 tunnel between a VPC and another site."""
 
     vpcReference: Annotated[Ref, To("VPC"), At("ipConfigurations.vpc")]
     """The VPC of the tunnel."""

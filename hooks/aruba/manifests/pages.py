@@ -201,7 +201,8 @@ def _status_section(kind: Kind, own: Tables) -> str:
     """Returns a link to the shared status fields, and the kind's own fields and columns."""
     parts = ["[Common fields](common.md#status)."]
     if implied := _reference_status_fields(kind):
-        parts[0] += f" From references: {', '.join(f'`{name}`' for name in implied)}."
+        names = ", ".join(f"`{name}`" for name in implied)
+        parts[0] += f" The operator also derives these fields from the references: {names}."
     if own["Status"]:
         parts.append(markdown_table(pages.STATUS_TITLES, own["Status"]).rstrip())
     if own["Columns"]:
@@ -211,14 +212,18 @@ def _status_section(kind: Kind, own: Tables) -> str:
 
 def _describe_relations(catalog: Catalog, kind: Kind) -> str:
     facts = [f"[Group](../../operate/install.md#enable-more-kinds): `{kind.group}`"] if kind.group else []
-    for title, others in (("Deleted with it", catalog.children(kind)), ("Used by", catalog.users(kind))):
+    relations = {
+        f"Deleting the {kind} also deletes its children": catalog.children(kind),
+        "Used by": catalog.users(kind),
+    }
+    for title, others in relations.items():
         if others:
             facts.append(f"{title}: {', '.join(map(_link, others))}")
     action = f"/{{id}}/{kind.invocation.name}" if kind.invocation else ""
     facts.append(f"API path: `{kind.collection.path}{action}`")
     if kind.max_job_duration:
         minutes = kind.max_job_duration.total_seconds() / 60
-        exception = " This does not apply to creating an empty resource." if kind.created_quickly else ""
+        exception = f" It is not extended when you create an empty {kind}." if kind.created_quickly else ""
         timeout = "[timeout](../phases.md#timeouts)"
         facts.append(f"While the cloud is busy, the {timeout} is extended by up to {minutes:.0f} minutes.{exception}")
     if kind.overwrites:

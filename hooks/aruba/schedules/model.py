@@ -112,7 +112,7 @@ class BackupScheduleStatus(Schema):
     lastHandledRunAt: str | None = None
     """Value of the annotation arubacloud.com/run-at, once its copy has been created."""
     movedFrom: str | None = None
-    """Name of the earlier schedule whose copies this one has taken over."""
+    """Name of the earlier schedule whose copies this schedule has taken over."""
     lastHandledReconcileAt: str | None = None
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None

@@ -38,7 +38,9 @@ class Metrics:
             *pass_labels,
             buckets=Histogram.DEFAULT_BUCKETS,
         )  # name, labels and buckets are those of the Go operator
-        self._transitions = self.counter("phase_transitions", "Replies with a new phase.", "kind", "from", "to")
+        self._transitions = self.counter(
+            "phase_transitions", "Reconciliations that changed the phase of an object.", "kind", "from", "to"
+        )
         request_labels = ("verb", "resource", "status")
         description = "Duration of Kubernetes requests."
         self._kube = self.histogram("kubernetes_request_duration_seconds", description, *request_labels)

@@ -274,7 +274,7 @@ spec:
                   description: Value of the annotation arubacloud.com/run-at, once its copy has been created.
                   type: string
                 movedFrom:
-                  description: Name of the earlier schedule whose copies this one has taken over.
+                  description: Name of the earlier schedule whose copies this schedule has taken over.
                   type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.

@@ -100,8 +100,8 @@ spec:
                   required:
                     - name
                 type:
-                  description: 'Basic: the platform chooses the range and DHCP. Advanced: you set them. Defaults to Advanced
-                    if cidr is set.'
+                  description: 'Who chooses the range and DHCP settings: the cloud (Basic) or you (Advanced). With cidr,
+                    defaults to Advanced.'
                   type: string
                   enum:
                     - Advanced
