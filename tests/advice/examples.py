@@ -117,7 +117,7 @@ EXAMPLES = {
     "keep-own-namespace": _annotation_patch(NAMESPACE, names.DELETE_POLICY, "orphan"),
     "overwrite-object": _annotation_patch(CONFIG_MAP, names.ADOPTION_POLICY, "if-unowned"),
     "take-ownership": _annotation_patch(SERVICE, names.ADOPTION_POLICY, "if-unowned"),
-    "change-wave": _example(kind="object", annotation=f"{names.APPLY_ORDER}=1", place="the source"),
+    "change-wave": _example(which="the unready object", annotation=f"{names.APPLY_ORDER}=1", place="the source"),
     "move-object": _example(owner=OLD_COMPONENT),
     "hand-over": _example(OLD_COMPONENT),
     "keep-live-value": _example(STATEFUL_SET),

@@ -278,7 +278,7 @@ async def test_the_status_names_a_waiting_post_hook_and_a_patch_of_its_wave_lets
     files = chart(key=KEY_HOOK % "post-install", web=deployment("web"))
     await user.deploy_files(files)
     message = await user.until_status("Processing", "post-install hooks: Secret default/key")
-    assert f"annotate that hook with {APPLY_ORDER}=0" in message
+    assert f"annotate the needed hook with {APPLY_ORDER}=0" in message
     await user.deploy_files(files, postBuild={"patches": [wave_patch(wave=0, name="key")]})
     await user.until_live("Secret", "key")
 

@@ -78,7 +78,7 @@ async def test_with_skip_crds_a_crd_is_neither_applied_nor_deleted(user) -> None
 async def test_the_status_names_a_custom_resource_that_waits_for_the_other_objects_of_its_chart(user) -> None:
     await user.deploy_files(CHART_WITH_CRD | chart(web=deployment("web")))
     message = await user.until_status("Processing", "because this Component defines the kind: Widget default/app")
-    assert "annotate that object with component-operator.cs.sap.com/apply-order=1" in message
+    assert "annotate the unready object with component-operator.cs.sap.com/apply-order=1" in message
 
 
 def with_crd(*versions: str, **templates: str) -> dict[str, str]:

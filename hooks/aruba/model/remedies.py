@@ -173,9 +173,11 @@ ALLOW_MOVE = Remedy(
 )
 REPEAT_MOVE = Remedy(
     "repeat-move",
-    "You added the annotation `moved-from` to a renamed object too late: the object had already created a new cloud "
-    "resource.",
-    "To discard the data of {new}, so that it takes the older resource when you apply it again",
+    "You renamed an object, in the example from `data` to `files`, and added the annotation `moved-from` too late. The "
+    "new object had already created its own cloud resource. The command protects the old object, and deletes the new "
+    "object with its resource.",
+    "To discard the data of {new} and take over the resource of {target}, delete the new object and apply its manifest "
+    "again. For the deletion",
     "&& kubectl delete {new_object}",
     annotations={keys.PROTECTION: "true"},
     once=True,
@@ -245,8 +247,9 @@ UNPROTECT = Remedy(
 )
 ALLOW_FLAVOR = Remedy(
     "allow-flavor",
-    "You have changed a server's flavor to a value that is not in the operator's catalog.",
-    "The server is deleted first. If you are sure that the cloud offers that value",
+    "You have changed a server's flavor to a value that is not in the operator's catalog. If the cloud refuses that "
+    "value, the server is down.",
+    "The old server is deleted before the cloud checks the value. If you are sure that the cloud offers that value",
     annotations={keys.ALLOW_FLAVOR: "{value}"},
     once=True,
 )
@@ -281,13 +284,14 @@ DOWNLOAD_BACKUP = Remedy(
 RUN_NOW = Remedy(
     "run-now",
     "A schedule has not made its latest snapshot or backup.",
-    "To make a copy now, once the cause has ended",
+    "Fix the cause first. Then, to make a copy now",
     annotations={keys.RUN_AT: "{value}"},
     once=True,
 )
 RECOVER_COPIES = Remedy(
     "recover-copies",
-    "The cloud has snapshots or backups that a schedule has made, but the cluster has no objects for them.",
+    "The cloud has snapshots or backups that a schedule has made, but the cluster has no objects for them. Once they "
+    "have objects, the schedule deletes the copies that its retention does not keep.",
     "To give them objects, so that the retention applies to them",
     annotations={keys.ADOPTION_POLICY: "restore"},
     once=True,
@@ -295,13 +299,14 @@ RECOVER_COPIES = Remedy(
 IMPORT_COPIES = Remedy(
     "import-copies",
     "The cloud has snapshots or backups without objects, and the operator cannot tell which schedule has made them.",
-    "To write manifests that keep them outside the retention, if no other cluster manages them",
+    "If no other cluster manages these copies, import them as objects that no schedule deletes. To write the manifests",
     "kubectl aruba import --project {project} -n {namespace} --take-over {resources}",
 )
 CONTINUE_SCHEDULE = Remedy(
     "continue-schedule",
-    "A deleted schedule has left snapshots or backups of the source that this schedule also copies.",
-    "To delete the data of those copies according to the retention of {target}, if it replaces {old}",
+    "A deleted schedule, in the example `daily`, has left snapshots or backups. Another schedule now copies the same "
+    "volume or database.",
+    "To delete the data of those copies according to the retention of {target}, if it replaces the schedule {old}",
     annotations={keys.MOVED_FROM: "{old}"},
     destroys_data=True,
 )
@@ -336,9 +341,9 @@ BIND_SECRETS_ROLE = Remedy(
 RETYPE_SECRET = Remedy(
     "retype-secret",
     "The spec names a Secret that does not exist, or that does not have the required type.",
-    "If the Secret has another type, replace it with a copy, because the type cannot change. To do so",
+    "The type of a Secret cannot change, so replace a Secret of another type with a copy. To do so",
     "kubectl patch {object} --type=merge -p {patch} --dry-run=client -o yaml | kubectl replace --force -f -",
-    first="set the new type in its manifest or chart too",
+    first="correct the type in its manifest or chart if it has one",
 )
 CONFIRM_SECRET = Remedy(
     "confirm-secret",

@@ -6,5 +6,6 @@ from hooks.common.advice import Remedy
 ORPHAN_BY_POLICY = Remedy(
     "orphan-by-policy",
     "Local mode has refused `kubectl delete --cascade=orphan` for a cloud object.",
-    f"To keep all cloud resources, set {DELETE_POLICY}=orphan on it, and delete it without --cascade=orphan",
+    f"To keep the cloud resources of the object and its children, set {DELETE_POLICY}=orphan on the object, and delete "
+    "it without --cascade=orphan",
 )

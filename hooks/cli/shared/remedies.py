@@ -15,7 +15,7 @@ START_PROXY = Remedy(
     "The kubeconfig logs in with `auth-provider`, which these commands do not support.",
     "To let kubectl log in instead",
     "kubectl proxy {flags}",
-    first="write a kubeconfig with the server http://127.0.0.1:8001 for this command",
+    first="give aruba-hooks a kubeconfig whose server is http://127.0.0.1:8001",
 )
 
 # The everyday commands. `ObjectKey.advise` provides `{plugin}` and `{object}`.

@@ -229,7 +229,7 @@ class _StageRunner:
         names = list_first(list(map(str, keys)))
         held_back = explain(
             f"Held back until all objects are ready, because they are {self._post.name} hooks: {names}",
-            self.component.advisor.change_wave("hook", keys, 0, self._rollout.kube.now()),
+            self.component.advisor.change_wave("the needed hook", keys, 0, self._rollout.kube.now()),
         )
         return rollout_outcome(plan._replace(held_back=sentences(plan.held_back, held_back)))
 

@@ -89,11 +89,11 @@ class Advisor(NamedTuple):
             advice = (remedies.ANNOTATE_MANIFEST.advise(goal=goal, place=self._annotation_place, **values), *advice)
         return Message(advice=advice, objects=tuple(key.object_name for key in keys))
 
-    def change_wave(self, kind: str, candidates: Sequence[Key], order: int, now: datetime) -> Message:
+    def change_wave(self, which: str, candidates: Sequence[Key], order: int, now: datetime) -> Message:
         """Returns advice for a wait that may be a deadlock. Most end by themselves, so commands follow the timeout."""
         if self.timeout_at is None or now < self.timeout_at:
             annotation, place = f"{APPLY_ORDER}={order}", self._annotation_place
-            return self.for_component(remedies.CHANGE_WAVE, kind=kind, annotation=annotation, place=place)
+            return self.for_component(remedies.CHANGE_WAVE, which=which, annotation=annotation, place=place)
         goal = f"apply it in wave {order} if an object that is not ready needs it"
         keys = candidates[:_MAX_WAVE_COMMANDS]
         return Message.join(

@@ -42,21 +42,24 @@ KEEP_OWN_NAMESPACE = _adds_patch(
 )
 ADOPT = _adds_patch(
     "overwrite-object",
-    "The manifests contain a ConfigMap or Secret that already exists, and that does not belong to this Component.",
+    "The manifests contain a ConfigMap or Secret that already exists. In the example, the object has no owner, but its "
+    "adoption policy is `never`. If another Component owns the object, the advice names the policy `always`.",
     "To overwrite the data of {objects} with the manifests, use {annotation}. To add it with a patch",
     destroys_data=True,
 )
 TAKE_OWNERSHIP = _adds_patch(
     "take-ownership",
-    "The manifests contain an object that already exists, and that does not belong to this Component. The object is "
-    "not a ConfigMap or Secret.",
+    "The manifests contain an object that already exists, and that is not a ConfigMap or Secret. In the example, the "
+    "object has no owner, but its adoption policy is `never`. If another Component owns the object, the advice names "
+    "the policy `always`.",
     "To adopt {objects} and apply the manifests, use {annotation}. To add it with a patch",
 )
 CHANGE_WAVE = Remedy(
     "change-wave",
-    "The operator holds some objects back until the other objects are ready. If one of the other objects "
-    "needs an object that is held back, the wait never ends.",
-    "If an object needs one of them, annotate that {kind} with {annotation} in {place}",
+    "The operator holds some objects back until the objects that it has applied are ready. If an unready object needs "
+    "an object that is held back, the wait never ends. The advice moves the unready object to a later wave, or a "
+    "needed Helm hook to an earlier wave.",
+    "If an unready object needs one of them, annotate {which} with {annotation} in {place}",
 )
 MOVE = Remedy(
     "move-object",
@@ -133,14 +136,14 @@ DELETE_SUCCESSOR = Remedy(
 REPEAT_RENAME = Remedy(
     "repeat-rename",
     "A renamed object has created a new, empty cloud resource, and another object already uses the renamed object.",
-    "If {new} is the new name of {old}, go back to the old name in the source, confirm the deletion of {new},"
-    " and rename it again, with the annotation {annotation} in the same commit",
+    "If {new} is the new name of {old}, go back to the old name in the source, and confirm the deletion of {new}."
+    " Then rename {old} again, with the annotation {annotation} in the same commit",
 )
 DELETE_PREDECESSOR = Remedy(
     "delete-predecessor",
     "A new object may be unable to exist beside an old object that was removed from the manifests. The old object "
     "holds no data.",
-    "If {new} replaces {target} and cannot exist beside it, delete the old one now",
+    "If {new} replaces {target} and cannot exist beside it, the old object must be deleted first. To delete it now",
     "kubectl delete {object}",
 )
 KEEP_STORED_VERSION = Remedy(
@@ -194,9 +197,9 @@ IGNORE_TYPES = Remedy(
 REMOVE_FINALIZER = Remedy(
     "abandon-objects",
     "You have deleted a Component, but the operator cannot reach its objects, for example because their cluster no "
-    "longer exists. The command removes the operator's finalizers. If the Component also has finalizers of other "
-    "controllers, the patch lists them instead of `null`.",
-    "To leave the objects behind instead",
+    "longer exists. The command in your message removes only the operator's finalizers. In the example, the Component "
+    "has no other finalizers.",
+    "To leave the objects behind and finish the deletion",
     _MERGE,
 )
 
@@ -230,7 +233,7 @@ CANCEL_ROLLBACK = Remedy(
 CONFIRM_MOVE = Remedy(
     "confirm-cluster",
     "A Component now targets another cluster, but its objects are still in the previous cluster.",
-    "To leave the old objects behind instead",
+    "To switch to the new cluster and leave the old objects behind",
     annotations={CLUSTER: "{server}"},
     once=True,
 )
@@ -340,7 +343,7 @@ SCALE_DOWN = Remedy(
     "scale-down",
     "The manifests reduce the replicas of a StatefulSet. The operator has not scaled it down, because Kubernetes "
     "would delete PersistentVolumeClaims.",
-    "To delete the other replicas of {target} with their data",
+    "To delete the data of the removed replicas and scale {target} down",
     _MERGE,
     destroys_data=True,
 )

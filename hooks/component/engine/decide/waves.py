@@ -142,7 +142,7 @@ class _WavePlanner(ObjectPlanner):
         needs_server = next_stage[1] is WaveStage.API_SERVICES
         cause = "an APIService needs its server" if needs_server else "this Component defines the kind"
         waiting = [key for key, item in self._records.items() if item.is_needed and item.status in _UNREADY]
-        advice = self._snapshot.advisor.change_wave("object", waiting, order + 1, self._snapshot.now)
+        advice = self._snapshot.advisor.change_wave("the unready object", waiting, order + 1, self._snapshot.now)
         return explain(f"Held back until then, because {cause}: {names}", advice)
 
     def _record_job_results(self) -> bool:
