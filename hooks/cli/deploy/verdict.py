@@ -13,6 +13,8 @@ from hooks.component.model.kinds import JOB
 from hooks.component.model.status import Phase, Readiness, Reason, State
 
 DEFAULT_WAIT = timedelta(minutes=5)
+_SHORTEST_WAIT = timedelta(seconds=15)
+"""Even after a very short grace period, the operator explains an error only in its next pass."""
 
 
 def default_timeout(applied: Raw) -> timedelta:
@@ -36,7 +38,8 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
         return True
     if _needs_remediation(component):
         # If no retry or rollback is left, the operator says why after its grace period. Wait for that explanation.
-        return not _can_remediate(component) and unchanged_for >= 2 * min(FAILURE_GRACE, component.timeout)
+        grace = min(FAILURE_GRACE, component.timeout)
+        return not _can_remediate(component) and unchanged_for >= max(2 * grace, _SHORTEST_WAIT)
     if _has_failed_job(component):
         return True
     # An object that still starts may be the webhook that refuses another one.
