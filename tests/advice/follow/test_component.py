@@ -486,10 +486,10 @@ async def existing_password(problem: Problem) -> None:
 
 
 async def password_of_flux(problem: Problem) -> None:
-    """The takeover needs two confirmations. This gives the first one, which the advice must not replace."""
+    """The takeover needs two confirmations. This gives that for the password, which the advice must not replace."""
     await apply_as_flux(problem.user, yaml.safe_dump(secret("word", word="an-old-word")))
     await problem.deploy(RANDOM_SECRET.replace("name: data", "name: word"))
-    await problem.user.until_status("Error", "would overwrite")
+    await problem.user.until_status("Error", "would generate another value")
     await run_line((await problem.message()).advice[-1].command_line, problem.user.client)
 
 
@@ -716,7 +716,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.SUSPEND_FLUX, resumed_kustomization),
         Row(remedies.IMPORT_FLUX, kustomization_that_keeps_objects, run=apply_output),  # `run` runs the command
         Row(remedies.CONFIRM_TAKEOVER, takeover, solved=has_text("new")),
-        Row(remedies.CONFIRM_NEW_VALUES, password_of_flux),
+        Row(remedies.CONFIRM_TAKEOVER, password_of_flux),
         Row(remedies.RESTORE_KEY, lost_key, restore_key, has_text("old")),
         Row(remedies.CONFIRM_NEW_VALUES, existing_password),
         Row(remedies.CONFIRM_NEW_VALUES, lost_key, solved=has_text("old")),
