@@ -143,13 +143,13 @@ metacontroller:
     repository: "metacontroller/metacontroller"
     # tag of Metacontroller's image; `@sha256:…` may follow
     tag: "v4.17.2"
-  # Metacontroller's arguments. If you keep this default, the chart takes `--client-go-qps` and `--client-go-
-  # burst` from `requestLimit`
+  # Metacontroller's arguments. With this default, the chart takes `--client-go-qps` and `--client-go-burst`
+  # from `requestLimit`
   args: ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"]
   # requests per second that Metacontroller may send to the API server; the burst limit is twice as high.
   # Ignored if you change `args`
   requestLimit: 500
-  # Metacontroller's resource requests and limits. If you keep this default, the chart takes the memory from
+  # Metacontroller's resource requests and limits. With this default, the chart takes the memory from
   # `memoryRequest` and `memoryLimit`
   resources:
     requests:

@@ -35,7 +35,7 @@ METACONTROLLER_VALUES = (
         "metacontroller.args",
         ["--discovery-interval=20s", "--client-go-qps=100", "--client-go-burst=200", "--workers=20"],
         {"type": "array", "items": STRING},
-        "Metacontroller's arguments. If you keep this default, the chart takes `--client-go-qps` and "
+        "Metacontroller's arguments. With this default, the chart takes `--client-go-qps` and "
         "`--client-go-burst` from `requestLimit`",
     ),
     ChartValue(
@@ -49,7 +49,7 @@ METACONTROLLER_VALUES = (
         "metacontroller.resources",
         {"requests": {"cpu": "50m", "memory": "128Mi"}},
         {"type": "object"},
-        "Metacontroller's resource requests and limits. If you keep this default, the chart takes the memory "
+        "Metacontroller's resource requests and limits. With this default, the chart takes the memory "
         "from `memoryRequest` and `memoryLimit`",
     ),
     ChartValue(
