@@ -33,9 +33,9 @@ from hooks.component.render.process import WorkerProcess
 from hooks.kube import KubeconfigError
 
 _ADD_PRUNE = (
-    "some cloud objects in the checkout belong to no Component. To see which objects a prune would delete, add --prune"
+    "no Component was found for some cloud objects in the checkout. To see what a prune would delete, add --prune"
 )
-_NAME_COMPONENT = "pass the folder with their manifests, or a Component from elsewhere with `-f FILE --files FOLDER`"
+_NAME_COMPONENT = "if the Component is defined elsewhere, pass its manifest with `-f FILE --files FOLDER`"
 
 
 def run(args: Namespace) -> int:
@@ -93,7 +93,7 @@ def _build_reports(inputs: Documents | CheckoutRoots, notes: list[str], args: Na
     documents = inputs.documents() if isinstance(inputs, CheckoutRoots) else inputs
     has_components = _has_components(documents) or bool(args.files and not args.folder)
     if isinstance(inputs, CheckoutRoots) and not (has_components or args.delete):
-        has_components = asyncio.run(components.is_applied_by_component(inputs, args))
+        has_components = asyncio.run(components.is_applied_by_component(inputs, args, notes))
     if has_components and args.delete:
         raise CannotPlan("--delete does not support Components or Blueprints: remove them from the files")
     if has_components and (problem := check_installed("component")):

@@ -64,12 +64,18 @@ async def plan_components(
     return report, find_rendered(planned.plans), planned.documents
 
 
-async def is_applied_by_component(checkout: CheckoutRoots, args: Namespace) -> bool:
-    """Says whether a Component in the cluster applies the checkout."""
+async def is_applied_by_component(checkout: CheckoutRoots, args: Namespace, notes: list[str]) -> bool:
+    """Says whether a Component in the cluster is known to apply the checkout.
+
+    A failed list only adds a note, because a user with only cloud objects need not have access to Components.
+    """
     kube, _ = open_client(args, SAP_OPERATOR_NAME, lean=True)
     async with kube:
         found = await ApiClient(kube, SystemClock()).list_items(component_path(""))
-    return isinstance(found, list) and bool(checkout.find_appliers(found))
+    if isinstance(found, KubeFailure):
+        notes.append(f"if a Component applies this checkout, the plan does not show what it would prune: {found.text}")
+        return False
+    return bool(checkout.find_appliers(found or ()))
 
 
 class PlannedInputs(NamedTuple):

@@ -13,6 +13,7 @@ from hooks.aruba.planning import ShadowObjects
 from hooks.cli.plan.manifests import CannotPlan, validate_manifests
 from hooks.cli.shared.inputs import read_named_files
 from hooks.common.parsing.documents import read_objects
+from tests.unit.cli.stored_cluster import StoredCluster, record
 
 CATALOG = discover()
 PROJECT = "apiVersion: arubacloud.com/v1alpha1\nkind: Project\nmetadata: {name: shop}\nspec: {tenant: t}\n"
@@ -94,6 +95,33 @@ def test_a_wrong_option_does_not_look_like_a_plan_with_changes() -> None:
 def test_files_without_an_operators_object_are_an_error(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["plan", "-f", write_file(tmp_path, "a.yaml", PROJECT.replace(".com", ".it"))]) == 1
     assert "check -f and apiVersion" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("applied", "list_code", "expected_text"),
+    [
+        ("settings", None, "planned with Components"),
+        ("other", None, "pass its manifest with `-f FILE --files FOLDER`"),
+        ("settings", 403, "the plan does not show what it would prune"),
+    ],
+)
+def test_a_checkout_without_components_is_planned_if_a_component_in_the_cluster_has_applied_it(
+    tmp_path, monkeypatch, capsys, applied, list_code, expected_text
+):
+    async def plan_components(*_):
+        raise CannotPlan("planned with Components")
+
+    cluster = StoredCluster()
+    spec = {"sourceRef": {"fluxGitRepository": {"name": "repo"}}, "path": "app"}
+    cluster.add("Component", "app", {"generation": 1}, spec=spec, status={"inventory": [record("ConfigMap", applied)]})
+    if list_code:
+        cluster.respond("components", list_code)
+    monkeypatch.setattr("hooks.cli.plan.components.open_client", lambda *_, **__: (cluster.http, "default"))
+    monkeypatch.setattr("hooks.cli.plan.components.plan_components", plan_components)
+    (tmp_path / "app").mkdir()
+    write_file(tmp_path / "app", "settings.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n")
+    assert main(["plan", str(tmp_path), "-n", "default"]) == 1
+    assert expected_text in " ".join(capsys.readouterr().err.split())
 
 
 def test_apply_merges_the_manifest_and_removes_fields_applied_before() -> None:

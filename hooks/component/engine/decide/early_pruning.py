@@ -42,7 +42,8 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
     if any(_may_be_blocked(live, snapshot) for live in successors):
         kinds |= SERVING_KINDS | WEBHOOK_KINDS  # a webhook without its server would refuse all Pods
     due = [item for item in dropped if item.key[:2] in kinds and _may_be_first(item, dropped, snapshot)]
-    due += _find_retired(plan, dropped, snapshot)
+    rivals = list(_find_rivals(plan, dropped, snapshot))
+    due += _find_retired(rivals, plan, dropped, snapshot)
     if due and snapshot.policies.current_rules:
         changes = {"phase": Phase.DELETING, "status": Readiness.TERMINATING}
         ordered = sorted((delete_key(item, ()).priority, item.key, item) for item in due)
@@ -51,7 +52,7 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
             for priority, key, item in ordered
         )
         return plan._replace(steps=tuple(steps), waits=())
-    plan = plan._replace(held_back=sentences(plan.held_back, *islice(_describe_rivals(plan, dropped, snapshot), 1)))
+    plan = plan._replace(held_back=sentences(plan.held_back, *islice(_describe_rivals(rivals, snapshot), 1)))
     if not successors:
         return plan
     names = list_first([str(item.key) for item in workloads])
@@ -77,7 +78,7 @@ def _find_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Ite
             yield _Rivals(old, new, [key for key in used[old] & used[new.key] if kinds[key[:2]].data])
 
 
-def _find_retired(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> list[Item]:
+def _find_retired(rivals: Sequence[_Rivals], plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> list[Item]:
     """Returns the dropped objects without data that hold a volume or an address for which another object waits.
 
     That object must have an external resource of its own. Otherwise it may be the new name of the dropped object.
@@ -85,7 +86,7 @@ def _find_retired(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> li
     if snapshot.policies.rolls_back:
         return []
     kinds, retired = snapshot.policies.kinds, set()
-    for old, new, shared in _find_rivals(plan, dropped, snapshot):
+    for old, new, shared in rivals:
         new_id = resource_id(new.key, snapshot.live.get(new.key) or {}, kinds)
         has_own_resource = new_id not in ("", resource_id(old, snapshot.live[old], kinds))
         if shared and has_own_resource and kinds[old[:2]].external and not kinds[old[:2]].data:
@@ -102,13 +103,13 @@ def _may_go_alone(item: Item, plan: Plan, dropped: Sequence[Item], snapshot: Sna
     return not (removal.obstacles or removal.parts or item.key in {*removal.kept, *removal.orphaned})
 
 
-def _describe_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Iterator[Message]:
+def _describe_rivals(rivals: Sequence[_Rivals], snapshot: Snapshot) -> Iterator[Message]:
     """Names a dropped object for which an unready one of its kind may be waiting.
 
     That is likely if both use the same object with data, or if the new one has failed, as overlapping subnets do.
     """
     kinds, advisor = snapshot.policies.kinds, snapshot.advisor
-    for old, new, shared in _find_rivals(plan, dropped, snapshot):
+    for old, new, shared in rivals:
         kind = kinds[old[:2]]
         may_go = kind.external and not kind.data
         delete = advisor.for_dependent(remedies.DELETE_PREDECESSOR, old, new=new.key) if may_go else Message()
