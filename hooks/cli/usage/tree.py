@@ -13,7 +13,7 @@ EXAMPLES = """
 
 def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument(
-        "names", nargs="*", metavar="OBJECT", help=f"show only this object and its dependents: {NAME_FORMS}"
+        "names", nargs="*", metavar="OBJECT", help=f"show only this object and what is below it: {NAME_FORMS}"
     )
     add_scope(parser)
     add_output(parser)
