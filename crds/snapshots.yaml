@@ -71,8 +71,8 @@ spec:
               type: object
               properties:
                 tenant:
-                  description: Tenant whose credentials the operator uses for this resource. Defaults to the tenant of the
-                    Project.
+                  description: Tenant (Aruba account) whose API key is used for this resource. Defaults to the tenant of
+                    the Project.
                   type: string
                   pattern: ^([A-Za-z0-9_][A-Za-z0-9._-]{0,126})?$
                 tags:
@@ -180,8 +180,8 @@ spec:
                   description: ID of the cloud resource.
                   type: string
                 lostResourceID:
-                  description: ID of a resource that has disappeared from the cloud. If it reappears before it is replaced,
-                    it is used again.
+                  description: ID of a resource that has disappeared from the cloud. If that resource reappears before the
+                    operator has created a new one, the object uses it again.
                   type: string
                 origin:
                   description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
@@ -247,20 +247,20 @@ spec:
                     difference is drift.
                   type: string
                 defaultedFields:
-                  description: Fields of an adopted resource for which the spec only has the schema's default. The operator
-                    does not change them.
+                  description: Fields that had their default value in the spec when the object adopted an existing resource.
+                    The operator treats them as omitted, and keeps the values that the cloud has.
                   type: array
                   items:
                     type: string
                 hiddenFields:
                   description: Fields that the cloud has accepted but does not show, such as the tags of a security rule.
-                    They are not compared.
+                    The operator cannot detect drift in these fields.
                   type: array
                   items:
                     type: string
                 differingFields:
-                  description: Fields whose value in the cloud may differ from the spec. You can edit them even if they
-                    are immutable.
+                  description: Fields whose value in the cloud may differ from the spec. You can edit these fields even
+                    if they are normally immutable, so that you can make the spec match the cloud.
                   type: array
                   maxItems: 64
                   items:
@@ -286,7 +286,8 @@ spec:
                   items:
                     type: string
                 replaces:
-                  description: API paths of earlier resources of this object. They are deleted once the current one is ready.
+                  description: 'While an edit replaces the resource: API paths of the old resources, to be deleted once
+                    the new one is ready.'
                   type: array
                   items:
                     type: string

@@ -21,7 +21,7 @@ class BackupSpec(OfVolumeSpec):
     """A backup of a volume, created once and billed by the hour."""
 
     volumeReference: Annotated[Ref, To("BlockStorage"), At("sourceVolume"), Source()]
-    """The BlockStorage to back up. It cannot be deleted while this object exists."""
+    """The BlockStorage to back up. A deletion of that volume waits as long as this Backup exists."""
     type: Annotated[Literal["Full", "Incremental"], At("type"), Column("Type", priority=1)] = "Full"
     """Whether the backup has all data, or only the changes since the previous backup of the volume."""
     retentionDays: Annotated[int | None, At("retentionDays"), Field(ge=1)] = None

@@ -48,7 +48,7 @@ class BlockStorageStatus(CommonStatus):
     sizeGB: Annotated[int | None, At("sizeGb"), Column("Size", type="integer")] = None
     """Size of the volume in the cloud. If an increase was refused, spec.sizeGB can be set back to this value."""
     usedBy: Annotated[str | None, UsedBy(used_by), Column("Used By", priority=1)] = None
-    """The object that uses the volume. A cloud resource without an object is shown by its API collection and ID."""
+    """The object that uses the volume. A resource that the operator does not manage is shown by its type and ID."""
     minimumSizeGB: Annotated[int | None, SeedMinimum("sizeGB")] = None
     """Initial size of a volume that was made from a snapshot or backup. A smaller spec.sizeGB has no effect."""
 

@@ -138,7 +138,7 @@ class CloudServerStatus(CommonStatus):
     volumeIDs: list[str] | None = None
     """IDs of the boot volume and of all data volumes."""
     flavorName: str | None = None
-    """The last flavor that both the spec and the cloud had. Changing spec.flavorName from this value is a resize."""
+    """Flavor of the server when it last matched the spec. The operator uses it to recognise a request to resize."""
     resize: ResizeRecord | None = None
     """The resize or rebuild that is under way."""
     builtFrom: list[str] | None = None

@@ -36,7 +36,7 @@ class ElasticIPStatus(CommonStatus):
     address: Annotated[str | None, At("address"), Column("Address")] = None
     """The public address."""
     usedBy: Annotated[str | None, UsedBy(used_by), Column("Used By", priority=1)] = None
-    """The object that uses the address. A cloud resource without an object is shown by its API collection and ID."""
+    """The object that uses the address. A resource that the operator does not manage is shown by its type and ID."""
 
 
 ELASTIC_IP = Kind(

@@ -76,7 +76,7 @@ class KaaSSpec(InVpcSpec):
     billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the cluster."""
     deleteLoadBalancerIPs: Annotated[bool, OnDelete("deleteOnCascade"), Ignored("it is only used at deletion")] = False
-    """Whether deleting the cluster deletes its load balancers' addresses, even those with an ElasticIP object."""
+    """If true, deleting the cluster also deletes the public addresses of its load balancers. This includes addresses that you manage with an ElasticIP object."""  # noqa: E501 - one text, shown whole by kubectl explain
     connectionSecret: ConnectionSecret | None = None
     """Secret that gets the kubeconfig in the key "value". The operator refreshes it daily and after an upgrade."""
 

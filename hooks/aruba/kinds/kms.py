@@ -12,7 +12,7 @@ from hooks.aruba.model.schema import CommonStatus, RegionalSpec
 
 
 class KMSSpec(RegionalSpec):
-    """A key management service. It is deleted last in its Project, because other resources may need its keys."""
+    """A key management service. When you delete a Project, its KMS is deleted last, because other resources may need the keys."""  # noqa: E501 - one text, shown whole by kubectl explain
 
     billingPeriod: Annotated[Period, At("billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the service. The published API has only Hour, so the cloud may refuse the others."""

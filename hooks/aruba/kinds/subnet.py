@@ -83,9 +83,9 @@ class SubnetSpec(InVpcSpec):
     """A subnet of a VPC."""
 
     type: Annotated[Literal["Advanced", "Basic"] | None, At("type")] = None
-    """Who chooses the range and DHCP settings: the cloud (Basic) or you (Advanced). With cidr, defaults to Advanced."""
+    """Who chooses the range and DHCP settings: the cloud (Basic) or you (Advanced). If you set spec.cidr, the default is Advanced."""  # noqa: E501 - one text, shown whole by kubectl explain
     cidr: Annotated[str | None, At("network.address"), Field(pattern=CIDR)] = None
-    """Private IPv4 address range of an Advanced subnet, for example 10.20.1.0/24. See status.cidr for a Basic one."""
+    """Private IPv4 address range of an Advanced subnet, for example 10.20.1.0/24. For a Basic subnet, the cloud chooses the range, and status.cidr shows it."""  # noqa: E501 - one text, shown whole by kubectl explain
     dhcp: Dhcp | None = None
     """DHCP settings of an Advanced subnet."""
     vpcReference: Annotated[Ref, To("VPC")]

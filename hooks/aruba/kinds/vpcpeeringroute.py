@@ -26,9 +26,9 @@ class VPCPeeringRouteSpec(InVpcSpec):
     ] = None
     """A Subnet of the peering's remote VPC."""
     localCIDR: Annotated[str | None, At("localNetworkAddress"), IS_RANGE] = None
-    """Exact range of a local subnet that has no object. Use it instead of localSubnetReference."""
+    """Exact range of a local subnet that no Subnet object manages. Use it instead of localSubnetReference."""
     remoteCIDR: Annotated[str | None, At("remoteNetworkAddress"), IS_RANGE] = None
-    """Exact range of a remote subnet that has no object. Use it instead of remoteSubnetReference."""
+    """Exact range of a remote subnet that no Subnet object manages. Use it instead of remoteSubnetReference."""
     billingPeriod: Annotated[Period, At("billingPlan.billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the route."""
 

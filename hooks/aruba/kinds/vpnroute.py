@@ -34,7 +34,7 @@ class VPNRouteSpec(LocatedSpec):
     ] = None
     """A Subnet of the tunnel's VPC."""
     localCIDR: Annotated[str | None, At("cloudSubnet"), ReadBy(cloud_subnet), IS_RANGE] = None
-    """Exact range of a subnet that has no object, such as a KaaS node subnet. Use it instead of subnetReference."""
+    """Exact range of a subnet that no Subnet object manages, such as a KaaS node subnet. Use it instead of subnetReference."""  # noqa: E501 - one text, shown whole by kubectl explain
     remoteCIDR: Annotated[str, At("onPremSubnet"), IS_RANGE, Column("Remote")]
     """Range of the network behind the peer."""
 

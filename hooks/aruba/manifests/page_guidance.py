@@ -48,7 +48,7 @@ _EXAMPLES = {
         "shop-web1-data",
         "This creates an empty volume of 20 GB, which a server attaches through `dataVolumeReferences`. Deleting the"
         " object deletes the data, unless you [protect it](../../cloud/deletion.md#protect-a-resource)."
-        "\n\nYou can increase `sizeGB` later, but"
+        "\n\nYou can [increase `sizeGB` later](../../cloud/servers.md#grow-a-disk), but"
         " [Aruba's sources disagree](../../background/aruba-api.md#14-reports-from-the-live-cloud) on whether the live"
         " cloud can grow a volume.",
     ),

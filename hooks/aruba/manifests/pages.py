@@ -37,7 +37,8 @@ _MUTABILITY_LEGEND = {
 _COMMON_INTRO = (
     f"All [kinds](README.md) are namespaced and belong to `{API_VERSION}`. `kubectl get aruba` lists the objects of all"
     " kinds. All kinds take the same"
-    " [annotations](../annotations.md). An object belongs to its owner, and is deleted with it.\n\n"
+    " [annotations](../annotations.md). Most objects have an *owner* that contains them, as a VPC contains a Subnet."
+    " The page of each kind marks the reference to the owner. Deleting the owner also deletes the object.\n\n"
     "The [samples](../../reference/manifests.md#samples) in `docs/reference/samples` also show optional fields."
 )
 _SPEC_INTRO = (
@@ -47,8 +48,9 @@ _SPEC_INTRO = (
 _BELONGS_TO = re.compile(r"^The \w+ that this [\w ]+ belongs to\. ?")
 """A sentence that the common page has for `projectReference`, and that the mark of an owner replaces."""
 _STATUS_INTRO = (
-    "The status also has the ID behind each reference, such as `vpcID` for `spec.vpcReference`. If the spec omits a"
-    " reference that follows from another, the status has that reference too."
+    "The status also has the ID behind each reference, such as `vpcID` for `spec.vpcReference`. It also shows the"
+    " references that the operator has inferred. For example, if a Subnet names only its VPC, `status.projectReference`"
+    " names the Project of that VPC."
 )
 _COMMON_SPEC_INTRO = (
     "The page of a kind lists which of these fields it has. A kind's `projectReference` names the Project that the"
@@ -86,6 +88,7 @@ _INDEX_INTRO = (
 )
 _UNSUPPORTED_TYPES = """## Types that are left out
 
+The operator has no kind for the following types of cloud resource.
 Aruba's Terraform and Crossplane providers lack them too. The reasons are from the OpenAPI files and from reports.
 
 | Type | Why |

@@ -49,7 +49,7 @@ class BaseSpec(Schema):
     """The spec fields of all kinds."""
 
     tenant: Tenant = None
-    """Tenant whose credentials the operator uses for this resource. Defaults to the tenant of the Project."""
+    """Tenant (Aruba account) whose API key is used for this resource. Defaults to the tenant of the Project."""
 
 
 class CommonSpec(BaseSpec):
@@ -129,7 +129,7 @@ class CommonStatus(Schema):
     resourceID: str | None = None
     """ID of the cloud resource."""
     lostResourceID: str | None = None
-    """ID of a resource that has disappeared from the cloud. If it reappears before it is replaced, it is used again."""
+    """ID of a resource that has disappeared from the cloud. If that resource reappears before the operator has created a new one, the object uses it again."""  # noqa: E501 - one text, shown whole by kubectl explain
     origin: str | None = None
     """Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed before)."""
     cloudState: str | None = None
@@ -161,11 +161,11 @@ class CommonStatus(Schema):
     appliedSpec: str | None = None
     """Digest of the spec that the cloud resource last matched. If the spec is still the same, a difference is drift."""
     defaultedFields: list[str] | None = None
-    """Fields of an adopted resource for which the spec only has the schema's default. The operator does not change them."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Fields that had their default value in the spec when the object adopted an existing resource. The operator treats them as omitted, and keeps the values that the cloud has."""  # noqa: E501 - one text, shown whole by kubectl explain
     hiddenFields: list[str] | None = None
-    """Fields that the cloud has accepted but does not show, such as the tags of a security rule. They are not compared."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Fields that the cloud has accepted but does not show, such as the tags of a security rule. The operator cannot detect drift in these fields."""  # noqa: E501 - one text, shown whole by kubectl explain
     differingFields: Annotated[list[Annotated[str, Field(max_length=64)]] | None, Field(max_length=64)] = None
-    """Fields whose value in the cloud may differ from the spec. You can edit them even if they are immutable."""
+    """Fields whose value in the cloud may differ from the spec. You can edit these fields even if they are normally immutable, so that you can make the spec match the cloud."""  # noqa: E501 - one text, shown whole by kubectl explain
     boundReferences: list[str] | None = None
     """For each reference that must keep its resource: the field, the object that it names, and that object's ID."""
     account: str | None = None
@@ -175,7 +175,7 @@ class CommonStatus(Schema):
     namesakes: list[str] | None = None
     """Resources with the same name in the same collection that belong to other objects: ID, and the object if known."""
     replaces: list[str] | None = None
-    """API paths of earlier resources of this object. They are deleted once the current one is ready."""
+    """While an edit replaces the resource: API paths of the old resources, to be deleted once the new one is ready."""
     inheritedPolicies: dict[str, str] | None = None
     """The policies from the Namespace or the settings that prevent or delay the resource's deletion."""
     lastHandledReconcileAt: str | None = None

@@ -43,13 +43,13 @@ class CopySpec(Schema):
     databaseReference: SourceRef | None = None
     """For a DBaaSBackup: the DBaaSDatabase to copy."""
     retentionDays: Annotated[int | None, Field(ge=1, le=3650)] = None
-    """Days until the cloud deletes each Backup. Defaults to the time needed for spec.keep copies, plus 30 days."""
+    """Days until the cloud deletes each Backup. The default is 30 days longer than the schedule needs the Backup, for example 38 for a nightly schedule that keeps 7 copies."""  # noqa: E501 - one text, shown whole by kubectl explain
     region: str | None = None
-    """Region of each copy. The default is the region of the source."""
+    """Region of each copy. The default is the region of the volume or database."""
     tags: tuple[str, ...] | None = None
-    """Tags of each copy in the cloud. The schedule adds two of its own."""
+    """Tags of each copy in the cloud. The schedule adds two more tags, by which it recognises its copies."""
     tenant: Tenant = None
-    """Tenant of each copy. The default is the tenant of the Project."""
+    """Tenant (Aruba account) of each copy. The default is the tenant of the Project."""
 
 
 class CopyMetadata(Schema):
@@ -58,7 +58,7 @@ class CopyMetadata(Schema):
     labels: dict[str, str] = Field(default_factory=dict)
     """Labels of each copy."""
     annotations: dict[str, str] = Field(default_factory=dict)
-    """Annotations of each copy. Under arubacloud.com/, set only timeout, delete-policy or deletion-protection."""
+    """Annotations of each copy. Three of the operator's own annotations are allowed here: timeout, delete-policy and deletion-protection. Any other name with the prefix arubacloud.com/ makes the schedule invalid."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
 class CopyTemplate(Schema):
@@ -73,10 +73,10 @@ class CopyTemplate(Schema):
 
 
 class BackupScheduleSpec(Schema):
-    """Copies a volume or a database on a schedule, and deletes the old copies."""
+    """Makes copies (backups or snapshots) of a volume or a database on a schedule, and deletes the old copies."""
 
     schedule: Annotated[str, Field(max_length=200)]
-    """A cron expression as in a CronJob, with a single minute, such as "30 2 * * *"; or @hourly, @daily, @weekly or @monthly."""  # noqa: E501 - one sentence, shown whole by kubectl explain
+    """A cron expression as in a CronJob, such as "30 2 * * *". The minute field must be one number, so "*/15" and "0,30" are refused. You can also write @hourly, @daily, @weekly or @monthly."""  # noqa: E501 - one text, shown whole by kubectl explain
     timeZone: Annotated[str, Field(max_length=64)] = "UTC"
     """Time zone of spec.schedule, for example Europe/Rome."""
     keep: Annotated[int, Field(ge=1, le=1000)]
@@ -89,18 +89,18 @@ class BackupScheduleStatus(Schema):
     """Observed state of a BackupSchedule."""
 
     phase: str | None = None
-    """Active; Pending while the source is missing; or Failed if the spec is invalid."""
+    """Normally Active. It is Pending while the volume or database is missing, and Failed if the spec is invalid."""
     message: str | None = None
     """What went wrong and what to do, and which old copies are not deleted."""
     details: Details | None = None
     observedGeneration: int | None = None
     """Generation of the spec that this status is about."""
     copies: int | None = None
-    """Number of complete copies of the source."""
+    """Number of complete copies of the volume or database."""
     lastCopy: str | None = None
     """Name of the newest copy, which may be unfinished."""
     lastCompleteCopy: str | None = None
-    """Name of the newest complete copy. Copies of a volume or database that has since been lost do not count."""
+    """Name of the newest complete copy. If the volume or database is deleted in the cloud, its copies are no longer shown here."""  # noqa: E501 - one text, shown whole by kubectl explain
     lastScheduleTime: datetime | None = None
     """Scheduled time of the last run."""
     lastSuccessTime: datetime | None = None
@@ -108,11 +108,11 @@ class BackupScheduleStatus(Schema):
     nextScheduleTime: datetime | None = None
     """Time of the next run. A suspended schedule has none."""
     overdueTime: datetime | None = None
-    """Deadline for the next complete copy: two hours after the run that follows the last success, or the copy's timeout if that is longer. A suspension adds up to a week."""  # noqa: E501 - one sentence, shown whole by kubectl explain
+    """Time at which the schedule reports Overdue unless a new copy is complete. A run has two hours: if a nightly run at 02:30 last succeeded on Monday, this is Tuesday at 04:30. A longer timeout annotation in the template replaces the two hours. Suspending the schedule postpones the time by up to a week."""  # noqa: E501 - one text, shown whole by kubectl explain
     lastHandledRunAt: str | None = None
-    """Value of the annotation arubacloud.com/run-at, once its copy has been created."""
+    """Last value of the annotation arubacloud.com/run-at for which the schedule has started an extra run."""
     movedFrom: str | None = None
-    """Name of the earlier schedule whose copies this schedule has taken over."""
+    """After a rename: the name of the old schedule, whose copies this schedule has taken over."""
     lastHandledReconcileAt: str | None = None
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None

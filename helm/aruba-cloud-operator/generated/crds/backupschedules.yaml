@@ -57,7 +57,8 @@ spec:
           priority: 1
       schema:
         openAPIV3Schema:
-          description: Copies a volume or a database on a schedule, and deletes the old copies.
+          description: Makes copies (backups or snapshots) of a volume or a database on a schedule, and deletes the old
+            copies.
           type: object
           properties:
             apiVersion:
@@ -71,8 +72,8 @@ spec:
               type: object
               properties:
                 schedule:
-                  description: A cron expression as in a CronJob, with a single minute, such as "30 2 * * *"; or @hourly,
-                    @daily, @weekly or @monthly.
+                  description: A cron expression as in a CronJob, such as "30 2 * * *". The minute field must be one number,
+                    so "*/15" and "0,30" are refused. You can also write @hourly, @daily, @weekly or @monthly.
                   type: string
                   maxLength: 200
                   x-kubernetes-validations:
@@ -112,8 +113,9 @@ spec:
                           additionalProperties:
                             type: string
                         annotations:
-                          description: Annotations of each copy. Under arubacloud.com/, set only timeout, delete-policy
-                            or deletion-protection.
+                          description: 'Annotations of each copy. Three of the operator''s own annotations are allowed here:
+                            timeout, delete-policy and deletion-protection. Any other name with the prefix arubacloud.com/
+                            makes the schedule invalid.'
                           type: object
                           additionalProperties:
                             type: string
@@ -144,22 +146,23 @@ spec:
                           required:
                             - name
                         retentionDays:
-                          description: Days until the cloud deletes each Backup. Defaults to the time needed for spec.keep
-                            copies, plus 30 days.
+                          description: Days until the cloud deletes each Backup. The default is 30 days longer than the
+                            schedule needs the Backup, for example 38 for a nightly schedule that keeps 7 copies.
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 3650
                         region:
-                          description: Region of each copy. The default is the region of the source.
+                          description: Region of each copy. The default is the region of the volume or database.
                           type: string
                         tags:
-                          description: Tags of each copy in the cloud. The schedule adds two of its own.
+                          description: Tags of each copy in the cloud. The schedule adds two more tags, by which it recognises
+                            its copies.
                           type: array
                           items:
                             type: string
                         tenant:
-                          description: Tenant of each copy. The default is the tenant of the Project.
+                          description: Tenant (Aruba account) of each copy. The default is the tenant of the Project.
                           type: string
                           pattern: ^([A-Za-z0-9_][A-Za-z0-9._-]{0,126})?$
                   required:
@@ -179,7 +182,8 @@ spec:
               type: object
               properties:
                 phase:
-                  description: Active; Pending while the source is missing; or Failed if the spec is invalid.
+                  description: Normally Active. It is Pending while the volume or database is missing, and Failed if the
+                    spec is invalid.
                   type: string
                 message:
                   description: What went wrong and what to do, and which old copies are not deleted.
@@ -243,15 +247,15 @@ spec:
                   type: integer
                   format: int64
                 copies:
-                  description: Number of complete copies of the source.
+                  description: Number of complete copies of the volume or database.
                   type: integer
                   format: int64
                 lastCopy:
                   description: Name of the newest copy, which may be unfinished.
                   type: string
                 lastCompleteCopy:
-                  description: Name of the newest complete copy. Copies of a volume or database that has since been lost
-                    do not count.
+                  description: Name of the newest complete copy. If the volume or database is deleted in the cloud, its
+                    copies are no longer shown here.
                   type: string
                 lastScheduleTime:
                   description: Scheduled time of the last run.
@@ -266,15 +270,18 @@ spec:
                   type: string
                   format: date-time
                 overdueTime:
-                  description: 'Deadline for the next complete copy: two hours after the run that follows the last success,
-                    or the copy''s timeout if that is longer. A suspension adds up to a week.'
+                  description: 'Time at which the schedule reports Overdue unless a new copy is complete. A run has two
+                    hours: if a nightly run at 02:30 last succeeded on Monday, this is Tuesday at 04:30. A longer timeout
+                    annotation in the template replaces the two hours. Suspending the schedule postpones the time by up
+                    to a week.'
                   type: string
                   format: date-time
                 lastHandledRunAt:
-                  description: Value of the annotation arubacloud.com/run-at, once its copy has been created.
+                  description: Last value of the annotation arubacloud.com/run-at for which the schedule has started an
+                    extra run.
                   type: string
                 movedFrom:
-                  description: Name of the earlier schedule whose copies this schedule has taken over.
+                  description: 'After a rename: the name of the old schedule, whose copies this schedule has taken over.'
                   type: string
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
