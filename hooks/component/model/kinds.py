@@ -19,6 +19,7 @@ CONFIG_MAP, SECRET = ("", "ConfigMap"), ("", "Secret")
 DEPLOYMENT, STATEFUL_SET, DAEMON_SET = ("apps", "Deployment"), ("apps", "StatefulSet"), ("apps", "DaemonSet")
 SERVING_KINDS = frozenset({DEPLOYMENT, STATEFUL_SET, DAEMON_SET})
 """The workloads whose Pods keep running, and are replaced when their template changes."""
+SERVICE = ("", "Service")
 HPA = ("autoscaling", "HorizontalPodAutoscaler")
 STORAGE_CLASS = ("storage.k8s.io", "StorageClass")
 PVC = ("", "PersistentVolumeClaim")

@@ -229,3 +229,26 @@ async def kept_with_kubectl(user: AppUser, name: str) -> None:
     await delete_with_blueprint(user, name)
     assert (await user.live("ConfigMap", name))["data"] == {"text": "new"}
     await user.delete("ConfigMap", name)
+
+
+@SCENARIOS.add
+async def changed_common_label(user: AppUser, name: str) -> None:
+    """A Service selects the running Pods until the workload with the refused selector is replaced."""
+
+    def manifests(label: str) -> list[str]:
+        web = workload(label, main={"envFrom": [{"configMapRef": {"name": name}}]})
+        web["metadata"]["name"] = name
+        settings = manifest("ConfigMap", name) + f"data: {{label: {label}}}\n"
+        return [settings, service(name, selector={"app": label}), yaml.safe_dump(web)]
+
+    async def selected_label() -> str:
+        return (await user.live("Service", name))["spec"]["selector"]["app"]
+
+    # With this policy, the workload is written by a later plan than its ConfigMap and the Service.
+    await deploy(user, name, *manifests("old"), annotations={"restart_policy": "on-config-change"})
+    await change_manifests(user, name, *manifests("new"), state="Error", text="spec.selector")
+    assert await selected_label() == "old"
+    await user.delete("Deployment", name)
+    await user.until_state("Ready", name)
+    assert await selected_label() == "new"
+    await delete_with_blueprint(user, name)

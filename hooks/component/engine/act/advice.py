@@ -24,7 +24,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import Kinds
-from hooks.component.model.kinds import RUN_KINDS, SECRET, STATEFUL_SET
+from hooks.component.model.kinds import RUN_KINDS, SECRET, SERVICE, STATEFUL_SET
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
@@ -82,7 +82,7 @@ class RefusalExplainer(NamedTuple):
         elif DUPLICATE_KEY_ERROR in text:
             cause = "a list has two entries with the same key, which server-side apply does not accept: remove one"
             explanation = explain(cause, self._replace_policy(dependent, "keep both"))
-        elif ALLOCATED_ERROR in text and dependent.key[:2] == ("", "Service"):
+        elif ALLOCATED_ERROR in text and dependent.key[:2] == SERVICE:
             explanation = await self._explain_allocation(dependent.body, resource)
         elif step.action is WriteAction.UPDATE:
             explanation = await self._explain_update(failure, step, resource)

@@ -19,6 +19,7 @@ from hooks.component.engine.decide.order import WaveStage, apply_key, is_within_
 from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.reverts import pause_reverted_deletions
+from hooks.component.engine.decide.selectors import postpone_service_selectors
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.decide.unchanged_children import prune_beside_children
@@ -120,6 +121,7 @@ class _WavePlanner(ObjectPlanner):
                 return self.build(store=True)
             for dependent in batch:
                 self._plan_kept(dependent)
+            self._steps = postpone_service_selectors(self._steps, batch, self._snapshot.live)
             reached += batch
             self._faults += describe_conflicts(self._conflicts, self._snapshot.owner, self._snapshot.advisor)
             if self._has_work:
