@@ -20,7 +20,7 @@ from hooks.cli.shared.object_client import CommandError
 from tests.component.test_incidents import add_pod
 from tests.support import kinds, schedules
 from tests.support.component import pod_states
-from tests.support.component.app import deployment
+from tests.support.component.app import deployment, job
 from tests.support.component.cloud_objects import both_operators
 from tests.support.component.commands import Commands  # its `root_causes` returns those of `why -o json`, by Kind/name
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
@@ -322,3 +322,37 @@ async def test_tree_finds_the_last_backup_of_a_volume_that_a_component_has_in_an
         tree = json.loads(await Commands(user)("component tree -n team -o json"))
         (volume,) = (obj for obj in tree["objects"] if obj["kind"] == "BlockStorage")
         assert (volume["namespace"], "lastBackupTime" in volume["facts"]) == ("default", True)
+
+
+async def test_why_explains_a_workload_or_a_pod_that_is_named_directly(user) -> None:
+    kubectl = Commands(user)
+    await user.deploy(deployment("web"), job("migrate", ready_after="failed"))
+    await user.until_status("Error", "migrate")
+    status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(code=3)))
+    await add_pod(user, await user.live("Job", "migrate"), status)
+    for argument in ("job/migrate", "jobs.batch/migrate", "po/pod-0"):
+        causes = await kubectl.root_causes(f"component why {argument}")
+        assert "exit code 3" in causes["Pod/pod-0"]["message"]
+    assert (await kubectl("aruba why deploy/web")).startswith("Deployment default/web is not ready\n")
+    await user.mark_deployment_ready("web")
+    assert await kubectl("aruba why Deployment/web") == "Deployment default/web is Ready\n  No action is needed.\n"
+    asked = json.loads(await kubectl("component why deploy/web app -o json"))["asked"]
+    assert [key["kind"] for key in asked] == ["Component", "Deployment"]
+
+
+@pytest.mark.parametrize(
+    ("arguments", "forbidden", "error"),
+    [
+        ("sts/db", (), "there is no StatefulSet 'db' in namespace default"),
+        ("ns/absent", (), "there is no Namespace 'absent'$"),
+        ("pod/", (), "there is no Pod ''"),
+        ("pvc/data -A", (), "name its namespace with -n"),
+        ("pod/web", ("/pods",), "cannot read Pod default/web"),
+        ("ns/default", ("/components",), "cannot examine Namespace default: failed to list Component"),
+    ],
+)
+async def test_why_says_so_if_it_cannot_examine_a_built_in_object(user, arguments, forbidden, error) -> None:
+    kubectl = Commands(user)
+    kubectl.forbidden = forbidden
+    with pytest.raises(CommandError, match=error):
+        await kubectl(f"component why {arguments}")

@@ -8,6 +8,8 @@ EXAMPLES = """
 %(prog)s shop
 %(prog)s component/shop -o json
 %(prog)s subnet/front -n shop
+%(prog)s deployment/web -n shop
+%(prog)s namespace/shop
 """
 
 

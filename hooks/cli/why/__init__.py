@@ -5,6 +5,8 @@ Start with `find_root_causes`. The modules `cloud`, `component` and `workload` e
 
 import json
 from argparse import Namespace
+from collections.abc import Sequence
+from copy import copy
 from functools import partial
 
 from hooks.cli.shared.arguments import run_with_objects
@@ -14,7 +16,7 @@ from hooks.cli.shared.live_edits import LiveEditFinder
 from hooks.cli.shared.lookup import find_named_objects
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey, ObjectView, parse_object
-from hooks.cli.why import cloud, component, output, workload
+from hooks.cli.why import built_in, cloud, component, output, workload
 from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.why.sync_errors import with_sync_error
 
@@ -25,11 +27,15 @@ def run(args: Namespace) -> int:
 
 async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     reader = CachedReader(objects)
+    parsed = [(name, built_in.parse_key(name, namespace)) for name in args.names]
+    built_in_keys = [key for _, key in parsed if key is not None]
+    own_args = copy(args)
+    own_args.names = [name for name, key in parsed if key is None]
     with objects.cluster.progress.display():
-        selected = await find_named_objects(reader, namespace, args)
+        selected = await find_named_objects(reader, namespace, own_args)
         selected = [obj for obj in selected if not obj.is_healthy] or selected
-        diagnoses = await diagnose_objects(reader, selected)
-    requested = [obj.key for obj in selected]
+        diagnoses = await diagnose_objects(reader, selected, built_in_keys)
+    requested = [obj.key for obj in selected] + built_in_keys
     with_flags = partial(with_cluster_flags, args=args)
     if args.output == "json":
         print(json.dumps(output.as_json(requested, diagnoses, with_flags), indent=2))
@@ -38,10 +44,14 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
     return 0
 
 
-async def diagnose_objects(reader: CachedReader, selected: list[ObjectView]) -> dict[ObjectKey, Diagnosis]:
+async def diagnose_objects(
+    reader: CachedReader, selected: list[ObjectView], built_in_keys: Sequence[ObjectKey] = ()
+) -> dict[ObjectKey, Diagnosis]:
     """Returns the diagnoses of the objects that a user has asked about, with their live edits and their causes."""
     context = SearchContext(reader)
-    diagnoses = await find_root_causes(context, [Candidate(obj.key, obj.raw) for obj in selected])
+    candidates: list[Cause] = [Candidate(obj.key, obj.raw) for obj in selected]
+    candidates += [await built_in.examine(context, key) for key in built_in_keys]
+    diagnoses = await find_root_causes(context, candidates)
     finder = LiveEditFinder(reader.objects.cluster)
     for obj in (obj for obj in selected if obj.key.is_component):
         diagnosis = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
@@ -60,7 +70,7 @@ async def describe_causes(objects: ObjectClient, key: ObjectKey, args: Namespace
     return list(output.as_text([key], diagnoses, partial(with_cluster_flags, args=args)))
 
 
-async def find_root_causes(context: SearchContext, candidates: list[Candidate]) -> dict[ObjectKey, Diagnosis]:
+async def find_root_causes(context: SearchContext, candidates: Sequence[Cause]) -> dict[ObjectKey, Diagnosis]:
     """Examines each object once, so that shared causes cost nothing more and cycles end."""
     diagnoses: dict[ObjectKey, Diagnosis] = {}
     stack: list[Cause] = [*reversed(candidates)]

@@ -136,3 +136,17 @@ async def test_tree_does_not_cut_the_cause_of_a_credentials_error(capsys):
         await system.until_reason("Project", "shop", "CredentialsUnavailable")
         await run_command(system, "tree")
         assert "check client-id and client-secret (unauthorized_client" in capsys.readouterr().out
+
+
+async def test_why_follows_a_namespace_to_the_object_that_holds_up_its_deletion(output_of):
+    async with running_system() as system:
+        await system.apply_until_active(project(), vpc(namespace="app"))
+        assert "No Component or cloud object in it reports a problem" in await output_of(system, "why ns/app")
+        await system.annotate("VPC", "net-a", namespace="app", suspend="true")
+        await asyncio.sleep(10)
+        assert "Namespace app is Active\n  but VPC app/net-a is " in await output_of(system, "why ns/app")
+        (await system.kube.delete("/api/v1/namespaces/app")).raise_for_status()
+        await asyncio.sleep(10)
+        text = await output_of(system, "why namespace/app")
+        assert text.startswith("Namespace app is Terminating\n  because VPC app/net-a is ")
+        assert "arubacloud.com/suspend" in text
