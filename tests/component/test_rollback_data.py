@@ -7,9 +7,12 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.component.model.names import PARENT_ROLLBACK  # a label on a child while its parent is rolled back
+from hooks.component.model.names import (
+    CONFIRM,
+    PARENT_ROLLBACK,  # a label on a child while its parent is rolled back
+)
 from tests.component.test_stateful_sets import db, spec_of  # both are about the StatefulSet `db`
-from tests.support.component.app import AppUser, confirm_as_advised
+from tests.support.component.app import AppUser, confirm_as_advised, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.rollbacks import (
     ROLLBACK_TIMEOUT,
@@ -108,3 +111,19 @@ async def test_withdrawing_a_rollback_prunes_a_pvc_that_it_brought_back_only_aft
     assert await user.get("ConfigMap", "old") is None
     await confirm_as_advised(user, message)  # sets the annotation that the message advises
     await user.until_gone(PVC, "files")
+
+
+@pytest.mark.quick
+async def test_a_rollback_keeps_the_secret_of_the_data_that_it_keeps(user) -> None:
+    await user.install(config_map("a"), rollback={"history": 3})
+    await user.set_manifests(config_map("a"), config_map("db"), claim("db"), manifest("Secret", "db"))
+    await user.until_ready(revision=2)
+    await request_rollback(user, value="1")
+    await until_rolled_back(user, state="Pending")
+    assert await user.get("ConfigMap", "db") is None
+    assert await user.get("Secret", "db"), "the data may need its password"
+
+    (token,) = (await user.status())["unconfirmed"]
+    await user.patch("Component", "app", {"metadata": {"annotations": {CONFIRM: token}}})
+    await user.until_gone(PVC, "db")
+    await user.until_gone("Secret", "db")

@@ -55,7 +55,7 @@ class PrunePlanner(PlanBuilder):
         self._settled_at: datetime | None = None
         self._unconfirmed: dict[Key, str] = {}
         self._data_dropped_at: set[datetime] = set()
-        """When the manifests dropped the data that waits for a confirmation, and that another Component may take."""
+        """When the manifests dropped the data that waits for a confirmation."""
         self._offers_since: set[datetime] = set()
         """When the manifests dropped objects that may be moving to another Component."""
         self._offered: dict[Key, datetime] = {}
@@ -84,7 +84,7 @@ class PrunePlanner(PlanBuilder):
         if left != self._snapshot.policies.left_resources and not self._snapshot.deleting:
             return self.build(store=True)._replace(left_resources=left)
         self._note_unconfirmed([item for item in unneeded if verdicts.get(item.key) is Verdict.AFTER_CONSENT])
-        self._offers_since = self._data_dropped_at | self._find_possible_moves(verdicts)
+        self._offers_since |= self._find_possible_moves(verdicts)
         ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
         for _, batch in groupby(ordered, key=lambda item: delete_key(item, self._managed_types)[:2]):
             for item in batch:
@@ -105,8 +105,10 @@ class PrunePlanner(PlanBuilder):
             live = snapshot.live[item.key]
             self._unconfirmed[item.key] = consent_token(live)
             self.remarks += map(Message, self._consent_remarks(item, live))
-            if item.since and not snapshot.deleting and (snapshot.policies.confirms_pruning or item.received):
+            if item.since and not snapshot.deleting:
                 self._data_dropped_at.add(item.since)
+                if snapshot.policies.confirms_pruning or item.received:
+                    self._offers_since.add(item.since)
 
     def _find_possible_moves(self, verdicts: Mapping[Key, Verdict]) -> set[datetime]:
         """Returns when objects were dropped whose deletion would be an outage if they are only moving."""
