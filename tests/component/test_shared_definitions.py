@@ -173,3 +173,54 @@ async def test_deploy_says_that_a_dropped_crd_is_kept(user, capsys) -> None:
     output = capsys.readouterr()
     assert f"no longer has the CRD {CRD[1]}, but it is kept" in output.err
     assert "Removed" not in output.out
+
+
+CRD_AS_TEMPLATE = '{{ .Files.Get "crds/widgets.yaml" }}'
+LOOKUP_OF_CRD = f'lookup "apiextensions.k8s.io/v1" "{CRD[0]}" "" "{CRD[1]}"'
+NEEDS_OWN_API = {
+    "check": f'{{{{ if not (.Capabilities.APIVersions.Has "{WIDGET_GROUP}/v1") }}}}{{{{ fail "none" }}}}{{{{ end }}}}',
+    "lookup": f'{{{{ $_ := lookup "{WIDGET_GROUP}/v1" "Widget" "default" "other" }}}}',
+}
+
+
+async def test_a_lookup_finds_no_metadata_of_helm_on_a_crd_from_the_folder(user) -> None:
+    """Kong's chart takes that metadata as a sign that an earlier version has rendered the CRD as a template."""
+    release = f'{{{{ {LOOKUP_OF_CRD} | dig "metadata" "annotations" "meta.helm.sh/release-name" "none" }}}}'
+    for revision in (1, 2):
+        shown = config_map(f"shown-{revision}").replace("hello", release)
+        await user.install_files(with_crd("v1", shown=shown), as_revision=revision)
+    assert (await user.live("ConfigMap", "shown-2"))["data"] == {"text": "none"}
+
+
+@pytest.mark.parametrize("skip", [True, False])
+async def test_a_template_may_render_a_crd_of_the_folder(user, skip) -> None:
+    await user.install_files(with_crd("v1", crd=CRD_AS_TEMPLATE), skipCrds=skip)
+    assert await versions(user) == ["v1"]
+
+
+async def test_such_a_template_does_not_overwrite_the_crd_of_another_installer(user) -> None:
+    await user.apply(crd_with_versions("v2", "v1"))
+    await user.install_files(with_crd("v1", crd=CRD_AS_TEMPLATE))
+    assert await versions(user) == ["v2", "v1"]
+
+
+@pytest.mark.parametrize("need", NEEDS_OWN_API)
+async def test_templates_may_need_the_api_that_the_folder_defines(user, need) -> None:
+    files = with_crd("v1", own=f"{NEEDS_OWN_API[need]}\n{widget('own')}")
+    await user.deploy_files(files, skipCrds=True)
+    await user.until_status("Error", "templates/own.yaml, line 1")
+    await user.deploy_files(files, skipCrds=False)
+    await user.until_state("Ready", "app")
+    assert await user.get("Widget", "own")
+
+
+async def test_the_api_of_a_subchart_counts_only_if_the_subchart_is_enabled(user) -> None:
+    files = chart(a=config_map("a"), check=NEEDS_OWN_API["check"])
+    dependency = "{name: inner, version: 1.0.0, condition: inner.enabled}"
+    files["Chart.yaml"] = f"{{apiVersion: v2, name: app, version: 1.0.0, dependencies: [{dependency}]}}"
+    files["charts/inner/Chart.yaml"] = "{apiVersion: v2, name: inner, version: 1.0.0}"
+    files["charts/inner/crds/widgets.yaml"] = crd_with_versions("v1")
+    await user.deploy_files(files, values={"inner": {"enabled": False}})
+    await user.until_status("Error", "line 1: none")
+    await user.deploy_files(files, values={"inner": {"enabled": True}})
+    await user.until_state("Ready", "app")

@@ -66,6 +66,7 @@ class RenderJob(NamedTuple):
     """The digest, `release`, `revised` and `renewal` of the last operation. That operation continues if its digest is
     empty or matches the values and files. Otherwise the job's own fields describe the next operation.
     """
+    skip_crds: bool = False
     skip_templates: bool = False
     rollback_hooks: bool = False
     packaged: bool = False
@@ -145,6 +146,8 @@ class RenderContext:
         self.unavailable: list[str] = []
         self.api_groups: set[str] | None = set()
         """The API groups that the templates have asked about; None if they have read the list of all APIs."""
+        self.pending_apis: list[str] = []
+        """The APIs of a chart's own CRDs that count as served, although they are not yet."""
         self.inputs = self.values = ""
         self.crds: list[str] | None = None
         self.notes = ""

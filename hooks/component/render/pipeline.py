@@ -25,7 +25,7 @@ from hooks.component.render.generated.calls import read_table
 from hooks.component.render.generated.keeping import MAX_CALLS, Kept, Render, describe_values, keep_values
 from hooks.component.render.generated.matching import words_of
 from hooks.component.render.generated.seeds import Drawn, Seeds
-from hooks.component.render.helm.charts import chart_files, render_chart
+from hooks.component.render.helm.charts import chart_files, find_pending_apis, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
 from hooks.component.render.manifest_files import suggest_folder
@@ -101,7 +101,8 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
         used_files, context.values = chart_files(job), values_digest(values)
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = _continue_operation(job, context.inputs)
-        kept = render_first(final_job)
+        find_apis = partial(find_pending_apis, final_job, used_files, values, context, engine)
+        kept = _render_with_own_apis(partial(render_first, final_job), find_apis, context)
     else:
         job = job._replace(files={path: content for path, content in job.files.items() if path not in plain})
         # Only the render shows which other folders are used, so the time of the last operation is tried first.
@@ -119,6 +120,19 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
     check_objects_decrypted(objects, decrypts=job.keys is not None)
     check_values_decrypted(values, objects)
     return objects
+
+
+def _render_with_own_apis(
+    render: Callable[[], Kept], find_apis: Callable[[], list[str]], context: RenderContext
+) -> Kept:
+    """Renders a chart. If that fails, renders it again as if its CRDs existed, because Helm creates those first."""
+    try:
+        return render()
+    except BadInput:
+        context.pending_apis = find_apis()
+        if not context.pending_apis:
+            raise
+    return render()
 
 
 def _value_words(values: object, variables: Mapping[str, str], files: Mapping[str, bytes]) -> set[str]:

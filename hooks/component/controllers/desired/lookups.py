@@ -1,6 +1,6 @@
 """Answers the queries of templates about the source, the Component and clusters."""
 
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Container, Iterable, Mapping
 from contextlib import nullcontext
 from typing import Any, NamedTuple
 
@@ -50,6 +50,8 @@ class QueryResolver(NamedTuple):
     """Undoes the writes of the current operation."""
     is_hidden: IsHidden | None = None
     """Selects objects that the templates do not find."""
+    chart_crds: Container[Key] = ()
+    """The CRDs from the chart's folder `crds`."""
 
     async def answer(self, query: Query) -> Answer | KubeFailure:
         """Answers a query. A permanent failure is an answer too, so that the error names the calling template."""
@@ -106,7 +108,9 @@ class QueryResolver(NamedTuple):
         if live.get("type") == RELEASE_TYPE or (self.is_hidden and self.is_hidden(live)):
             return None
         meta, annotations = live["metadata"], annotations_of(live)
-        if self.release is None or not is_owned_by(live, self.owner) or HOOK in annotations:
+        if self.release is None or not is_owned_by(live, self.owner):
+            return live
+        if HOOK in annotations or Key.of(live) in self.chart_crds:  # Helm adds nothing to these
             return live
         annotations = dict(zip(HELM_RELEASE, self.release, strict=True)) | annotations
         return live | {"metadata": meta | {"annotations": annotations, "labels": {MANAGED_BY: "Helm"} | meta["labels"]}}

@@ -290,7 +290,8 @@ async def _render_source(
         job = job._replace(calls=calls, found_values=found)
         release = (job.namespace, job.name) if posixpath.join(job.folder, "Chart.yaml") in source.files else None
         access = target, ports, deadline, request.read_seed, component.redactor
-        resolver = QueryResolver(raw, source.files, *access, owner, release, read_missing, view, is_hidden)
+        crds = {item.key for item in component.status.inventory if item.chartCrd}
+        resolver = QueryResolver(raw, source.files, *access, owner, release, read_missing, view, is_hidden, crds)
         async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
             result = checked(await ports.steps.render(cache_key, job, resolver.answer))
     except BadInput as fault:
@@ -373,6 +374,7 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         changes=post_build.changes,
         answers={},
         flux_syntax=post_build.syntax == "Flux",
+        skip_crds=bool(spec.skipCrds),
         skip_templates=bool(spec.skipTemplates),
         rollback_hooks=spec.rollback is not None,
         packaged=is_packaged(spec.sourceRef, files, folder),

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from string import whitespace
 from typing import Any
 
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.text import as_utf8, decode_text, normalize_bytes, normalize_text
 from hooks.component.archive import CHART_FILE
 from hooks.component.chart_archives import MAX_SUBCHART_DEPTH, unpack_subcharts
@@ -40,6 +41,7 @@ MAX_NOTES_LENGTH = 32_000
 _MANIFEST = re.compile(r"(charts/\d+/)*templates/(?!tests/)(.*/)?(?!_|NOTES\.txt)[^/]+")
 """The templates that can render an object."""
 _CRDS = re.compile(r"(charts/[^/]+/)*crds/")
+_TEMPLATES = re.compile(r"(charts/[^/]+/)*templates/")
 _REJECTING_KEYWORDS = ("oneOf", "not", "if", "unevaluatedProperties", "unevaluatedItems")
 _KEYWORDS_WITH_NAMES = ("properties", "patternProperties", "definitions", "$defs")
 _SCHEMA_DRAFT_URL = re.compile(r"https?://json-schema\.org/(draft-0[467]/|draft/20(19-09|20-12)/)?schema#?")
@@ -56,7 +58,8 @@ def render_chart(
     job: RenderJob, chart: Mapping[str, bytes], values: dict[str, Any], context: RenderContext, engine: HelmEngine
 ) -> list[dict[str, Any]]:
     """Returns the CRDs and the objects of the templates."""
-    served, installs = api_versions(context), job.release == 1 and job.takeover is None
+    served = [*api_versions(context), *context.pending_apis]
+    installs = job.release == 1 and job.takeover is None
     options = {
         "name": job.name,
         "namespace": job.namespace,
@@ -70,11 +73,8 @@ def render_chart(
     def origin(path: str) -> str | None:
         return None if path == _VERSION_CHECK_PATH else posixpath.join(job.folder, path)
 
-    unpacked = unpack_subcharts(chart, MAX_FOLDER_BYTES)
-    if isinstance(unpacked, str):
-        raise BadInput(posixpath.join(job.folder, unpacked))
     dialect = Dialect(job, context)
-    files = _prepare_chart(unpacked, job.folder, (), dialect)
+    files = _prepare_chart(_unpack(job, chart), job.folder, (), dialect)
     if job.chart_version:
         files[CHART_FILE] = _with_version_of_flux(files, job)
     context.blank = all(is_blank(decode_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
@@ -87,12 +87,46 @@ def render_chart(
     templates = {path: text for path, text in outputs.items() if not _CRDS.match(path)}
     manifests = {f"the output of {origin(path)}": _trim_documents(text) for path, text in templates.items()}
     # Subcharts often bring the same CRD, and Helm creates the first.
-    unique_crds: dict[tuple[str, str], dict[str, Any]] = {}
+    crds: dict[tuple[str, str], Raw] = {}
     for crd in read_objects(crd_texts):
-        meta = crd.get("metadata")
-        unique_crds.setdefault((crd["kind"], str(meta.get("name") if isinstance(meta, dict) else None)), crd)
-    context.crds = [name for kind, name in unique_crds if kind == "CustomResourceDefinition"]
-    return translate_annotations([*unique_crds.values(), *read_objects(manifests)], job.rollback_hooks, job.test_hooks)
+        crds.setdefault(_kind_and_name(crd), crd)
+    # Some charts can render the same CRDs as templates. That copy is used, and `skipCrds` does not skip it.
+    objects = read_objects(manifests)
+    in_templates = {_kind_and_name(obj) for obj in objects if not annotation_values(obj, names.HOOK)}
+    only_in_folder = {key: crd for key, crd in crds.items() if key not in in_templates}
+    shared = only_in_folder if job.skip_crds else crds
+    context.crds = [name for kind, name in shared if kind == "CustomResourceDefinition"]
+    return translate_annotations([*only_in_folder.values(), *objects], job.rollback_hooks, job.test_hooks)
+
+
+def _kind_and_name(obj: Raw) -> tuple[str, str]:
+    return obj["kind"], str(dig(obj, "metadata", "name"))
+
+
+def find_pending_apis(
+    job: RenderJob, chart: Mapping[str, bytes], values: dict[str, Any], context: RenderContext, engine: HelmEngine
+) -> list[str]:
+    """Returns the API versions and kinds that the cluster serves only after the folders `crds` have been applied."""
+    files = _unpack(job, chart)
+    if job.skip_crds or not any(map(_CRDS.match, files)):
+        return []
+    # Only Helm knows which subcharts are enabled.
+    without_templates = {path: text for path, text in files.items() if not _TEMPLATES.match(path)}
+    declared: set[str] = set()
+    for crd in render_chart(job, without_templates, values, context, engine):
+        versions = dig(crd, "spec", "versions")
+        for version in versions if isinstance(versions, list) else ():
+            if dig(version, "served"):
+                api_version = f"{dig(crd, 'spec', 'group')}/{dig(version, 'name')}"
+                declared |= {api_version, f"{api_version}/{dig(crd, 'spec', 'names', 'kind')}"}
+    return sorted(declared.difference(api_versions(context)))
+
+
+def _unpack(job: RenderJob, chart: Mapping[str, bytes]) -> Mapping[str, bytes]:
+    unpacked = unpack_subcharts(chart, MAX_FOLDER_BYTES)
+    if isinstance(unpacked, str):
+        raise BadInput(posixpath.join(job.folder, unpacked))
+    return unpacked
 
 
 def _with_version_of_flux(files: Mapping[str, bytes], job: RenderJob) -> bytes:

@@ -111,7 +111,8 @@ def _helm_lookup(context: RenderContext, api_version: str, kind: str, namespace:
     """Returns a list for an empty name, and nothing for an unknown kind of a known API, as Helm does."""
     served = api_versions(context)
     _record_api_group(context, api_version)
-    if api_version in served and _check_api(context, f"{api_version}/{kind}") not in served:
+    is_known = api_version in served or api_version in context.pending_apis
+    if is_known and _check_api(context, f"{api_version}/{kind}") not in served:
         return {}
     if name:
         return _lookup(context, api_version, kind, namespace, name, "")
