@@ -330,12 +330,17 @@ async def test_why_explains_a_workload_or_a_pod_that_is_named_directly(user) -> 
     await user.until_status("Error", "migrate")
     status = pod_states.scheduled_pod("Failed", pod_states.container(pod_states.terminated(code=3)))
     await add_pod(user, await user.live("Job", "migrate"), status)
-    for argument in ("job/migrate", "jobs.batch/migrate", "po/pod-0"):
+    for argument in ("job/migrate", "jobs.batch/migrate", "job migrate", "po/pod-0"):
         causes = await kubectl.root_causes(f"component why {argument}")
         assert "exit code 3" in causes["Pod/pod-0"]["message"]
     assert (await kubectl("aruba why deploy/web")).startswith("Deployment default/web is not ready\n")
     await user.mark_deployment_ready("web")
+    assert "belongs to Component default/app, which is not Ready" in await kubectl("aruba why Deployment/web")
+    await user.set_manifests(deployment("web"))
+    await user.until_ready(revision=2)
     assert await kubectl("aruba why Deployment/web") == "Deployment default/web is Ready\n  No action is needed.\n"
+    await user.apply(component("job"))
+    assert (await kubectl("component why job app")).startswith("Component default/job is ")
     asked = json.loads(await kubectl("component why deploy/web app -o json"))["asked"]
     assert [key["kind"] for key in asked] == ["Component", "Deployment"]
 

@@ -27,11 +27,9 @@ def run(args: Namespace) -> int:
 
 async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     reader = CachedReader(objects)
-    parsed = [(name, built_in.parse_key(name, namespace)) for name in args.names]
-    built_in_keys = [key for _, key in parsed if key is not None]
     own_args = copy(args)
-    own_args.names = [name for name, key in parsed if key is None]
     with objects.cluster.progress.display():
+        built_in_keys, own_args.names = await built_in.split_arguments(reader, namespace, args.names)
         selected = await find_named_objects(reader, namespace, own_args)
         selected = [obj for obj in selected if not obj.is_healthy] or selected
         diagnoses = await diagnose_objects(reader, selected, built_in_keys)

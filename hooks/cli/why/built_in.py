@@ -1,14 +1,17 @@
 """Examines a Namespace, a workload, a Pod or a PVC that a user has named. Problems are often seen there first."""
 
 from hooks.cli.shared.arguments import describe_scope
+from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.object_client import CommandError, require
-from hooks.cli.shared.views import ObjectKey
+from hooks.cli.shared.remedies import EXPLAIN
+from hooks.cli.shared.views import ObjectKey, component_key
 from hooks.cli.why import remedies, workload
 from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.observe.ownership import is_deleting
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.observe.ownership import is_deleting, owner_of
 from hooks.component.engine.observe.pods import blocks_workload
 from hooks.component.model.kinds import DAEMON_SET, DEPLOYMENT, JOB, NAMESPACE, POD, PVC, STATEFUL_SET
 
@@ -23,7 +26,21 @@ _SHORT_NAMES = {
 }
 
 
-def parse_key(argument: str, namespace: str) -> ObjectKey | None:
+async def split_arguments(reader: CachedReader, namespace: str, words: list[str]) -> tuple[list[ObjectKey], list[str]]:
+    """Returns the objects of these kinds that the words name, and the other words.
+
+    The first word is a kind, as in `job migrate`, unless a Component or cloud object has that word as its name.
+    """
+    first, *names = words
+    if names and _parse_key(f"{first}/", namespace):
+        listing = await reader.list_all(namespace)
+        if not any(key.name == first for key in listing.by_key):
+            words = [f"{first}/{name}" for name in names]
+    parsed = [(word, _parse_key(word, namespace)) for word in words]
+    return [key for _, key in parsed if key], [word for word, key in parsed if key is None]
+
+
+def _parse_key(argument: str, namespace: str) -> ObjectKey | None:
     """Returns the object of an argument `KIND/NAME`, if it has one of these kinds in a spelling of kubectl."""
     prefix, _, name = argument.rpartition("/")
     for (group, kind), short_name in _SHORT_NAMES.items():
@@ -45,8 +62,27 @@ async def examine(context: SearchContext, key: ObjectKey) -> Cause:
         return await _diagnose_namespace(context, key, raw)
     candidate = Candidate(key, raw)
     if _is_ready(context, candidate):
-        return Diagnosis(key, "Ready", ready=True, is_fine=True)
+        steps = await _refer_to_component(context, raw)
+        return Diagnosis(key, "Ready", steps=steps, ready=True, is_fine=not steps)
     return candidate
+
+
+async def _refer_to_component(context: SearchContext, raw: Raw) -> Message:
+    """Names the object's Component unless that is fine. A ready object does not show that its update was refused."""
+    namespace, _, name = owner_of(raw).partition("/")[2].partition("/")
+    key = component_key(namespace, name)
+    component = await context.reader.get_view(key) if name else None
+    if component is None:
+        return Message()
+    if isinstance(component, KubeFailure):
+        return Message(f"It belongs to {key}, which cannot be read: {component.text}")
+    if not component.is_healthy:
+        problem = "is not Ready"
+    elif dig(component.raw, "status", "unconfirmed"):
+        problem = "waits for a confirmation"
+    else:
+        return Message()
+    return Message(f"It belongs to {key}, which {problem}.", (key.advise(EXPLAIN),))
 
 
 def _is_ready(context: SearchContext, obj: Candidate) -> bool:
