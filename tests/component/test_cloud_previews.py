@@ -159,7 +159,7 @@ async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.
         await platform.deploy(PROJECT, renamed, disk("data", PROTECTED), schedule(keep=14), added, **history)
         text = " ".join((await Commands(platform.user)("component rollback app --dry-run")).split())
         for line in (
-            "keep VPC default/shop: it is deleted only after you confirm that",
+            "keep VPC default/shop: it is deleted only after your confirmation",
             "BackupSchedule default/nightly: it keeps spec.keep (14)",
             "BlockStorage default/data: it keeps arubacloud.com/deletion-protection=true",
             "BlockStorage default/newer: it keeps its name instead of older",

@@ -118,9 +118,10 @@ async def test_a_rollback_keeps_the_secret_of_the_data_that_it_keeps(user) -> No
     await user.install(config_map("a"), rollback={"history": 3})
     await user.set_manifests(config_map("a"), config_map("db"), claim("db"), manifest("Secret", "db"))
     await user.until_ready(revision=2)
-    await request_rollback(user, value="1")
+    assert "keep     Secret default/db: " in await Commands(user)("component rollback app --no-wait")
     await until_rolled_back(user, state="Pending")
     assert await user.get("ConfigMap", "db") is None
+    assert "kubectl component why app -n default" in await Commands(user)("component why pvc db")
     assert await user.get("Secret", "db"), "the data may need its password"
 
     (token,) = (await user.status())["unconfirmed"]

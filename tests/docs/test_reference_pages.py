@@ -113,7 +113,7 @@ def test_fields_that_the_kinds_share_are_only_on_the_common_page():
 def test_a_page_names_the_owner_the_children_and_the_users_of_a_kind():
     assert "its children: [SecurityGroup](securitygroup.md), [Subnet](subnet.md), [VPCPeering]" in page("VPC")
     assert "Used by: [CloudServer](cloudserver.md)\n" in page("KeyPair")
-    assert rows(page("SecurityRule"), "Spec")["securityGroupReference"][2] == "**Owner.**"
+    assert rows(page("SecurityRule"), "Spec")["securityGroupReference"][2] == "**The owner of this object.**"
     assert "Owner" not in page("Project")
 
 

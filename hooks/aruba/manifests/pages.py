@@ -243,7 +243,7 @@ def _spec_rows(kind: Kind) -> Iterable[list[str]]:
         node, mutability = node_at(schema, field.name), mutability_of(kind, field)
         description = _BELONGS_TO.sub("", pages.describe_field(node))
         if field is kind.owner:
-            description = f"**Owner.** {description}".strip()
+            description = f"**The owner of this object.** {description}".strip()
         if field.name == "connectionSecret.name":  # The outer field has no row, but lists the Secret's keys.
             description = node_at(schema, "connectionSecret")["description"]
         yield [f"`{field.name}`", _describe_type(schema, field), mutability, description]

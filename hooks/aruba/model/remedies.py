@@ -50,7 +50,7 @@ DELETE_PROTECTED = Remedy(
 DELETE_KEPT = Remedy(
     "delete-kept",
     "A deletion is blocked because it would also destroy a cloud resource that was adopted, has the delete policy "
-    "`orphan`, or has no object.",
+    "`orphan`, or is not managed by the operator. The advice names the object on which you can allow this.",
     "To delete {target} with all data in it",
     annotations={keys.DELETE_POLICY: "delete"},
     destroys_data=True,
@@ -110,8 +110,8 @@ ADOPT = Remedy(
 )
 ADOPT_AS_OWN = Remedy(
     "adopt-as-own",
-    "The cloud already has a resource with the name of the object, and resources of this kind have no tags. A "
-    "security rule is an example.",
+    "The cloud already has a resource with the name of the object. Some kinds, such as security rules, have no "
+    "tags, so the operator cannot tell from a tag whether it has created the resource.",
     "{purpose} and must be deleted with it",
     annotations={keys.RESOURCE_ID: "{id}", keys.DELETE_POLICY: "delete"},
 )
@@ -125,8 +125,8 @@ RESTORE_NAMESPACE = Remedy(
     "restore-namespace",
     "The cloud resource already exists, and was created for another object. That object may have been in "
     "a cluster that was lost.",
-    "If that object no longer exists, for example after the loss of a cluster, give the Namespace the policy "
-    "restore until all objects are Ready. To do so",
+    "If that object no longer exists, for example after the loss of a cluster, let the Namespace adopt such "
+    "resources until all objects are Ready. To do so",
     annotations={keys.ADOPTION_POLICY: "restore"},
     once=True,
 )
@@ -306,7 +306,8 @@ CONTINUE_SCHEDULE = Remedy(
     "continue-schedule",
     "A deleted schedule, in the example `daily`, has left snapshots or backups. Another schedule now copies the same "
     "volume or database.",
-    "To delete the data of those copies according to the retention of {target}, if it replaces the schedule {old}",
+    "To delete the data of those copies according to the retention of {target}, if it replaces the schedule named "
+    "{old}",
     annotations={keys.MOVED_FROM: "{old}"},
     destroys_data=True,
 )
@@ -340,7 +341,8 @@ BIND_SECRETS_ROLE = Remedy(
 )
 RETYPE_SECRET = Remedy(
     "retype-secret",
-    "The spec names a Secret that does not exist, or that does not have the required type.",
+    "The operator finds no Secret of the required type under the name in the spec. The advice applies if the Secret "
+    "exists with another type.",
     "The type of a Secret cannot change, so replace a Secret of another type with a copy. To do so",
     "kubectl patch {object} --type=merge -p {patch} --dry-run=client -o yaml | kubectl replace --force -f -",
     first="correct the type in its manifest or chart if it has one",
@@ -348,7 +350,7 @@ RETYPE_SECRET = Remedy(
 CONFIRM_SECRET = Remedy(
     "confirm-secret",
     "The password or key of an adopted cloud resource may differ from the value in the object's Secret.",
-    "To give the resource the value of the Secret, so that its present value stops working",
+    "To give the resource the value of the Secret, after which the old password or key stops working",
     f"kubectl annotate {{object}} --overwrite {CONFIRMED}={{value}}",
 )
 

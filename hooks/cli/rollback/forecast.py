@@ -39,7 +39,7 @@ class RollbackForecast(NamedTuple):
 async def forecast_rollback(
     cluster: ApiClient, component: Component, bodies: Mapping[Key, Raw]
 ) -> RollbackForecast | None:
-    """Returns None without a custom object, and if the user may not read all objects."""
+    """Returns None if no custom object or dropped Secret needs a forecast, and if the user may not read all objects."""
     try:
         return await _forecast(cluster, component, bodies)
     except RequestFailed:
@@ -48,7 +48,9 @@ async def forecast_rollback(
 
 async def _forecast(cluster: ApiClient, component: Component, bodies: Mapping[Key, Raw]) -> RollbackForecast | None:
     inventory, cluster_id = component.status.inventory, component.status.clusterID
-    if not (component.spec and cluster_id and any(map(is_custom, (*bodies, *(item.key for item in inventory))))):
+    has_custom = any(map(is_custom, (*bodies, *(item.key for item in inventory))))
+    drops_secret = any(item.key[:2] == SECRET and item.key not in bodies for item in inventory)
+    if not (component.spec and cluster_id and (has_custom or drops_secret)):
         return None
     client, owner = (
         DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME),

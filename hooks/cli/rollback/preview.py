@@ -149,10 +149,12 @@ class _Preview:
             verdict, removal = forecast.removal.verdicts[key], forecast.removal.removal
             if verdict is Verdict.YES and (key in removal.kept or key in removal.held):
                 return Effect("keep", str(key), "an object that is kept needs it")
+            if key in forecast.removal.waiting_secrets:
+                return Effect("keep", str(key), "it may have the password of the kept data, and is deleted with it")
         if verdict is Verdict.YES:
             return Effect("delete", str(key))
         if verdict is Verdict.AFTER_CONSENT:
-            return Effect("keep", str(key), "it is deleted only after you confirm that")
+            return Effect("keep", str(key), "it is deleted only after your confirmation")
         return Effect("keep", str(key), "it is protected, shared or adopted")
 
     async def _apply(self, key: Key, body: Raw, item: Item | None) -> Effect | None:

@@ -37,7 +37,7 @@ SET_ORDER = _adds_patch(
 KEEP_OWN_NAMESPACE = _adds_patch(
     "keep-own-namespace",
     "The manifests no longer contain the Namespace that the Component itself is in. Pruning that Namespace would "
-    "delete the Component.",
+    "delete the Component. Put the manifest back and run this command. You can then remove the manifest safely.",
     _AS_PATCH,
 )
 ADOPT = _adds_patch(
@@ -59,7 +59,7 @@ CHANGE_WAVE = Remedy(
     "The operator holds some objects back until the objects that it has applied are ready. If an unready object needs "
     "an object that is held back, the wait never ends. The advice moves the unready object to a later wave, or a "
     "needed Helm hook to an earlier wave.",
-    "If an unready object needs one of them, annotate {which} with {annotation} in {place}",
+    "If an unready object needs an object that is held back, annotate {which} with {annotation} in {place}",
 )
 MOVE = Remedy(
     "move-object",
@@ -287,11 +287,18 @@ ORPHAN = Remedy(
     annotations={DELETE_POLICY: "orphan"},
     shown_for=(Tool.HAND,),  # no manifest has the object any more
 )
+ORPHAN_WITH_SECRETS = Remedy(
+    "orphan-with-secrets",
+    "The deletion of data waits for your confirmation. Secrets were removed from the manifests at the same time, and "
+    "may have the passwords for that data.",
+    "To keep {target} with the Secrets, and stop managing them",
+    f"kubectl annotate {{secrets}} {{object}} --overwrite {DELETE_POLICY}=orphan",  # the Secrets must come first
+)
 SUSPEND_FLUX = Remedy(
     "suspend-flux",
     "The operator should delete a Kustomization or HelmRelease of Flux, but Flux would then delete objects that "
     "belong to a Component.",
-    "To suspend {target}, so that it is removed without them",
+    "To suspend {target}, so that its deletion leaves those objects in place",
     f"kubectl patch {{object}} --type=merge --field-manager={FLUX_KEPT_MANAGER} -p {{patch}}",
 )
 ALLOW_DELETION = Remedy(
@@ -311,7 +318,7 @@ CREATE_NAMESPACE = Remedy(
 REPLACE_OBJECT = Remedy(
     "replace-object",
     "An existing object must be deleted before the manifests can be applied. The object holds no data.",
-    "To replace {target}",
+    "To replace {target}, which is unavailable meanwhile",
     "kubectl delete {object}",
 )
 REPLACE_STATEFUL_SET = Remedy(

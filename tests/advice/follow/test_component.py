@@ -586,6 +586,16 @@ async def store_output(problem: Problem, line: str) -> None:  # the command prin
 # Pruning and deletion
 
 
+async def dropped_volume_and_secret(problem: Problem) -> None:
+    await problem.install(OLD, VOLUME, manifest("Secret", "login"))
+    await problem.user.patch("Component", "app", {"metadata": {"annotations": {PRUNE: "confirm-data"}}})
+    await problem.set_manifests(OLD)
+
+
+async def has_kept_the_secret(problem: Problem) -> bool:
+    return await has_no_advice(problem) and bool(await problem.user.get("Secret", "login"))
+
+
 async def dropped_volume(problem: Problem) -> None:
     await problem.install(OLD, VOLUME)
     await problem.edit({"metadata": {"annotations": {PRUNE: "confirm-data"}}})  # pruning data needs consent
@@ -737,6 +747,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.ORPHAN, dropped_volume, solved=has_no_advice),
         Row(remedies.ORPHAN, dropped_crd_in_another_cluster),
         Row(remedies.ORPHAN, foreign_widget, solved=Problem.is_gone),
+        Row(remedies.ORPHAN_WITH_SECRETS, dropped_volume_and_secret, solved=has_kept_the_secret),
         Row(remedies.UNDELETE, widget_of_a_managed_type),
         Row(remedies.UNDELETE, lost_lease),
         Row(remedies.UNDELETE, failed_delete_hook),

@@ -1,6 +1,6 @@
 """Predicts what passes would do to dependents, for the mode `observe` and previews. Its only writes are dry runs."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.common.advice import Message
@@ -12,7 +12,7 @@ from hooks.component.engine.decide.jobs import PURGE_PHASES
 from hooks.component.engine.decide.object_steps import may_recreate
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.protection import DeletePolicies, DeleteReason, Verdict, delete_policies, may_delete
-from hooks.component.engine.decide.pruning import find_verdicts
+from hooks.component.engine.decide.pruning import find_verdicts, find_waiting_secrets
 from hooks.component.engine.decide.removal import Removal, plan_removal
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.steps import Snapshot
@@ -60,11 +60,12 @@ class RemovalForecast(NamedTuple):
     verdicts: Mapping[Key, Verdict]
     removal: Removal
     snapshot: Snapshot
+    waiting_secrets: Sequence[Key] = ()
 
     @property
     def deleted(self) -> list[Key]:
         """The objects that would be deleted without waiting for anybody."""
-        staying = {*self.removal.kept, *self.removal.held}
+        staying = {*self.removal.kept, *self.removal.held, *self.waiting_secrets}
         allowed = (key for key, verdict in self.verdicts.items() if verdict is Verdict.YES)
         return [] if self.removal.obstacles else [key for key in allowed if key not in staying]
 
@@ -91,7 +92,8 @@ async def forecast_removal(
     candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}
     relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client, deadline)
     snapshot = snapshot._replace(related=snapshot.related._replace(relatives=relatives))
-    return RemovalForecast(verdicts, plan_removal(verdicts, records, snapshot), snapshot)
+    removal = plan_removal(verdicts, records, snapshot)
+    return RemovalForecast(verdicts, removal, snapshot, find_waiting_secrets(verdicts, records, snapshot))
 
 
 def _predict_verb(

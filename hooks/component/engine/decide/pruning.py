@@ -54,8 +54,7 @@ class PrunePlanner(PlanBuilder):
         super().__init__(records, snapshot)
         self._settled_at: datetime | None = None
         self._unconfirmed: dict[Key, str] = {}
-        self._data_dropped_at: set[datetime] = set()
-        """When the manifests dropped the data that waits for a confirmation."""
+        self._waiting_secrets: list[Key] = []
         self._offers_since: set[datetime] = set()
         """When the manifests dropped objects that may be moving to another Component."""
         self._offered: dict[Key, datetime] = {}
@@ -84,6 +83,7 @@ class PrunePlanner(PlanBuilder):
         if left != self._snapshot.policies.left_resources and not self._snapshot.deleting:
             return self.build(store=True)._replace(left_resources=left)
         self._note_unconfirmed([item for item in unneeded if verdicts.get(item.key) is Verdict.AFTER_CONSENT])
+        self._waiting_secrets = find_waiting_secrets(verdicts, self._records, self._snapshot)
         self._offers_since |= self._find_possible_moves(verdicts)
         ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
         for _, batch in groupby(ordered, key=lambda item: delete_key(item, self._managed_types)[:2]):
@@ -105,10 +105,8 @@ class PrunePlanner(PlanBuilder):
             live = snapshot.live[item.key]
             self._unconfirmed[item.key] = consent_token(live)
             self.remarks += map(Message, self._consent_remarks(item, live))
-            if item.since and not snapshot.deleting:
-                self._data_dropped_at.add(item.since)
-                if snapshot.policies.confirms_pruning or item.received:
-                    self._offers_since.add(item.since)
+            if item.since and not snapshot.deleting and (snapshot.policies.confirms_pruning or item.received):
+                self._offers_since.add(item.since)
 
     def _find_possible_moves(self, verdicts: Mapping[Key, Verdict]) -> set[datetime]:
         """Returns when objects were dropped whose deletion would be an outage if they are only moving."""
@@ -147,12 +145,20 @@ class PrunePlanner(PlanBuilder):
         given = sorted(self._snapshot.policies.tokens.intersection(map(consent_token, filter(None, live))))
         consent = explain(
             f"{what} need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",
-            advisor.for_dependent(remedies.ORPHAN, keys[0]),
+            self._advise_keeping(keys[0]),
             advisor.confirm(
                 remedies.CONFIRM_DELETION, (*given, *tokens), objects="these objects" if keys[1:] else keys[0]
             ),
         )
         return plan._replace(unconfirmed=tokens, consent=consent)
+
+    def _advise_keeping(self, data: Key) -> Message:
+        """Returns how to keep the data. Its Secrets would be pruned as soon as it no longer waits."""
+        advise = self._snapshot.advisor.for_dependent
+        secrets = tuple(f"secret/{key.name}" for key in self._waiting_secrets if key.namespace == data.namespace)
+        if secrets:
+            return advise(remedies.ORPHAN_WITH_SECRETS, data, secrets=secrets)
+        return advise(remedies.ORPHAN, data)
 
     def _consent_remarks(self, item: Item, live: Raw) -> Iterator[str]:
         """Says what the user must know to confirm the deletion."""
@@ -195,8 +201,9 @@ class PrunePlanner(PlanBuilder):
             self._postponed = True
         elif item.key in self._removal.held:
             pass
-        elif item.since in self._data_dropped_at and item.key[:2] == SECRET:
-            self.remarks.append(about(item.key, f"{item.key} is kept too, because the data may need its password"))
+        elif item.key in self._waiting_secrets:
+            text = f"{item.key} is kept too until you confirm, because the data may need its password"
+            self.remarks.append(about(item.key, text))
         elif item.since in self._offers_since and self._snapshot.now < item.since + OFFER_TIME:
             self._offered[item.key] = item.since + OFFER_TIME
         elif workload := self._find_mounting(item.key):
@@ -274,6 +281,18 @@ def find_verdicts(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Ver
     found = ((item, snapshot.live.get(item.key)) for item in unneeded)
     owned = ((item, live) for item, live in found if live and is_owned_by(live, snapshot.owner))
     return {item.key: _verdict(item, live, snapshot) for item, live in owned if not is_deleting(live)}
+
+
+def find_waiting_secrets(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> list[Key]:
+    """Returns the Secrets that were dropped together with data that waits for a confirmation.
+
+    They wait too, because the data may be useless without their passwords.
+    """
+    if snapshot.deleting:
+        return []
+    dropped_at = {records[key].since for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT}
+    secrets = (key for key, verdict in verdicts.items() if verdict is Verdict.YES and key[:2] == SECRET)
+    return [key for key in secrets if records[key].since in dropped_at]
 
 
 def _verdict(item: Item, live: Raw, snapshot: Snapshot) -> Verdict:

@@ -162,7 +162,8 @@ def decode(raw: bytes) -> Object:
         type_meta = envelope["typeMeta"]
         fields = _message_of(type_meta.get("apiVersion", ""), type_meta.get("kind", ""))
         if fields is None:
-            raise not_supported(f"protobuf for {type_meta.get('kind')} in {type_meta.get('apiVersion')}")
+            feature = f"protobuf for {type_meta.get('kind')} in {type_meta.get('apiVersion')}"
+            raise not_supported(feature, "add `--dry-run=client -o yaml | kubectl apply -f -` to the command")
         return {**type_meta, **read_message(envelope.get("raw", b""), fields)}
     except (IndexError, KeyError, ValueError) as error:
         raise bad_request(f"the protobuf body cannot be read: {error}") from error

@@ -92,9 +92,10 @@ def not_allowed(method: str, path: str) -> ApiError:
     return ApiError(405, "MethodNotAllowed", text)
 
 
-def not_supported(feature: str) -> ApiError:
+def not_supported(feature: str, alternative: str = "") -> ApiError:
     """Returns the error for a feature of Kubernetes that this API does not have."""
-    return ApiError(501, "NotImplemented", f"{feature} is not supported by this local Kubernetes API")
+    cause = f"{feature} is not supported by this local Kubernetes API"
+    return ApiError(501, "NotImplemented", f"{cause}: {alternative}" if alternative else cause)
 
 
 def unsupported_media_type(media_type: str, supported: Iterable[str]) -> ApiError:
