@@ -29,6 +29,8 @@ ALWAYS_READ = {
     ("batch", "Job"),
 }
 """The kinds that are listed in the release's Namespace, besides those that the chart has."""
+CRD_CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
+"""The finalizer with which Kubernetes deletes the objects of a CRD."""
 SETTLING_TIME = 30.0
 """Seconds after which workloads that are still not complete are compared as they are."""
 
@@ -117,11 +119,13 @@ class Player:
         """Deletes what the removal has kept, such as CRDs and PVCs. Returns True if there was nothing."""
         leftovers = await self._new_objects()
         kinds = await discover(self._kube)
-        for key in leftovers:
+        for key, item in leftovers.items():
             if kind := kinds.get((key.group, key.kind)):
                 path = kind.path(key.namespace, key.name)
-                if key.kind != "CustomResourceDefinition":  # its finalizer deletes the objects of the kind
-                    await merge_patch(self._kube, path, {"metadata": {"finalizers": None}})
+                finalizers = item["metadata"].get("finalizers", [])
+                needed = [name for name in finalizers if name == CRD_CLEANUP]
+                if needed != finalizers:
+                    await merge_patch(self._kube, path, {"metadata": {"finalizers": needed}})
                 await self._kube.delete(path, params={"propagationPolicy": "Background"})
         return not leftovers
 

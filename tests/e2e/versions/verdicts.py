@@ -44,8 +44,12 @@ class Judge:
     def __init__(self, renders: Renders) -> None:
         self._renders = renders
         self._has_stopped = False
+        self._both_stopped: list[bool] = []
 
     async def judge(self, step: Step, helm: Observation, ours: Observation) -> Result:
+        self._both_stopped.append(bool(helm.outcome.error and ours.outcome.error))
+        if step.action is Action.ROLLBACK and self._both_stopped[step.target]:
+            return Result(step, Verdict.NOT_COMPARABLE, ["neither side has deployed that version"])
         if helm.outcome.error or ours.outcome.error:
             self._has_stopped = True
             return _result_of_stop(step, helm, ours)
