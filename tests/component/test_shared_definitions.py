@@ -14,6 +14,7 @@ from tests.support.component.commands import Commands
 from tests.support.component.crds import crd_with_versions
 from tests.support.component.deploying import deploy
 from tests.support.component.plans import plan
+from tests.support.component.rollbacks import until_rolled_back
 from tests.support.component.scenarios_protection import live_uid
 from tests.support.component.user import blueprint, component, config_map, crd_manifest
 from tests.support.rendering import chart
@@ -224,3 +225,25 @@ async def test_the_api_of_a_subchart_counts_only_if_the_subchart_is_enabled(user
     await user.until_status("Error", "line 1: none")
     await user.deploy_files(files, values={"inner": {"enabled": True}})
     await user.until_state("Ready", "app")
+
+
+async def test_a_crd_that_serves_no_version_does_not_block_the_removal(user) -> None:
+    retired = crd_with_versions("v1").replace("served: true", "served: false")
+    await user.install_files(chart(a=config_map("a")) | {"crds/widgets.yaml": retired})
+    await user.remove()
+    assert not (await user.live(*CRD))["metadata"].get("finalizers")
+
+
+@pytest.mark.parametrize("folder", ["crds", "templates"])
+@pytest.mark.parametrize("is_used", [True, False])
+async def test_a_rollback_deletes_a_new_crd_unless_it_has_objects(user, folder, is_used) -> None:
+    old = chart(a=config_map("a"))
+    new = old | {f"{folder}/widgets.yaml": crd_with_versions("v1")}
+    for revision, files in enumerate((old, new), 1):
+        await user.install_files(files, as_revision=revision, rollback={"history": 3})
+    if is_used:
+        await user.apply(widget("other"))
+    assert "unless objects of its kind remain" in await Commands(user)("component rollback app --no-wait")
+    await until_rolled_back(user, state="Pending")
+    assert not (await user.status()).get("unconfirmed")
+    assert bool(await live_uid(user, *CRD)) == is_used

@@ -68,7 +68,7 @@ async def _forecast(cluster: ApiClient, component: Component, bodies: Mapping[Ke
         return None
     dependents = {obj.key: obj._replace(instructions=kinds.instructions) for obj in stored if not obj.unmanaged}
     live = await read_live_objects(inventory, dependents, owner, resources, client, deadline, custom_kinds=READ_WHOLE)
-    policies = delete_policies(component, kinds)._replace(rolls_back=True)
+    policies = delete_policies(component, kinds)._replace(rolls_back=True, confirms_crds=False)
     snapshot = Snapshot(dependents, live, owner, False, (), now, policies=policies)
     manifests = await prepare_rollback(snapshot, inventory, resources, client, deadline)
     snapshot = snapshot._replace(dependents=manifests.dependents)

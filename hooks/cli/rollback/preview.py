@@ -143,7 +143,7 @@ class _Preview:
             return None
         meta = {"name": key.name, "namespace": key.namespace, "uid": "", **live.get("metadata", {})}
         live = live | {"apiVersion": item.api_version, "kind": item.kind, "metadata": meta}
-        policies = delete_policies(self._component, self._kinds)._replace(rolls_back=True)
+        policies = delete_policies(self._component, self._kinds)._replace(rolls_back=True, confirms_crds=False)
         verdict = may_delete(DeleteReason.PRUNE, item, live, policies)
         if forecast and key in forecast.removal.verdicts:
             verdict, removal = forecast.removal.verdicts[key], forecast.removal.removal
@@ -152,7 +152,7 @@ class _Preview:
             if key in forecast.removal.waiting_secrets:
                 return Effect("keep", str(key), "it may have the password of the kept data, and is deleted with it")
         if verdict is Verdict.YES:
-            return Effect("delete", str(key))
+            return Effect("delete", str(key), "unless objects of its kind remain" if key[:2] == CRD else "")
         if verdict is Verdict.AFTER_CONSENT:
             return Effect("keep", str(key), "it is deleted only after your confirmation")
         return Effect("keep", str(key), "it is protected, shared or adopted")

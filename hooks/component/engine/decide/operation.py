@@ -8,7 +8,7 @@ from hooks.component.model.status import ComponentStatus, Operation, OperationSt
 
 RULES_VERSION = 2
 """Version 1 renews random triggers, grows volumes, prunes early, and does not wait for a PVC without a consumer.
-Version 2 stores the release before it applies anything.
+Version 2 stores the release before it applies anything, and deletes unused CRDs in a rollback.
 
 An operation keeps the version with which it began, so that an upgrade of the operator does not by itself restart,
 resize or prune anything.

@@ -28,7 +28,7 @@ from hooks.component.engine.read.handover import has_handed_over_data, keeps_dat
 from hooks.component.engine.read.legacy_hooks import is_legacy_hook
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import HOOK, HOOK_RUN, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import Item, Key, LeftResource, OperationStage
@@ -74,6 +74,8 @@ class DeletePolicies(NamedTuple):
     """The stored status shows that the current operation has succeeded."""
     current_rules: bool = False
     """The operation began under this version's rules. An operator upgrade alone must not change any object."""
+    confirms_crds: bool = False
+    """The rollback began under rules that asked for a confirmation even before the deletion of an unused CRD."""
     renamed: frozenset[Key] = frozenset()
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
     left_resources: tuple[LeftResource, ...] = ()
@@ -98,6 +100,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         finished=finished,
         left_resources=component.status.leftResources,
         current_rules=bool(operation and operation.rulesVersion),
+        confirms_crds=bool(operation and operation.rolls_back and operation.rulesVersion < 2),
     )
 
 
@@ -188,9 +191,16 @@ def _passes_data_rule(
     if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
         return True
     if reason is DeleteReason.PRUNE:
-        return not (policies.rolls_back or item.vanished or item.rolledBack)
+        return not (item.vanished or _is_protected_by_rollback(item, policies))
     # The annotation names the object that has it, but not the PVCs which that object owns.
     return explicit and not (confirms_pruning or policies.rolls_back or _deletes_pvcs(live, pvcs))
+
+
+def _is_protected_by_rollback(item: Item, policies: DeletePolicies) -> bool:
+    """A rollback needs no confirmation for a CRD, because it keeps a CRD that has objects."""
+    if policies.rolls_back:
+        return item.key[:2] != CRD or policies.confirms_crds
+    return item.rolledBack
 
 
 def may_delete_hook(

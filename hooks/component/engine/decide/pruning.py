@@ -215,7 +215,9 @@ class PrunePlanner(PlanBuilder):
             self._waits.append(about(item.key, f"{item.key} is deleted after {inner}"))
         else:
             self._delete(item, Phase.DELETING, live)
-            if item.chartCrd and not self._snapshot.deleting:  # Helm leaves it too, so it must not stop the upgrade
+            # A CRD with objects must not stop a rollback, or an upgrade in which Helm would leave it too.
+            is_rolled_back_crd = item.key[:2] == CRD and self._snapshot.policies.rolls_back
+            if (item.chartCrd or is_rolled_back_crd) and not self._snapshot.deleting:
                 self._steps[-1] = self._steps[-1]._replace(may_keep=True)
 
     def _find_mounting(self, key: Key) -> Key | None:

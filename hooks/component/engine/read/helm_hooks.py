@@ -10,11 +10,12 @@ from hooks.component.engine.read.annotations import AnnotationReader
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.validation import DependentDefaults, read_dependents
+from hooks.component.engine.read.workloads import values_at
 from hooks.component.model import names
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import TEST, TEST_EVENTS, annotation_values, annotations_of
 from hooks.component.model.kinds import CRD, RUN_KINDS
-from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.status import Key
 
 HOOK_WAVE = 101
@@ -94,10 +95,18 @@ def read_objects(
     if isinstance(valid, Fault) or not crds:
         return valid
     crd_keys = {Key(*CRD, "", name) for name in crds}
-    return tuple(
-        obj._replace(is_chart_crd=True, unmanaged=obj.unmanaged or skip_crds) if obj.key in crd_keys else obj
-        for obj in valid
-    )
+    return tuple(_as_chart_crd(obj, skip_crds) if obj.key in crd_keys else obj for obj in valid)
+
+
+def _as_chart_crd(crd: Dependent, is_skipped: bool) -> Dependent:
+    """Marks a CRD from the folder `crds`.
+
+    A chart retires a kind by serving none of its versions. Nobody can check whether such a CRD has objects, so its
+    deletion would wait forever. It is kept instead, as with Helm.
+    """
+    if not any(values_at(crd.body, "spec", "versions", "*", "served")):
+        crd = crd._replace(delete=DeletePolicy.ORPHAN)
+    return crd._replace(is_chart_crd=True, unmanaged=crd.unmanaged or is_skipped)
 
 
 def _identity(hook: Raw) -> str:

@@ -169,6 +169,12 @@ class TestObjectWithData:
         assert reasons_with(Verdict.YES, obj, **settings, rolls_back=True) == ALL_REASONS
 
 
+def test_a_rollback_asks_before_it_prunes_a_crd_only_if_it_began_under_older_rules():
+    crd = live("ConfigMap") | {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}
+    assert PRUNE in reasons_with(Verdict.YES, crd, rolls_back=True)
+    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, confirms_crds=True)
+
+
 def test_confirm_data_also_asks_for_a_stateful_set_whose_pvcs_remain():
     assert reasons_with(Verdict.AFTER_CONSENT, live("StatefulSet"), confirms_pruning=True) == {PRUNE}
     assert reasons_with(Verdict.YES, live("StatefulSet"), keeps_history=True) == ALL_REASONS
@@ -262,7 +268,7 @@ def test_the_policies_have_the_kinds_the_age_and_the_consents_of_the_component()
     assert found == policies(created=NOW, tokens={"one", "two"}, keeps_history=True)
 
 
-FOLLOWS_PARENT = {"rolls_back", "follows_parent"}
+FOLLOWS_PARENT = {"rolls_back", "follows_parent", "confirms_crds"}
 
 
 @pytest.mark.parametrize(
@@ -271,7 +277,8 @@ FOLLOWS_PARENT = {"rolls_back", "follows_parent"}
         ({}, {}, set()),
         ({"stage": "Done"}, {}, {"finished"}),
         ({"rulesVersion": RULES_VERSION}, {}, {"current_rules"}),
-        ({"rollback": {"to": 1}}, {}, {"rolls_back", "guards_children"}),
+        ({"rollback": {"to": 1}}, {}, {"rolls_back", "guards_children", "confirms_crds"}),
+        ({"rollback": {"to": 1}, "rulesVersion": 2}, {}, {"rolls_back", "guards_children", "current_rules"}),
         ({"parentRollback": True}, {}, {*FOLLOWS_PARENT, "guards_children"}),
         ({"parentRollback": True, "stage": "Done"}, {}, {*FOLLOWS_PARENT, "finished"}),
         (
