@@ -185,7 +185,7 @@ NEEDS_OWN_API = {
 
 
 async def test_a_lookup_finds_no_metadata_of_helm_on_a_crd_from_the_folder(user) -> None:
-    """Kong's chart takes that metadata as a sign that an earlier version has rendered the CRD as a template."""
+    """If Kong's chart finds that metadata, it renders the CRD as a template too."""
     release = f'{{{{ {LOOKUP_OF_CRD} | dig "metadata" "annotations" "meta.helm.sh/release-name" "none" }}}}'
     for revision in (1, 2):
         shown = config_map(f"shown-{revision}").replace("hello", release)

@@ -73,7 +73,9 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         await follow_page(env, HELM_GUIDE, REMOVE_KUSTOMIZED, {"delete -k aruba": skip_command})
         assert await env.sh(GET_PASSWORD) == ""
 
-        await env.sh(f"helm install {RELEASE} ./helm/component-operator --values component-values.yaml --wait")
+        install = f"helm install {RELEASE} ./helm/component-operator --values component-values.yaml --wait"
+        assert "would drop its restrictions" in await env.sh(install, fails=True)
+        await env.sh(f"{install} --values namespaces.yaml")
         await env.sh("kubectl apply -f shop.yaml")
         await env.until(lambda: env.sh(GET_PASSWORD))
         await follow_page(env, UNINSTALL_GUIDE, ["Component operator: delete the applications"])
@@ -111,6 +113,7 @@ async def _check_restricted_operator(env: InstallEnvironment) -> None:
         assert response.endswith("no\n"), request
     before = await env.sh(GET_PASSWORD)
     await env.sh(f"kubectl -n {NAMESPACE} delete secret {KEY_SECRET}")  # the key for generated passwords
+    await env.sh("kubectl -n shop delete secret component-release-shop")  # with it, the password needs no key
     await env.sh("kubectl -n shop create secret generic values --from-literal=values='a: b'")
     await env.sh("kubectl -n shop patch component shop --type=merge -p 'spec: {valuesFrom: [{name: values}]}'")
     await env.sh("kubectl -n shop wait --for=jsonpath='{.status.observedGeneration}'=2 component/shop --timeout=60s")
@@ -118,7 +121,8 @@ async def _check_restricted_operator(env: InstallEnvironment) -> None:
     commands = advised_commands(json.loads(await env.until(lambda: env.sh(get_status)))).values()
     await env.sh(next(line for line in map(shlex.join, commands) if "new-key" in line))
     await env.sh("kubectl -n shop wait --for=condition=Ready component/shop --timeout=60s")
-    assert await env.sh(GET_PASSWORD) not in ("", before)
+    await env.sh(f"kubectl -n {NAMESPACE} get secret {KEY_SECRET}")
+    assert await env.sh(GET_PASSWORD) == before, "the live password is kept, also with a new key"
 
     await env.sh("kubectl create rolebinding deployer --clusterrole=edit --serviceaccount=default:deployer")
     await env.sh("sed 's/namespace: shop/namespace: default/' shop.yaml | tee other.yaml | kubectl apply -f -")
