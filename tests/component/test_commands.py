@@ -20,7 +20,7 @@ from hooks.cli.shared.object_client import CommandError
 from tests.component.test_incidents import add_pod
 from tests.support import kinds, schedules
 from tests.support.component import pod_states
-from tests.support.component.app import deployment, job
+from tests.support.component.app import deployment, job, manifest
 from tests.support.component.cloud_objects import both_operators
 from tests.support.component.commands import Commands  # its `root_causes` returns those of `why -o json`, by Kind/name
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
@@ -361,3 +361,38 @@ async def test_why_says_so_if_it_cannot_examine_a_built_in_object(user, argument
     kubectl.forbidden = forbidden
     with pytest.raises(CommandError, match=error):
         await kubectl(f"component why {arguments}")
+
+
+async def test_why_follows_a_service_to_its_pods_and_its_load_balancer(user) -> None:
+    kubectl = Commands(user)
+
+    async def add_labelled_pod(name, status, **labels):
+        pod = yaml.safe_load(manifest("Pod", name, spec={"nodeName": "a", "containers": [{"name": "main"}]}))
+        pod["metadata"] |= {"namespace": "default", "labels": labels}
+        await user.apply(pod)
+        headers = {"Content-Type": "application/merge-patch+json"}
+        path = f"/api/v1/namespaces/default/pods/{name}/status"
+        (await user.client.patch(path, json={"status": status}, headers=headers)).raise_for_status()
+
+    ready = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
+    spec = {"selector": {"app": "web"}, "ports": [{"port": 80}], "clusterIP": "10.0.0.9"}
+    alias = {"type": "ExternalName", "externalName": "example.com", "selector": {"app": "ignored"}}
+    await user.deploy(manifest("Service", "web", spec=spec), manifest("Service", "alias", spec=alias))
+    await user.until_ready()
+    assert "No action is needed" in await kubectl("component why svc/alias")
+
+    await add_labelled_pod("other", ready, app="other")
+    await add_labelled_pod("finished", {"phase": "Succeeded"}, app="web")
+    assert "Its selector app=web matches no active Pod" in await kubectl("component why svc/web")
+    await add_labelled_pod("new", pod_states.BAD_IMAGE, app="web", version="2")
+    assert "(NoReadyPods)\n  because Pod default/new is" in await kubectl("component why service web")
+    await add_labelled_pod("old", ready, app="web")
+    assert "is Ready\n  but Pod default/new is" in await kubectl("component why svc/web")
+    await user.delete("Pod", "new")
+    assert "No action is needed" in await kubectl("component why svc/web")
+    await user.patch("Service", "web", {"spec": {"type": "LoadBalancer"}})
+    assert "load balancer has no address" in await kubectl("component why svc/web")
+
+    kubectl.forbidden = ("/pods",)
+    with pytest.raises(CommandError, match="cannot list the Pods in namespace default"):
+        await kubectl("component why svc/web")

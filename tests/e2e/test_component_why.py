@@ -61,6 +61,7 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
         workload("Deployment", "refused", serviceAccountName="absent"),
         workload("StatefulSet", "refused", serviceAccountName="absent"),
         workload("Job", "run", {"backoffLimit": 0}, restartPolicy="Never"),
+        manifest("Service", "image", spec={"selector": {"app": "image"}, "ports": [{"port": 80}]}),
         config_map("text"),
     )
     wanted = {  # for each root cause, without the suffix of a generated name: texts that `why` must show
@@ -90,6 +91,8 @@ async def test_why_reaches_each_root_cause(cluster: ControlPlane, tmp_path: Path
         await user.until(has_all_pods)
         await write_pod_statuses(user)
         await user.until(is_explained)
+        (cause,) = (await kubectl.root_causes("component why service/image -n why")).values()
+        assert states.NO_IMAGE in cause["message"]
 
         await user.patch("ConfigMap", "text", {"data": {"text": "edited"}}, "why")  # `reconcile` must revert this
         assert "is Processing" in await kubectl("component reconcile app")

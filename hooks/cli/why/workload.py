@@ -149,16 +149,19 @@ async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Ca
 
 
 async def _pod_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
-    """Returns the newest Pod for each kind of problem."""
-    collection, job = ObjectKey("Pod", obj.key.namespace, "", ""), (obj.key.group, obj.key.kind) == JOB
-    owned = await context.reader.list_related(collection, obj.raw)
+    owned = await context.reader.list_related(ObjectKey("Pod", obj.key.namespace, "", ""), obj.raw)
     if isinstance(owned, KubeFailure):
         return owned
+    return await diagnose_unready_pods(context, obj.key.namespace, owned, job=(obj.key.group, obj.key.kind) == JOB)
+
+
+async def diagnose_unready_pods(context: SearchContext, namespace: str, pods: list[Raw], *, job: bool) -> list[Cause]:
+    """Returns the newest Pod for each kind of problem."""
     similar: dict[tuple[str, str], list[Candidate]] = {}
-    for raw in sorted(owned, key=lambda raw: meta(raw).get("creationTimestamp") or "", reverse=True):
+    for raw in sorted(pods, key=lambda raw: meta(raw).get("creationTimestamp") or "", reverse=True):
         if blocks_workload(raw, job=job):
             problem = find_problem(raw)
-            candidate = Candidate(collection._replace(name=meta(raw)["name"]), raw)
+            candidate = Candidate(ObjectKey("Pod", namespace, meta(raw)["name"], ""), raw)
             similar.setdefault((problem.reason, problem.container), []).append(candidate)
     return [await _diagnose_pod(context, first, others) for first, *others in similar.values()]
 
