@@ -13,6 +13,7 @@ Version 2 stores the release before it applies anything, and deletes unused CRDs
 An operation keeps the version with which it began, so that an upgrade of the operator does not by itself restart,
 resize or prune anything.
 """
+FIRST_VERSION_TO_ROLL_BACK_CRDS = 2
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
 """A placeholder that replaces the last operation when the status must forget it."""
 

@@ -18,6 +18,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
+from hooks.component.engine.decide.operation import FIRST_VERSION_TO_ROLL_BACK_CRDS
 from hooks.component.engine.decide.shared_crds import is_replaced_by_other_installer, user_annotations
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -100,7 +101,9 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         finished=finished,
         left_resources=component.status.leftResources,
         current_rules=bool(operation and operation.rulesVersion),
-        confirms_crds=bool(operation and operation.rolls_back and operation.rulesVersion < 2),
+        confirms_crds=bool(
+            operation and operation.rolls_back and operation.rulesVersion < FIRST_VERSION_TO_ROLL_BACK_CRDS
+        ),
     )
 
 
