@@ -110,7 +110,7 @@ spec:
                   required:
                     - name
                 elasticIPReference:
-                  description: The address that the peer connects to.
+                  description: The public address to which the other site connects.
                   type: object
                   properties:
                     name:
@@ -126,14 +126,14 @@ spec:
                   type: string
                   pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$
                 peerAddress:
-                  description: Public IPv4 address of the peer.
+                  description: Public IPv4 address of the peer, which is the VPN gateway of the other site.
                   type: string
                 psk:
                   description: How the two sites recognise each other.
                   type: object
                   properties:
                     cloudSite:
-                      description: Identifier of this side.
+                      description: Identifier of the tunnel's end in Aruba Cloud.
                       type: string
                       minLength: 1
                     onPremSite:
@@ -146,8 +146,8 @@ spec:
                       type: object
                       properties:
                         secretKeyRef:
-                          description: The pre-shared key, in a Secret with the type arubacloud.com/password. It is sent
-                            with every update.
+                          description: The pre-shared key, in a Secret with the type arubacloud.com/password. The operator
+                            sends the key to the cloud with every update of the tunnel.
                           type: object
                           properties:
                             name:
@@ -248,7 +248,7 @@ spec:
                   description: What the object is waiting for, or what went wrong and what to do.
                   type: string
                 details:
-                  description: The cause, advice and related objects of the message, for programs.
+                  description: 'The message in a form that programs can read: its cause, its advice and the related objects.'
                   type: object
                   properties:
                     cause:
@@ -309,8 +309,8 @@ spec:
                     operator has created a new one, the object uses it again.
                   type: string
                 origin:
-                  description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
-                    before).
+                  description: How the object got its resource. The value is Created (by this operator), TakenOver (from
+                    Aruba's Go operator) or Adopted (the resource existed before).
                   type: string
                 cloudState:
                   description: State of the resource when the operator last read it, as the Aruba API names it.
@@ -402,7 +402,8 @@ spec:
                     see it.
                   type: string
                 installation:
-                  description: Installation of the operator that manages the object, like the annotation arubacloud.com/installation.
+                  description: Which installation of the operator manages the object. The annotation arubacloud.com/installation
+                    has the same information.
                   type: string
                 namesakes:
                   description: 'Resources with the same name in the same collection that belong to other objects: ID, and
@@ -417,7 +418,8 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
+                  description: Inherited policies that prevent or delay the resource's deletion. They come from the annotations
+                    of the Namespace or from the operator's settings.
                   type: object
                   additionalProperties:
                     type: string
@@ -440,7 +442,7 @@ spec:
                     hash again.
                   type: string
                 publicIP:
-                  description: The address that the peer connects to.
+                  description: The public address to which the other site connects.
                   type: string
                 projectReference:
                   description: The reference derived from spec.vpcReference, if the spec omits projectReference.

@@ -81,7 +81,7 @@ spec:
                         a schedule runs at most once an hour. The only macros are @hourly, @daily, @weekly, @monthly: write
                         @midnight as @daily, and @yearly as ''0 0 1 1 *''. A time zone belongs in spec.timeZone'
                 timeZone:
-                  description: Time zone of spec.schedule, for example Europe/Rome.
+                  description: Time zone of spec.schedule, for example Europe/Rome. The default is UTC.
                   type: string
                   default: UTC
                   maxLength: 64
@@ -145,8 +145,9 @@ spec:
                           required:
                             - name
                         retentionDays:
-                          description: Days until the cloud deletes each Backup. The default is 30 days longer than the
-                            schedule needs the Backup, for example 38 for a nightly schedule that keeps 7 copies.
+                          description: Days until the cloud deletes each Backup. The default is the time for which the schedule
+                            needs the Backup, plus 30 days. For example, a nightly schedule that keeps 7 copies needs each
+                            Backup for 8 days, so the default is 38.
                           type: integer
                           format: int32
                           minimum: 1
@@ -188,7 +189,7 @@ spec:
                   description: What went wrong and what to do, and which old copies are not deleted.
                   type: string
                 details:
-                  description: The cause, advice and related objects of the message, for programs.
+                  description: 'The message in a form that programs can read: its cause, its advice and the related objects.'
                   type: object
                   properties:
                     cause:
@@ -269,10 +270,10 @@ spec:
                   type: string
                   format: date-time
                 overdueTime:
-                  description: 'Time at which the schedule reports Overdue unless a new copy is complete. A run has two
-                    hours: if a nightly run at 02:30 last succeeded on Monday, this is Tuesday at 04:30. A longer timeout
-                    annotation in the template replaces the two hours. Suspending the schedule postpones the time by up
-                    to a week.'
+                  description: Time at which the schedule reports Overdue unless a new copy is complete. Each run has two
+                    hours to finish. For example, if a nightly run at 02:30 last succeeded on Monday, the schedule is overdue
+                    on Tuesday at 04:30. To allow more time, set the annotation arubacloud.com/timeout in the template.
+                    Suspending the schedule postpones the time by up to a week.
                   type: string
                   format: date-time
                 lastHandledRunAt:

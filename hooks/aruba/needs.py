@@ -61,14 +61,14 @@ NEEDS = (
     Need(
         "properties.address",
         ("ElasticIP",),
-        "is the target of a rule with elasticIPReference",
+        "gives the address for a SecurityRule that refers to the ElasticIP",
         "Aruba's Terraform examples connect to it",
     ),
     *(
         Need(
             member,
             ("SecurityRule",),
-            "tells which rule in the cloud an edit replaces",
+            "identifies the old rule in the cloud when an edit replaces the rule",
             "Aruba's Terraform provider reads it",
             only_if=only_if,
         )
@@ -81,19 +81,19 @@ NEEDS = (
     Need(
         "properties.network.address",
         ("Subnet",),
-        "is the range of a route that refers to the subnet",
+        "gives the address range for a VPN or peering route that refers to the Subnet",
         "Krateo reports the range of a Basic subnet",
     ),
     Need(
         "properties.flavor.name",
         ("CloudServer",),
-        "is the flavor to which a failed resize can return",
+        "gives the old flavor, to which you can return if a resize fails",
         "Aruba's Terraform provider reads it",
     ),
     Need(
         "properties.privateIpAddress",
         ("DBaaS",),
-        "is the host in the Secret of a grant",
+        "gives the host for the connection Secret of a DBaaSGrant",
         "none; only the OpenAPI file and Aruba's SDK have it",
         ("properties.engine.privateIpAddress",),
     ),
@@ -101,7 +101,7 @@ NEEDS = (
         Need(
             f"properties.nodePools.{member}",
             ("KaaS",),
-            "must be repeated in every change, which would otherwise remove the pool",
+            "must be sent back in every update of the cluster, or the cloud would remove the pool",
             "a response that Krateo recorded",
             tuple(f"properties.{other}" for other in others),
         )
@@ -115,7 +115,7 @@ NEEDS = (
     Need(
         "properties.nodePools.autoscaling",
         ("KaaS",),
-        "must be repeated in every change, which would otherwise turn autoscaling off",
+        "must be sent back in every update of the cluster, or the cloud would turn autoscaling off",
         "none; the OpenAPI file says that it is never null",
         ("properties.nodesPool.autoscaling",),
     ),
@@ -123,7 +123,7 @@ NEEDS = (
         Need(
             f"properties.nodePools.{member}",
             ("KaaS",),
-            "must be repeated in every change for a pool with autoscaling",
+            "must be sent back in every update of the cluster if the pool has autoscaling",
             "none; the OpenAPI file has them",
             (f"properties.nodesPool.{member}",),
             only_if=lambda pool: pool.get("autoscaling") is True,
@@ -133,13 +133,13 @@ NEEDS = (
     Need(
         "properties.volume.uri",
         ("Snapshot",),
-        "tells which volume must not be deleted yet",
+        "identifies the original volume, which must not be deleted while this copy exists",
         "a live test of Aruba's Terraform provider reads it",
     ),
     Need(
         "properties.sourceVolume.uri",
         ("Backup",),
-        "tells which volume must not be deleted yet",
+        "identifies the original volume, which must not be deleted while this copy exists",
         "a live test of Aruba's Terraform provider reads it",
     ),
     *(

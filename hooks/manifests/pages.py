@@ -37,7 +37,8 @@ def kind_page(banner: str, api_version: str, kind: ServedKind, sections: Mapping
     short = f" (or {short_names})" if short_names else ""
     parts = [
         f"<!-- {banner} -->\n# {names['kind']}",
-        f"{kind.spec['description']} `{api_version}`, `kubectl get {names['plural']}`{short}.",
+        kind.spec["description"],
+        f"The API version is `{api_version}`. List the objects with `kubectl get {names['plural']}`{short}.",
     ]
     parts += (f"## {title}\n\n{text}" for title, text in sections.items())
     return "\n\n".join(part.rstrip("\n") for part in parts) + "\n"

@@ -25,9 +25,16 @@ class BlockStorageSpec(RegionalSpec):
     """A block storage volume."""
 
     zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
-    """Data center of the volume, for example ITBG-1. "" means no zone, so a server in any zone can use it."""
+    """Data center of the volume, for example ITBG-1.
+
+    With an empty string, the volume has no zone, and a server in any zone can use it.
+    """
     sizeGB: Annotated[int, At("sizeGb"), Grows(), Field(ge=1, le=16384)] = 20
-    """Size in GB. It can be increased, but not decreased. A restored volume gets at least the original's size."""
+    """Size in GB.
+
+    It can be increased, but not decreased. A volume that is created from a snapshot or backup is at least as large as
+    the original volume.
+    """
     billingPeriod: Annotated[Period, At("billingPeriod"), ReadBy(billing_period)] = "Hour"
     """Billing period of the volume. Use Hour: the cloud refuses Month and Year for a volume."""
     type: Annotated[Literal["Standard", "Performance"] | None, At("type")] = None

@@ -95,7 +95,7 @@ class CloudServerSpec(InVpcSpec):
     """A virtual server."""
 
     zone: Annotated[str, At("dataCenter"), CaseInsensitive(), DefaultFrom("bootVolumeReference")] = "ITBG-1"
-    """Data center of the server, for example ITBG-1. "" means the zone of the boot volume."""
+    """Data center of the server, for example ITBG-1. An empty string means the zone of the boot volume."""
     flavorName: Annotated[str, At("flavorName"), ReadBy(flavor), CaseInsensitive(), Column("Flavor")]
     """Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory."""
     resizePolicy: Annotated[Literal["Refuse", "Replace"] | None, Ignored("it only permits a resize")] = None

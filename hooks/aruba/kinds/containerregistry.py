@@ -31,7 +31,10 @@ class ContainerRegistrySpec(InVpcSpec):
     subnetReference: Annotated[Ref, To("Subnet"), At("subnet")]
     """The subnet that the registry is connected to."""
     securityGroupReference: Annotated[Ref, To("SecurityGroup"), At("securityGroup")]
-    """The security group. Creation waits until it allows incoming TCP port 443 and outgoing traffic."""
+    """The registry's security group.
+
+    The registry is not created until this group allows incoming TCP port 443 and outgoing traffic.
+    """
     elasticIPReference: Annotated[Ref, To("ElasticIP"), At("publicIp"), Exclusive()]
     """The public address of the registry."""
     volumeReference: Annotated[Ref, To("BlockStorage"), At("blockStorage"), Exclusive()]

@@ -23,7 +23,10 @@ class Autoscaling(Schema):
     """Lets the cloud increase the storage."""
 
     enabled: Annotated[bool | None, At("autoscaling.enabled")] = None
-    """Set it to false to turn autoscaling off. It is on if freeGB and stepGB are set."""
+    """Whether the storage grows automatically.
+
+    Setting freeGB and stepGB turns autoscaling on, unless this field is false.
+    """
     freeGB: Annotated[int | None, At("autoscaling.availableSpace"), Field(ge=1, le=16384)] = None
     """The storage grows when fewer GB than this are free."""
     stepGB: Annotated[int | None, At("autoscaling.stepSize"), Field(ge=1, le=16384)] = None
@@ -38,7 +41,10 @@ class DBaaSSpec(InVpcSpec):
     flavorName: Annotated[str, At("flavor.name"), CaseInsensitive(), Column("Flavor", priority=1)]
     """Flavor of the server, for example DBO2A4 with 2 CPUs and 4 GB of memory."""
     zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
-    """Data center of the server, for example ITBG-1. If `import` has left it empty, set it before you apply."""
+    """Data center of the server, for example ITBG-1.
+
+    If the command `import` has written a manifest with an empty zone, fill in the zone before you apply the manifest.
+    """
     sizeGB: Annotated[int, At("storage.sizeGb"), Grows(), AtLeast(), Field(ge=1, le=16384)] = 20
     """Minimum storage size in GB. Autoscaling may exceed it."""
     autoscaling: Autoscaling | None = None

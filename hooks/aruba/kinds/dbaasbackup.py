@@ -22,7 +22,7 @@ class DBaaSBackupSpec(LocatedSpec):
     dbaasReference: Annotated[Ref | None, To("DBaaS"), At("dbaas"), Inherited("databaseReference"), Source()] = None
     """The DBaaS that contains the database. Defaults to the database's DBaaS."""
     zone: Annotated[str, At("dataCenter"), CaseInsensitive(), DefaultFrom("dbaasReference")] = ""
-    """Data center of the backup. "" means the zone of the DBaaS."""
+    """Data center of the backup. An empty string means the zone of the DBaaS."""
 
 
 def cloud_name(live: Live) -> str | None:
@@ -57,7 +57,8 @@ def database_advice(spec: DBaaSBackupSpec) -> str:
 
 DBAAS_BACKUP = Kind(
     names=Names("DBaaSBackup", "dbaasbackups", "dbaasbkp", "arudbbkp"),
-    evidence="OpenAPI, clients, reports; tags, and whether a new database can be backed up at once, are unconfirmed",
+    evidence="OpenAPI, clients, reports; no source confirms that tags work, or that a new database can be backed up at "
+    "once",
     group="databases",
     spec=DBaaSBackupSpec,
     status=DBaaSBackupStatus,

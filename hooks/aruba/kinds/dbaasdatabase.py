@@ -16,7 +16,7 @@ from hooks.aruba.model.states import States
 
 
 class DBaaSDatabaseSpec(InDbaasSpec):
-    """A database in a DBaaS."""
+    """A database on a managed database server (a DBaaS)."""
 
     dbaasReference: Annotated[Ref, To("DBaaS"), Column("DBaaS")]
     """The DBaaS that contains the database."""

@@ -26,7 +26,10 @@ class DBaaSGrantSpec(InDbaasSpec):
     role: Annotated[str, At("role.name"), CaseInsensitive(), Column("Role"), Field(min_length=1)] = "liteadmin"
     """Role of the user in the database: liteadmin, readwrite or readonly. The cloud checks the value."""
     connectionSecret: ConnectionSecret | None = None
-    """Secret that gets the keys host, port, database, username, password and, with an ElasticIP, publicHost."""
+    """Secret to which the operator writes the keys host, port, database, username and password.
+
+    If the DBaaS has an ElasticIP, the Secret also has the key publicHost.
+    """
 
 
 class DBaaSGrantStatus(ConnectedStatus):

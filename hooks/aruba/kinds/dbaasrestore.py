@@ -18,7 +18,10 @@ class DBaaSRestoreSpec(InDbaasSpec):
     backupReference: Annotated[Ref, To("DBaaSBackup"), _NO_RECORD, Column("Backup")]
     """The DBaaSBackup to restore. It cannot be deleted while this object exists."""
     databaseReference: Annotated[Ref, To("DBaaSDatabase"), Overwrites(), _NO_RECORD, Column("Database")]
-    """The database that the backup was made of. Its annotation arubacloud.com/allow-restore must name this object."""
+    """The database that the backup was made of.
+
+    To allow the restore, set its annotation arubacloud.com/allow-restore to the name of this restore object.
+    """
     dbaasReference: Annotated[Ref | None, To("DBaaS"), Inherited("databaseReference"), _NO_RECORD] = None
     """The DBaaS that contains the database. Defaults to the database's DBaaS."""
 

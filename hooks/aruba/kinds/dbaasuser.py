@@ -19,11 +19,14 @@ class PasswordFrom(Schema):
     """Where the password comes from."""
 
     secretKeyRef: Annotated[SecretKey, Confidential("password", PASSWORD)]
-    """A key of a Secret with the type arubacloud.com/password. A new value changes the password."""
+    """Name and key of the Secret with the password.
+
+    The Secret must have the type arubacloud.com/password. Changing the value in the Secret changes the password.
+    """
 
 
 class DBaaSUserSpec(InDbaasSpec):
-    """A user of a DBaaS. A DBaaSGrant gives it access to a database."""
+    """A user of a managed database server (a DBaaS). A DBaaSGrant gives the user access to a database."""
 
     dbaasReference: Annotated[Ref, To("DBaaS"), Column("DBaaS")]
     """The DBaaS that the user logs in to."""

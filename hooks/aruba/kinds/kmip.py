@@ -16,10 +16,13 @@ from hooks.aruba.model.tag_in_name import TagInName
 
 
 class KMIPSpec(InKmsSpec):
-    """Access to a KMS through the KMIP protocol. The operator appends an ID (k8s-...) to its name in the cloud."""
+    """An endpoint for access to a key management service (KMS) through the KMIP protocol.
+
+    The operator appends an ID (k8s-...) to the endpoint's name in the cloud.
+    """
 
     kmsReference: Annotated[Ref, To("KMS"), Column("KMS")]
-    """The KMS that it gives access to."""
+    """The KMS to which the endpoint gives access."""
     connectionSecret: ConnectionSecret | None = None
     """Secret for the client certificate (tls.crt) and its key (tls.key). Both are downloaded again daily."""
 

@@ -10,7 +10,11 @@ from hooks.aruba.model.tag_in_name import TagInName
 
 
 class KMSKeySpec(InKmsSpec):
-    """A key in a KMS. If you delete the key, the data that it has encrypted becomes unreadable. The operator appends an ID to the key's name in the cloud."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """A key in a key management service (KMS).
+
+    If you delete the key, the data that it has encrypted becomes unreadable. The operator appends an ID to the key's
+    name in the cloud.
+    """
 
     kmsReference: Annotated[Ref, To("KMS"), Column("KMS")]
     """The KMS that contains the key."""

@@ -29,9 +29,15 @@ class NodePool(Schema):
     name: Annotated[str, At("name"), Field(pattern=r"^[A-Za-z0-9][-A-Za-z0-9_.]*$", max_length=63)]
     """Name of the pool. Renaming adds a new pool, and removes the old one when the cluster is ready again."""
     flavorName: Annotated[str, At("instance"), CaseInsensitive(), Field(min_length=1, max_length=63)]
-    """Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory."""
+    """Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory.
+
+    An existing pool cannot change its flavor, so rename the pool in the same edit to replace it.
+    """
     zone: Annotated[str, At("dataCenter"), CaseInsensitive(), Field(min_length=1, max_length=63)]
-    """Data center of the nodes, for example ITBG-1. To change it, rename the pool too."""
+    """Data center of the nodes, for example ITBG-1.
+
+    An existing pool cannot change its zone, so rename the pool in the same edit to replace it.
+    """
     nodes: Annotated[int | None, At("nodes"), Unless("autoscaling"), Field(ge=0, le=1000)] = None
     """Number of nodes. With autoscaling, it is optional and only sets the initial size."""
     autoscaling: NodeCountRange | None = None

@@ -20,7 +20,10 @@ class ProjectSpec(CommonSpec):
     """A project of an Aruba Cloud account."""
 
     tenant: Annotated[Tenant, Column("Tenant", trailing=True)] = None
-    """Tenant whose credentials the operator uses for this project and its contents. Required with Vault."""
+    """Tenant (Aruba account) whose API key the operator uses for this project and its contents.
+
+    Required if the operator reads its API keys from Vault.
+    """
 
     description: Annotated[str | None, At("description"), ReadBy(read_description), Field(max_length=1000)] = None
     """Description of the project. If omitted, the current description is kept; an empty string removes it."""

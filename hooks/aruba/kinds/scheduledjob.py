@@ -59,7 +59,10 @@ class ScheduledJobSpec(LocatedSpec):
     projectReference: Annotated[Ref | None, To("Project"), Inherited("serverReference")] = None
     """The Project that this resource belongs to. Defaults to the Project of the server."""
     serverReference: Annotated[Ref, To("CloudServer"), At("server"), ReadBy(server_id), Column("Server")]
-    """The server. It must not have spec.powerState, which would undo the job."""
+    """The server to switch on or off.
+
+    The server must not set spec.powerState, because the operator would restore that state after each run.
+    """
     action: Annotated[Literal["PowerOn", "PowerOff"], At("action"), ReadBy(read_action), Column("Action")]
     """What happens to the server."""
     cron: Annotated[str | None, At("cron"), Column("Cron"), Field(max_length=200)] = None

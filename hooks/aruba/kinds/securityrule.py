@@ -42,9 +42,15 @@ class Target(Schema):
     securityGroupReference: Annotated[
         Ref | None, To("SecurityGroup"), Supplies("target.value"), Column("Target group", priority=1)
     ] = None
-    """The SecurityGroup from or to which traffic is allowed. Use it instead of value, with the type SecurityGroup."""
+    """The SecurityGroup from or to which traffic is allowed.
+
+    If you use this field, set target.type to SecurityGroup and omit target.value.
+    """
     elasticIPReference: Annotated[Ref | None, To("ElasticIP"), Supplies("target.value", host_range)] = None
-    """The ElasticIP from or to which traffic is allowed. Use it instead of value, with the type Ip."""
+    """The ElasticIP from or to which traffic is allowed.
+
+    If you use this field, set target.type to Ip and omit target.value.
+    """
 
 
 class SecurityRuleSpec(InVpcSpec):

@@ -32,9 +32,9 @@ class Range(Schema):
     """The addresses that DHCP assigns."""
 
     start: Annotated[Address, At("dhcp.range.start"), Added()]
-    """First address, inside spec.cidr."""
+    """First address that DHCP assigns. It must be inside spec.cidr."""
     count: Annotated[int, At("dhcp.range.count"), Added(), Field(ge=1, le=2**24)]
-    """Number of addresses."""
+    """Number of addresses in the DHCP range."""
 
 
 class Route(Schema):

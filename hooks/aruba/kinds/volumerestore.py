@@ -17,7 +17,10 @@ class VolumeRestoreSpec(OfVolumeSpec):
     volumeReference: Annotated[
         Ref, To("BlockStorage"), At("destinationVolume"), Exclusive(), Overwrites(), Column("Volume")
     ]
-    """The BlockStorage to overwrite. Its annotation arubacloud.com/allow-restore must name this object."""
+    """The BlockStorage to overwrite.
+
+    To allow the restore, set its annotation arubacloud.com/allow-restore to the name of this restore object.
+    """
 
 
 class VolumeRestoreStatus(CommonStatus):

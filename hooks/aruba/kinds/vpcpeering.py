@@ -16,7 +16,7 @@ class VPCPeeringSpec(InVpcSpec):
     vpcReference: Annotated[Ref, To("VPC"), Column("VPC")]
     """The VPC that this peering belongs to."""
     remoteVpcReference: Annotated[Ref, To("VPC"), At("remoteVpc"), Remote(), Column("Remote VPC")]
-    """The other VPC, in any Project of the tenant. It needs no peering of its own."""
+    """The other VPC, in any Project of the same Aruba account. That VPC needs no VPCPeering of its own."""
 
 
 class VPCPeeringStatus(CommonStatus):

@@ -36,7 +36,7 @@ class VPNRouteSpec(LocatedSpec):
     localCIDR: Annotated[str | None, At("cloudSubnet"), ReadBy(cloud_subnet), IS_RANGE] = None
     """Exact range of a subnet that no Subnet object manages, such as a KaaS node subnet. Use it instead of subnetReference."""  # noqa: E501 - one text, shown whole by kubectl explain
     remoteCIDR: Annotated[str, At("onPremSubnet"), IS_RANGE, Column("Remote")]
-    """Range of the network behind the peer."""
+    """Address range of the remote network, at the other end of the tunnel."""
 
 
 class VPNRouteStatus(CommonStatus):

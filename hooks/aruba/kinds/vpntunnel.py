@@ -24,14 +24,17 @@ class KeyFrom(Schema):
     """Where the key comes from."""
 
     secretKeyRef: Annotated[SecretKey, Confidential(f"{CLIENT}.psk.secret", PASSWORD, plain=True)]
-    """The pre-shared key, in a Secret with the type arubacloud.com/password. It is sent with every update."""
+    """The pre-shared key, in a Secret with the type arubacloud.com/password.
+
+    The operator sends the key to the cloud with every update of the tunnel.
+    """
 
 
 class Psk(Schema):
     """How the two sites recognise each other."""
 
     cloudSite: Annotated[str, At(f"{CLIENT}.psk.cloudSite"), _SITE]
-    """Identifier of this side."""
+    """Identifier of the tunnel's end in Aruba Cloud."""
     onPremSite: Annotated[str, At(f"{CLIENT}.psk.onPremSite"), _SITE]
     """Identifier of the peer."""
     secretFrom: KeyFrom | None = None
@@ -44,11 +47,11 @@ class VPNTunnelSpec(InVpcSpec):
     vpcReference: Annotated[Ref, To("VPC"), At("ipConfigurations.vpc")]
     """The VPC of the tunnel."""
     elasticIPReference: Annotated[Ref, To("ElasticIP"), At("ipConfigurations.publicIp"), Exclusive()]
-    """The address that the peer connects to."""
+    """The public address to which the other site connects."""
     cidr: Annotated[str, At("ipConfigurations.subnet.cidr"), IS_RANGE]
     """Free private range for the subnet that the tunnel creates."""
     peerAddress: Annotated[str, At(f"{CLIENT}.peerClientPublicIp"), Column("Peer")]
-    """Public IPv4 address of the peer."""
+    """Public IPv4 address of the peer, which is the VPN gateway of the other site."""
     psk: Psk
     """How the two sites recognise each other."""
     ike: ipsec.Ike | None = None
@@ -63,7 +66,7 @@ class VPNTunnelStatus(RotatingStatus):
     """Observed state of a VPNTunnel."""
 
     publicIP: Annotated[str | None, Of("elasticIPReference", "address"), Column("Public IP")] = None
-    """The address that the peer connects to."""
+    """The public address to which the other site connects."""
 
 
 def cidr_must_be_valid(spec: VPNTunnelSpec) -> str | None:

@@ -12,10 +12,12 @@ _INTRO = """\
 
 The operator has not run against the live cloud, so it relies on as few *members* (JSON fields) of the cloud's responses
 as possible. The table lists them. If a response lacks one of these members, the step that needs the member waits, and
-the object's message names it. [`probe`](commands/probe.md) checks each row with your account.
+the object's status message names the member. The command [`probe`](commands/probe.md) checks each row with your
+account.
 
 [Krateo](../background/aruba-api.md#14-reports-from-the-live-cloud) is another operator, which publishes the logs of its
-live tests. The first two rows do not apply to databases, users, grants, keys and KMIP endpoints.
+live tests. The first two rows of the table do not apply to DBaaSDatabase, DBaaSUser, DBaaSGrant, KMSKey and KMIP, which
+have their own rows.
 """
 _REST = """\
 Any other member may be missing. If the cloud does not show a field, the operator still sends your edits of that field
@@ -24,18 +26,20 @@ in turn, and creates, changes and deletes an object.
 
 Some missing members have further consequences:
 
-- The cloud creates a subnet for each VPN tunnel, and a counterpart of each peering in the other VPC. If it shows
-  neither a name nor a link for such a resource, that resource blocks the deletion of its Project. The message gives
-  its ID.
-- If the `total` of a list is wrong, the operator creates nothing.
+- The cloud creates a subnet for each VPN tunnel, and a counterpart of each peering in the other VPC. The operator
+  recognises such a resource by its name, or by a link in the cloud's response. If both are missing, the resource blocks
+  the deletion of its Project, and the status message gives the resource's ID.
+- Before it creates a resource, the operator lists the existing resources. If the member `total` of that list differs
+  from the number of items, the list may be incomplete, so the operator creates nothing.
 - If the cloud does not show whether a DBaaS has autoscaling, set `spec.autoscaling`. If it does not show `ha` for a
   KaaS, set `spec.highAvailability`. Otherwise the operator must guess these values when it sends a change.
 - If the cloud does not show the `apiServerAccessProfile` of a KaaS, the cluster's API server seems to have no
   restrictions. A change could then clear a list of allowed addresses that is not in the spec, so keep that list in
   `spec.apiServer`. `probe --managed` exits with 1 if the cloud hides the profile or a part of it.
 
-If the response to a create request is lost, the operator also needs its own tag on the resource to recognise it. For a
-security rule, the name, the creation time and the values of the request are enough. If the operator cannot recognise
+If the response to a create request is lost, the operator does not learn the ID of the new resource. It then looks for
+the tag that it has put on the resource, so the cloud must show that tag. A security rule needs no tag: the operator
+recognises it by its name, its creation time and the requested values. If the operator cannot recognise
 the resource, the object reports `Ambiguous` until you [give it the ID](../cloud/import.md#adopt-a-single-resource).
 The operator does not create a second resource, provided that the cloud creates the first within a minute, and that the
 cloud's clock is at most a minute behind.

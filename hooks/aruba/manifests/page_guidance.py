@@ -18,8 +18,9 @@ class PageExample(NamedTuple):
 _EXAMPLES = {
     "Project": PageExample(
         "shop-prod",
-        "This creates the project `shop-prod`, to which the other examples belong. Deleting it"
-        " [deletes their resources too](../../cloud/deletion.md). You need `tenant` only with Vault.",
+        "This creates the project `shop-prod`, to which the other examples belong. Deleting it [deletes their "
+        "resources too](../../cloud/deletion.md). `tenant` names an Aruba account. You need this field only if "
+        "the operator reads its API keys from [Vault](../../operate/vault.md).",
     ),
     "VPC": PageExample(
         "shop-net",
@@ -37,7 +38,7 @@ _EXAMPLES = {
     ),
     "SecurityRule": PageExample(
         "shop-https-in",
-        "This allows HTTPS from any address to the members of `shop-web`.",
+        "This allows HTTPS from any address to the servers in the security group `shop-web`.",
     ),
     "CloudServer": PageExample(
         "shop-web1",

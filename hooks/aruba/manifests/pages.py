@@ -25,8 +25,8 @@ _REPLACES_SERVER = "[replaces the server](../../cloud/servers.md#how-a-server-is
 _MUTABILITY_LEGEND = {
     Mutability.BOUND: "The field is [immutable](../manifests.md#immutable-fields) once the cloud resource exists.",
     Mutability.RENAMES: (
-        "Once the resource exists, the reference can only change to"
-        " [the new name](../../cloud/rename.md) of the same resource."
+        "Once the cloud resource exists, you can change the reference only to follow [a "
+        "rename](../../cloud/rename.md) of the referenced object."
     ),
     Mutability.GROWS: "Once the resource exists, the value can only increase.",
     Mutability.REPLACES: "A change [replaces](../manifests.md#immutable-fields) the cloud resource.",
@@ -53,8 +53,8 @@ _STATUS_INTRO = (
     " names the Project of that VPC."
 )
 _COMMON_SPEC_INTRO = (
-    "The page of a kind lists which of these fields it has. A kind's `projectReference` names the Project that the"
-    " resource belongs to."
+    "Not every kind has all of these fields. The page of each kind lists the fields that apply. A kind's "
+    "`projectReference` names the Project that the resource belongs to."
 )
 _RECORDS = (
     "refusedSince",
@@ -93,11 +93,11 @@ Aruba's Terraform and Crossplane providers lack them too. The reasons are from t
 
 | Type | Why |
 |---|---|
-| backup policy, assignment | The deletion of an assignment never finished, and a policy is useless without one |
-| backup of a KaaS | The API cannot restore it, and the only reported one failed |
+| backup policy, assignment | A policy needs an assignment, and a reported deletion of an assignment never finished |
+| backup of a KaaS | The API cannot restore such a backup, and the only reported backup failed |
 | folder | Creating one returns no ID, and a Project is the operator's top-level kind |
-| image | The only reported one never became ready, and could not be deleted |
-| alert rule | Its values are undocumented, and its collection returned 404 |
+| image | In the only report, the image never became ready and could not be deleted |
+| alert rule | Its values are undocumented, and the API path for alert rules returned 404 |
 | bare metal | The API cannot delete it |
 | VPS | Creating one returns no body, and no client supports it |
 | load balancer, alert, metric, audit event | The API can only read them |
@@ -214,7 +214,8 @@ def _status_section(kind: Kind, own: Tables) -> str:
 
 
 def _describe_relations(catalog: Catalog, kind: Kind) -> str:
-    facts = [f"[Group](../../operate/install.md#enable-more-kinds): `{kind.group}`"] if kind.group else []
+    group = f"To use this kind, [enable the group](../../operate/install.md#enable-more-kinds) `{kind.group}`."
+    facts = [group] if kind.group else []
     relations = {
         f"Deleting the {kind} also deletes its children": catalog.children(kind),
         "Used by": catalog.users(kind),
@@ -223,17 +224,22 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
         if others:
             facts.append(f"{title}: {', '.join(map(_link, others))}")
     action = f"/{{id}}/{kind.invocation.name}" if kind.invocation else ""
-    facts.append(f"API path: `{kind.collection.path}{action}`")
+    facts.append(f"Path in Aruba's API: `{kind.collection.path}{action}`")
     if kind.max_job_duration:
         minutes = kind.max_job_duration.total_seconds() / 60
         exception = f" It is not extended when you create an empty {kind}." if kind.created_quickly else ""
         timeout = "[timeout](../phases.md#timeouts)"
-        facts.append(f"While the cloud is busy, the {timeout} is extended by up to {minutes:.0f} minutes.{exception}")
+        facts.append(
+            f"While the cloud is still working on the resource, the operator's {timeout} is extended by up to"
+            f" {minutes:.0f} minutes.{exception}"
+        )
     if kind.overwrites:
         anchor = "how-restores-work" if kind.invocation else "overwrite-a-volume-with-a-backup"
-        facts.append(f"It [runs at most once](../../cloud/backups.md#{anchor}).")
+        facts.append(f"The restore [runs at most once](../../cloud/backups.md#{anchor}).")
     elif not kind.recreate:
-        facts.append("If it disappears from the cloud, it is [not recreated by default](../annotations.md#policies).")
+        facts.append(
+            "If the resource disappears from the cloud, it is [not recreated by default](../annotations.md#policies)."
+        )
     return "\n".join(f"- {fact}" for fact in facts)
 
 

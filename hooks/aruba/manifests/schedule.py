@@ -69,7 +69,8 @@ def schedule_page(kind: ServedKind) -> str:
     example = kind.samples["full"]
     sections = {
         "Example": pages.example_section(example, example["metadata"]["name"], SCHEDULE_EXPLANATION),
-        "Details": f"- [Group](../../operate/install.md#enable-more-kinds): `{SCHEDULE_GROUP}`",
+        "Details": f"- To use this kind, [enable the group](../../operate/install.md#enable-more-kinds) "
+        f"`{SCHEDULE_GROUP}`.",
         "Spec": pages.markdown_table(pages.STATUS_TITLES, spec_rows),
         "Status": pages.markdown_table(pages.STATUS_TITLES, status_rows),
     }

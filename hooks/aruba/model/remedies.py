@@ -94,8 +94,8 @@ DELETE_OBJECT = Remedy(
 )
 REMOVE_MANIFEST = Remedy(
     "remove-manifest",
-    "An object has no cloud resource of its own. If you deleted the object with kubectl, Helm, a Component, Flux or "
-    "Argo CD would create it again.",
+    "An object has no cloud resource of its own. Deleting the object with kubectl would not help, because the "
+    "tool that applies it (Helm, a Component, Flux or Argo CD) would create it again.",
     "{purpose}, which deletes nothing in the cloud, take {target} out of {manifests}",
     shown_for=_TOOLS,
 )
@@ -117,7 +117,8 @@ ADOPT_AS_OWN = Remedy(
 )
 ADOPT_ABANDONED = Remedy(
     "adopt-abandoned",
-    "The object asks for an existing cloud resource whose owner tag belongs to no object in this cluster.",
+    "The object asks for an existing cloud resource. A tag on that resource shows that it was created for an "
+    "object that is not in this cluster.",
     "To adopt only this resource, if nobody manages it any more",
     annotations={keys.RESOURCE_ID: "{id}", keys.ADOPTION_POLICY: "always"},
 )

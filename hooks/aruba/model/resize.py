@@ -42,13 +42,13 @@ class ResizeRecord(Schema):
     resourceID: str
     """ID of the resource that the resize deletes."""
     previous: str
-    """The value from before the resize. You can always set the spec back to it."""
+    """The flavor from before the resize. You can always set spec.flavorName back to this value."""
     stopped: bool
     """Whether the old resource was switched off. If so, the new resource is switched off too."""
     deleteAccepted: bool | None = None
     """Whether the cloud has accepted the request to delete the resource."""
     rebuiltFields: list[str] | None = None
-    """The edited fields, if it is a rebuild."""
+    """In a rebuild, the fields of the spec whose change made the operator replace the server."""
     tags: list[str] | None = None
     """Tags of the old resource that the spec does not have. The new resource gets them too."""
     losses: list[str] | None = None

@@ -131,7 +131,11 @@ class CommonStatus(Schema):
     lostResourceID: str | None = None
     """ID of a resource that has disappeared from the cloud. If that resource reappears before the operator has created a new one, the object uses it again."""  # noqa: E501 - one text, shown whole by kubectl explain
     origin: str | None = None
-    """Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed before)."""
+    """How the object got its resource.
+
+    The value is Created (by this operator), TakenOver (from Aruba's Go operator) or Adopted (the resource existed
+    before).
+    """
     cloudState: str | None = None
     """State of the resource when the operator last read it, as the Aruba API names it."""
     observedGeneration: int | None = None
@@ -171,13 +175,19 @@ class CommonStatus(Schema):
     account: str | None = None
     """Digest of the API key that creates the resource or last showed it. Another account cannot see it."""
     installation: str | None = None
-    """Installation of the operator that manages the object, like the annotation arubacloud.com/installation."""
+    """Which installation of the operator manages the object.
+
+    The annotation arubacloud.com/installation has the same information.
+    """
     namesakes: list[str] | None = None
     """Resources with the same name in the same collection that belong to other objects: ID, and the object if known."""
     replaces: list[str] | None = None
     """While an edit replaces the resource: API paths of the old resources, to be deleted once the new one is ready."""
     inheritedPolicies: dict[str, str] | None = None
-    """The policies from the Namespace or the settings that prevent or delay the resource's deletion."""
+    """Inherited policies that prevent or delay the resource's deletion.
+
+    They come from the annotations of the Namespace or from the operator's settings.
+    """
     lastHandledReconcileAt: str | None = None
     """Last value of the annotation arubacloud.com/reconcile-at that the operator has handled."""
     conditions: list[ConditionSchema] | None = None

@@ -43,7 +43,11 @@ class CopySpec(Schema):
     databaseReference: SourceRef | None = None
     """For a DBaaSBackup: the DBaaSDatabase to copy."""
     retentionDays: Annotated[int | None, Field(ge=1, le=3650)] = None
-    """Days until the cloud deletes each Backup. The default is 30 days longer than the schedule needs the Backup, for example 38 for a nightly schedule that keeps 7 copies."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Days until the cloud deletes each Backup.
+
+    The default is the time for which the schedule needs the Backup, plus 30 days. For example, a nightly schedule that
+    keeps 7 copies needs each Backup for 8 days, so the default is 38.
+    """
     region: str | None = None
     """Region of each copy. The default is the region of the volume or database."""
     tags: tuple[str, ...] | None = None
@@ -78,7 +82,7 @@ class BackupScheduleSpec(Schema):
     schedule: Annotated[str, Field(max_length=200)]
     """A cron expression as in a CronJob, such as "30 2 * * *". The minute field must be one number, so "*/15" and "0,30" are refused. You can also write @hourly, @daily, @weekly or @monthly."""  # noqa: E501 - one text, shown whole by kubectl explain
     timeZone: Annotated[str, Field(max_length=64)] = "UTC"
-    """Time zone of spec.schedule, for example Europe/Rome."""
+    """Time zone of spec.schedule, for example Europe/Rome. The default is UTC."""
     keep: Annotated[int, Field(ge=1, le=1000)]
     """Number of complete copies to keep."""
     template: CopyTemplate
@@ -108,7 +112,12 @@ class BackupScheduleStatus(Schema):
     nextScheduleTime: datetime | None = None
     """Time of the next run. A suspended schedule has none."""
     overdueTime: datetime | None = None
-    """Time at which the schedule reports Overdue unless a new copy is complete. A run has two hours: if a nightly run at 02:30 last succeeded on Monday, this is Tuesday at 04:30. A longer timeout annotation in the template replaces the two hours. Suspending the schedule postpones the time by up to a week."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Time at which the schedule reports Overdue unless a new copy is complete.
+
+    Each run has two hours to finish. For example, if a nightly run at 02:30 last succeeded on Monday, the schedule is
+    overdue on Tuesday at 04:30. To allow more time, set the annotation arubacloud.com/timeout in the template.
+    Suspending the schedule postpones the time by up to a week.
+    """
     lastHandledRunAt: str | None = None
     """Last value of the annotation arubacloud.com/run-at for which the schedule has started an extra run."""
     movedFrom: str | None = None

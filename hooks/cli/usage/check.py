@@ -15,16 +15,22 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "folder with the manifests of one cluster, or a file of a repository (default: .)"
+    help_text = "folder with the manifests of one cluster, or a single file to check (default: .)"
     parser.add_argument("paths", nargs="*", type=Path, default=[Path()], metavar="PATH", help=help_text)
     help_text = "top folder of the repository (default: the nearest folder in which the paths of the Components exist)"
     parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
-    help_text = "file with objects that exist elsewhere, such as CRDs, Secrets or a Project; repeatable"
+    help_text = (
+        "file with objects that the manifests need but the repository does not contain, such as CRDs, Secrets or a "
+        "Project; repeatable"
+    )
     parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)
     help_text = "namespace for objects that have none (default: %(default)s)"
     parser.add_argument("-n", "--namespace", default="default", help=help_text)
     help_text = "output format (default: %(default)s)"
     parser.add_argument("-o", "--output", choices=("text", "json", "github"), default="text", help=help_text)
-    help_text = "accept regions, flavors, images and engines that are newer than this version's catalog"
+    help_text = (
+        "accept regions, flavors, images and engines that are missing from the operator's built-in list, for "
+        "example because they are new"
+    )
     parser.add_argument("--allow-unlisted", action="store_true", help=help_text)
     add_cluster_facts(parser)

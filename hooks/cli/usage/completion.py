@@ -10,5 +10,8 @@ source <(%(prog)s zsh)     # in ~/.zshrc, after compinit
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "the shell to print the script for; the plugins use kubectl's completion"
+    help_text = (
+        "the shell to print the script for; `kubectl aruba` and `kubectl component` use kubectl's own completion "
+        "instead"
+    )
     parser.add_argument("shell", choices=("bash", "zsh", "fish"), help=help_text)

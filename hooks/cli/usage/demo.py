@@ -18,5 +18,13 @@ def add_arguments(parser: ArgumentParser) -> None:
     scenario.add_argument("--platform", action="store_true", help=help_text)
     help_text = "speed of the simulated cloud: fast, realistic, or a YAML file (default: fast)"
     parser.add_argument("--timings", default="fast", help=help_text)
-    scenario.add_argument("--tenants", choices=("vault",), help="use two tenants with API keys in a real OpenBao")
-    parser.add_argument("--seed", type=int, help="seed for the order of manifests and the IDs (default: random)")
+    scenario.add_argument(
+        "--tenants",
+        choices=("vault",),
+        help="run the example with two tenants (Aruba accounts), whose API keys are in a real OpenBao server",
+    )
+    parser.add_argument(
+        "--seed",
+        type=int,
+        help="random seed that determines the order of the manifests and the simulated IDs (default: random)",
+    )

@@ -22,7 +22,7 @@ DEFAULT_REVISIONS = 5
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "name of the Component, its source and the release"
+    help_text = "name of the Component; also used as the release name and as the name of its source"
     parser.add_argument("name", type=_parse_name, metavar="COMPONENT", help=help_text)
     help_text = (
         "the path of a chart (a folder or a .tgz file), a kustomization or plain manifests; a published chart as "
@@ -30,9 +30,14 @@ def add_arguments(parser: ArgumentParser) -> None:
     )
     parser.add_argument("source", metavar="SOURCE", help=help_text)
     add_value_options(parser)
-    help_text = "render the files as Go templates (default: only for a chart or with a .component-config.yaml)"
+    help_text = (
+        "render the files as Go templates (default: only if SOURCE is a chart or contains a .component-config.yaml)"
+    )
     parser.add_argument("--templates", action=BooleanOptionalAction, help=help_text)
-    help_text = "store files that contain secrets in a Secret instead of the Blueprint; remembered for later runs"
+    help_text = (
+        "store sensitive files in a Secret, and not in the Blueprint object that stores the other files; "
+        "remembered for later runs"
+    )
     parser.add_argument("--secret-files", action=BooleanOptionalAction, help=help_text)
     parser.add_argument("--service-account", metavar="NAME", help="apply the objects as this ServiceAccount")
     add_history_options(parser)
@@ -44,7 +49,10 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "namespace of the Component (default: the context's namespace)"
     parser.add_argument("-n", "--namespace", type=_parse_name, help=help_text)
     add_kubeconfig(parser)
-    help_text = "how long to wait for the result; 0s does not wait (default: 5m, or long enough for a rollback)"
+    help_text = (
+        "how long to wait for the result; 0s does not wait (default: 5m, or with automatic rollback, long enough "
+        "for the upgrade and its rollback)"
+    )
     parser.add_argument("--timeout", type=parse_duration, help=help_text)
     add_remote_options(parser)
     add_git_options(parser)
@@ -73,18 +81,18 @@ def add_reuse_options(parser: ArgumentParser) -> None:
 def add_git_options(parser: ArgumentParser) -> None:
     group = parser.add_argument_group("Git repositories (they need Flux's source controller)")
     refs = group.add_mutually_exclusive_group()
-    refs.add_argument("--branch", help="follow this branch of the repository at the URL SOURCE")
+    refs.add_argument("--branch", help="deploy this branch, and follow its new commits")
     refs.add_argument("--tag", help="deploy this tag")
     refs.add_argument("--commit", metavar="SHA", help="deploy this commit")
     group.add_argument("--path", help="folder in the repository (default: its root)")
-    help_text = "Secret with the credentials, in Flux's format; remembered while the URL is the same"
+    help_text = "Secret with the credentials, in Flux's format; remembered for later runs with the same URL"
     group.add_argument("--git-secret", metavar="NAME", help=help_text)
 
 
 def add_history_options(parser: ArgumentParser) -> None:
     help_text = (
-        f"keep N revisions, up to 10 (default: {DEFAULT_REVISIONS}); remembered for later runs. Above 0, it implies "
-        "--auto-rollback, unless you have chosen --no-auto-rollback"
+        f"keep N revisions, up to 10 (default: {DEFAULT_REVISIONS}); remembered for later runs. "
+        "Passing a number above 0 also turns on --auto-rollback, unless you have chosen --no-auto-rollback"
     )
     parser.add_argument("--history", type=int, choices=range(11), metavar="N", help=help_text)
     help_text = "roll back a failed upgrade automatically (default: no); remembered for later runs"
@@ -94,7 +102,9 @@ def add_history_options(parser: ArgumentParser) -> None:
 def add_remote_options(parser: ArgumentParser) -> None:
     group = parser.add_argument_group("published charts (they use Helm's logins)")
     group.add_argument("--version", help="version of the chart, or a range such as 6.x (default: the newest)")
-    group.add_argument("--repo", metavar="URL", help="the Helm repository that has the chart with the name SOURCE")
+    group.add_argument(
+        "--repo", metavar="URL", help="URL of a Helm repository; SOURCE is then the name of a chart in that repository"
+    )
     group.add_argument("--plain-http", action="store_true", help="reach an OCI registry without TLS")
 
 

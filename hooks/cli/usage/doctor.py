@@ -16,7 +16,10 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--operator", choices=OPERATORS, help="operator to check (default: all that are installed)")
     help_text = "namespace of the operator (default: taken from the webhook URLs, or else the standard namespace)"
     parser.add_argument("-n", "--namespace", default="", help=help_text)
-    help_text = "only check whether an older version can read the objects; PATH is its checkout or its CRDs"
+    help_text = (
+        "before a downgrade, only check whether the older operator can read the existing objects; PATH is a "
+        "checkout of the older version, or its CRDs"
+    )
     parser.add_argument("--back-to", metavar="PATH", help=help_text)
     help_text = "output format (default: text)"
     parser.add_argument("-o", "--output", choices=("text", "json"), default="text", help=help_text)

@@ -23,7 +23,12 @@ def add_arguments(parser: ArgumentParser) -> None:
     cloud = parser.add_argument_group("cloud objects, instead of all Components and Blueprints")
     cloud.add_argument("kind", metavar="KIND", nargs="?", help="a kind, written as in kubectl")
     cloud.add_argument("objects", metavar="NAME", nargs="*", help="an object, as NAME or NS/NAME")
-    cloud.add_argument("--cloud", dest="all", action="store_true", help="all objects of KIND, or of all cloud kinds")
+    cloud.add_argument(
+        "--cloud",
+        dest="all",
+        action="store_true",
+        help="select all objects of KIND, or all cloud objects if you omit KIND",
+    )
     help_text = "namespace (default: the context's namespace, or all namespaces with --cloud)"
     cloud.add_argument("-n", "--namespace", default="", help=help_text)
     cloud.add_argument(

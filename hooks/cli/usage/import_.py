@@ -28,12 +28,15 @@ def add_arguments(parser: ArgumentParser) -> None:
         "imported with the resources that it refers to; repeatable"
     )
     parser.add_argument("--resource", action="append", default=[], help=help_text)
-    help_text = "namespace of the objects (default: that of the existing Project, or else of the context)"
+    help_text = (
+        "namespace of the objects (default: the context's namespace). If the cluster already has a Project object "
+        "for --project, the default is that object's namespace"
+    )
     parser.add_argument("-n", "--namespace", help=help_text)
     parser.add_argument("-A", "--all-namespaces", action="store_true", help="import from all namespaces")
     help_text = (
-        "read Flux's objects of all namespaces from this file, or from the folder that describes one cluster; "
-        "repeatable"
+        "with --flux, read Flux's objects from this file or from this folder with one cluster's manifests, "
+        "whatever their namespace; repeatable"
     )
     parser.add_argument("-f", "--filename", action="append", default=[], metavar="PATH", help=help_text)
     help_text = (
@@ -41,11 +44,17 @@ def add_arguments(parser: ArgumentParser) -> None:
         "the path of -f, or else the current directory)"
     )
     parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
-    help_text = "spec.tenant of the objects (default: that of the existing Project)"
+    help_text = (
+        "tenant (Aruba account) to write to spec.tenant (default: the tenant of the Project object, if the cluster "
+        "already has that object)"
+    )
     parser.add_argument("--tenant", default="", help=help_text)
     add_kubeconfig(parser)
     parser.add_argument("--no-cluster", action="store_true", help="do not check the cluster for existing objects")
-    help_text = "also adopt resources created by objects of a deleted cluster"
+    help_text = (
+        "also adopt cloud resources that the operator created from another cluster; use this only if that cluster "
+        "no longer exists"
+    )
     parser.add_argument("--take-over", action="store_true", help=help_text)
     help_text = "write one file per object to this directory (default: print to stdout)"
     parser.add_argument("--output", default=STDOUT, metavar="DIR", help=help_text)
@@ -54,8 +63,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_settings(parser)
     keep_abbreviations(parser)
     help_text = (
-        "the release's chart, written as for deploy (default: the copy that Helm has stored with the release, "
-        "or else a chart from Helm's repositories)"
+        "with --helm, the release's chart, in a form that `deploy` accepts as SOURCE (default: the copy that "
+        "Helm has stored with the release, or else a chart from Helm's repositories)"
     )
     parser.add_argument("--chart", help=help_text)
     parser.add_argument("--plain-http", action="store_true", help="reach the chart's OCI registry without TLS")

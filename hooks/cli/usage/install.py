@@ -18,17 +18,24 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    add_installation_options(parser, "operators to install (default: those that the cluster has, or else both)")
-    help_text = "location of the images, such as registry.example/team (default: that of the last run or the release)"
+    add_installation_options(
+        parser,
+        "operators to install (default: the operators that are already installed, or both in a first installation)",
+    )
+    help_text = (
+        "location of the images, such as registry.example/team (default: the location from the last run, or else "
+        "the location in the charts)"
+    )
     parser.add_argument("--registry", type=_parse_registry, default="", help=help_text)
     help_text = (
-        "require the owner's consent for any use across Namespaces, do not let the role edit write cloud "
-        "objects, and prune data only after a confirmation. Upgrades keep this option"
+        "make the installation safe for several teams. Using anything in another Namespace needs the consent "
+        "of its owner, the role `edit` cannot write cloud objects, and Components prune data only after a "
+        "confirmation. Upgrades keep this option"
     )
     parser.add_argument("--strict", action="store_true", help=help_text)
     help_text = (
-        "allow Components only in this Namespace, give them the permissions of its administrators, and "
-        "separate it from other Namespaces; repeatable"
+        "allow Components only in this Namespace. They get the permissions of the Namespace's administrators, "
+        "and are separated from other Namespaces; repeatable"
     )
     parser.add_argument(
         "--restrict-to", type=_parse_namespace, action="append", default=[], metavar="NAMESPACE", help=help_text
@@ -47,9 +54,11 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "overwrite the chart's fields that somebody has changed in the cluster"
     parser.add_argument("--force-conflicts", action="store_true", help=help_text)
     instead = parser.add_mutually_exclusive_group()
-    help_text = "only run the checks, and list all existing objects that --strict or --restrict-to would stop"
+    help_text = (
+        "only run the checks, and list all existing objects that --strict or --restrict-to would stop from working"
+    )
     instead.add_argument("--dry-run", action="store_true", help=help_text)
-    help_text = "print the manifests without Secrets, for a GitOps tool, and use no cluster"
+    help_text = "print the manifests for a GitOps tool, and do not contact a cluster; Secrets are left out"
     instead.add_argument("--export", action="store_true", help=help_text)
     help_text = "how long to wait for the Pods of each operator (default: %(default)s)"
     parser.add_argument("--timeout", type=parse_duration, default="10m", help=help_text)
@@ -58,7 +67,10 @@ def add_arguments(parser: ArgumentParser) -> None:
 def add_installation_options(parser: ArgumentParser, operator_help: str) -> None:
     """Adds the options that `install` and `uninstall` share."""
     parser.add_argument("--operator", choices=(*OPERATORS, BOTH), help=operator_help)
-    help_text = "namespace of the operators (default: the current one, or else aruba-system and component-system)"
+    help_text = (
+        "namespace of the operators (default: the namespace in which they are already installed, or else "
+        "aruba-system and component-system)"
+    )
     parser.add_argument("-n", "--namespace", type=_parse_namespace, help=help_text)
     add_kubeconfig(parser)
 

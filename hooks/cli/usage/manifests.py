@@ -18,8 +18,9 @@ IMAGE_PART = "image"
 
 def add_arguments(parser: ArgumentParser) -> None:
     help_text = (
-        "what to print or write; controllers includes RBAC, image is the build context, and flux-policy is the "
-        "NetworkPolicy that admits the Component operator to Flux's source controller (default with --to: all)"
+        "the part to print or write. `controllers` includes RBAC. `image` is the build context of the "
+        "container images. `flux-policy` is the NetworkPolicy that admits the Component operator to Flux's "
+        "source controller (default with --to: all)"
     )
     parts = ("crds", "controllers", "charts", "examples", IMAGE_PART, FLUX_POLICY_PART)
     parser.add_argument("part", nargs="?", choices=parts, help=help_text)

@@ -18,7 +18,9 @@ BOTH = "both"
 
 def add_kubeconfig(parser: ArgumentParser) -> None:
     """Adds --kubeconfig, --context and --local. `hooks.__main__` turns the last one into variables."""
-    default = "$KUBECONFIG, then ~/.kube/config, then the pod's service account or a running `local`"
+    default = (
+        "$KUBECONFIG, then ~/.kube/config, then the pod's service account or the cluster that the command `local` runs"
+    )
     parser.add_argument("--kubeconfig", type=Path, help=f"kubeconfig file (default: {default})")
     parser.add_argument("--context", default="", help="context of the kubeconfig (default: its current context)")
     parser.add_argument(
@@ -34,8 +36,16 @@ def add_scope(parser: ArgumentParser) -> None:
 
 
 def add_settings(parser: ArgumentParser) -> None:
-    parser.add_argument("--config-dir", type=Path, help="directory with the ConfigMap's settings, one file per key")
-    parser.add_argument("--secret-dir", type=Path, help="directory with the Secret's settings, one file per key")
+    parser.add_argument(
+        "--config-dir",
+        type=Path,
+        help="directory with the operator's settings, one file per key, as in a mounted ConfigMap",
+    )
+    parser.add_argument(
+        "--secret-dir",
+        type=Path,
+        help="directory with secret settings such as the API key, one file per key, as in a mounted Secret",
+    )
 
 
 def add_output(parser: ArgumentParser) -> None:
@@ -58,7 +68,7 @@ def add_selection(parser: ArgumentParser, computed_timeout: str = "") -> None:
     """Adds the arguments of the commands that send a request to the operator."""
     selection = parser.add_mutually_exclusive_group(required=True)
     selection.add_argument("names", nargs="*", default=[], metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
-    help_text = "select all cloud objects in the namespace, or all Components with `kubectl component`"
+    help_text = "select all cloud objects in the namespace; `kubectl component` selects all Components instead"
     selection.add_argument("--all", action="store_true", help=help_text)
     parser.add_argument("--no-wait", action="store_true", help="do not wait for the operator")
     add_timeout(parser, computed_timeout)
@@ -83,7 +93,7 @@ def add_kind_groups(parser: ArgumentParser) -> None:
         except ValueError as error:
             raise ArgumentTypeError(f"{text!r}: {error}") from None
 
-    help_text = "also print these groups of Aruba kinds, such as databases,containers"
+    help_text = "also include these optional groups of cloud kinds, such as databases,containers"
     parser.add_argument("--kind-groups", type=parse, default=(), metavar="GROUPS", help=help_text)
 
 

@@ -18,7 +18,7 @@ USAGE_ERROR = 1
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    help_text = "checkout with the manifests of one cluster, as for `check`; instead of -f and -k"
+    help_text = "checkout with the manifests of one cluster, as for `check`; use it instead of -f or -k"
     parser.add_argument("folder", nargs="?", type=Path, metavar="FOLDER", help=help_text)
     help_text = "a file or directory with manifests, or - for stdin"
     parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)
@@ -28,13 +28,18 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("-n", "--namespace", default="", help=help_text)
     mode = parser.add_mutually_exclusive_group()
     mode.add_argument("--delete", action="store_true", help="plan `kubectl delete` instead of `kubectl apply`")
-    help_text = "also plan the deletion of cloud objects that are in the files' Namespaces, but not in the files"
+    help_text = (
+        "also plan the deletion of cloud objects that are missing from the files, in the Namespaces that the files use"
+    )
     mode.add_argument("--prune", action="store_true", help=help_text)
     parser.add_argument("-l", "--selector", default="", metavar="KEY=VALUE", help="prune only objects with this label")
     help_text = "output format (default: text)"
     parser.add_argument("-o", "--output", choices=("text", "json", "markdown"), default="text", help=help_text)
     parser.add_argument("--detailed-exitcode", action="store_true", help="exit with 2 if the plan has changes")
-    help_text = "a folder to use as the source of the Components; with FOLDER, the top of the repository"
+    help_text = (
+        "folder to use as the source of the Components. If you also pass FOLDER, this is the top folder of the "
+        "repository"
+    )
     parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
     add_kubeconfig(parser)
     add_settings(parser)

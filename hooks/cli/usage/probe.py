@@ -44,7 +44,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--network", action="store_true", help=f"create and delete {NETWORK_RESOURCES}")
     parser.add_argument("--billable", action="store_true", help=f"like --network, plus {BILLABLE_RESOURCES}")
     parser.add_argument("--managed", action="store_true", help=f"like --network, plus {MANAGED_RESOURCES}")
-    trial = f"like --network, plus resources that may be BILLED: {', '.join(TRIAL_NAMES)}"
+    trial = f"like --network, plus a test of one feature, which may be BILLED. The trials are: {', '.join(TRIAL_NAMES)}"
     parser.add_argument(
         "--trial", nargs="+", action="extend", choices=TRIAL_NAMES, default=[], metavar="NAME", help=trial
     )
@@ -56,11 +56,14 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--report", type=Path, default=Path("probe-report.json"), help=report)
     journal = "file that records the created project, for --cleanup (default: %(default)s)"
     parser.add_argument("--journal", type=Path, default=Path("probe-journal.json"), help=journal)
-    limit = "time limit for the run, and again for the cleanup (default: 45m; --managed or --trial: 3h; both: 8h)"
+    limit = (
+        "time limit for the run, and again for the cleanup (default: 45m; 3h with either --managed or --trial; 8h "
+        "with both)"
+    )
     parser.add_argument("--timeout", type=parse_duration, help=limit)
     version = "version of the cluster that --managed creates (default: %(default)s)"
     parser.add_argument("--kubernetes-version", default="1.33.2", help=version)
     upgrade = "later version to which --managed schedules an upgrade (default: %(default)s)"
     parser.add_argument("--upgrade-version", default="1.34.1", help=upgrade)
-    parser.add_argument("--tenant", default="", help="tenant whose API key is read from Vault")
+    parser.add_argument("--tenant", default="", help="tenant (Aruba account) whose API key is read from Vault")
     add_settings(parser)

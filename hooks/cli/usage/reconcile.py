@@ -14,11 +14,17 @@ EXAMPLES = """
 
 
 def add_arguments(parser: ArgumentParser) -> None:
-    add_selection(parser, f"{DEFAULT_TIMEOUT}; with --wait or --revision 5m, or long enough for an automatic rollback")
+    add_selection(
+        parser,
+        f"{DEFAULT_TIMEOUT}; 5m with --wait or --revision, or longer if an automatic rollback would need more time",
+    )
     add_with_source(parser)
-    help_text = "wait until the object is Ready, and a Component's children too; exit with 1 and the cause if it fails"
+    help_text = (
+        "wait until the object is Ready, including any Components that it applies. After a failure, print the "
+        "cause and exit with 1"
+    )
     parser.add_argument("--wait", action="store_true", help=help_text)
-    help_text = "like --wait, for this revision of a Component's source: a commit, a tag or a chart version"
+    help_text = "like --wait, but wait for this revision of a Component's source: a commit, a tag or a chart version"
     parser.add_argument("--revision", type=_revision, metavar="REVISION", help=help_text)
 
 

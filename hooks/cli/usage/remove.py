@@ -15,7 +15,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("names", nargs="+", metavar="COMPONENT", help=f"the Component, as {COMPONENT_NAME_FORMS}")
     parser.add_argument("--dry-run", action="store_true", help="only list what would be deleted and kept")
     help_text = (
-        "continue even if objects with data, such as PersistentVolumeClaims, are deleted; protected ones are kept"
+        "continue even if objects with data, such as PersistentVolumeClaims, are deleted; protected objects are kept"
     )
     parser.add_argument("--delete-data", action="store_true", help=help_text)
     parser.add_argument("-n", "--namespace", default="", help="namespace (default: the context's namespace)")

@@ -13,7 +13,8 @@ KUBE_VERSION = "v1.36.0"
 
 def add_arguments(parser: ArgumentParser) -> None:
     help_text = (
-        "YAML file with the Component, its Secrets, its Blueprint and objects for lookup; - is stdin; repeatable"
+        "YAML file with the Component, its Secrets, its Blueprint, and any objects that the template function "
+        "`lookup` should find; - reads stdin; repeatable"
     )
     parser.add_argument("-f", "--filename", action="append", required=True, metavar="FILE", help=help_text)
     parser.add_argument(

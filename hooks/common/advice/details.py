@@ -46,7 +46,7 @@ class StoredObject(_Model):
 
 
 class Details(_Model):
-    """The cause, advice and related objects of the message, for programs."""
+    """The message in a form that programs can read: its cause, its advice and the related objects."""
 
     cause: str = Field(default_factory=str)
     """The message without its advice. It is omitted if there is no advice."""

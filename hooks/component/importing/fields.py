@@ -68,7 +68,12 @@ def _lacking(fields: str, remark: str, *same: object, blocks: bool = False) -> F
 
 
 OF_BOTH = (
-    FluxField("suspend", "suspend", to.suspension, "Copied only if the manifest sets it"),
+    FluxField(
+        "suspend",
+        "suspend",
+        to.suspension,
+        "Copied only if it is in the Flux object's manifest, not if it was set by hand",
+    ),
     FluxField(
         "serviceAccountName", "serviceAccountName", to.service_account, "If unset, Flux's default account is used"
     ),
@@ -153,7 +158,12 @@ OF_HELM_RELEASE = (
         advice="An entry has kind, name, key and targetPath, and no entry is optional",
     ),
     FluxField(f"postRenderers.{{kustomize.{{{_PATCHES},{_IMAGES}}}}}", "postBuild", to.post_renderers),
-    FluxField("driftDetection.mode", "reapplyInterval", to.drift_mode, "Edits are always undone, by default hourly"),
+    FluxField(
+        "driftDetection.mode",
+        "reapplyInterval",
+        to.drift_mode,
+        "A Component always undoes manual edits, by default once an hour",
+    ),
     FluxField(f"driftDetection.ignore.{{paths,{_TARGET}}}", "ignoreFields", to.ignored_fields("driftDetection.ignore")),
     FluxField(
         "{install,upgrade}.crds install.skipCRDs",
@@ -171,7 +181,7 @@ OF_HELM_RELEASE = (
         "test.{enable,ignoreFailures,filters.{name,exclude}} {install,upgrade}.remediation.ignoreTestFailures",
         "runTests",
         to.tests,
-        "Set only if all tests run and must pass",
+        "Set only if the HelmRelease runs all tests and does not ignore their failures",
     ),
     FluxField(
         "maxHistory upgrade.strategy.name upgrade.remediation.retries upgrade.remediation.remediateLastFailure",

@@ -31,7 +31,8 @@ SET_UPDATE_POLICY = _adds_patch(
 )
 SET_ORDER = _adds_patch(
     "set-order",
-    "An object must be applied or deleted in another wave. The command sets the wave without a change of the source.",
+    "An object must be applied or deleted in another wave (a group of objects that are handled together). The "
+    "command sets the wave without a change of the source.",
     _AS_PATCH,
 )
 KEEP_OWN_NAMESPACE = _adds_patch(

@@ -195,7 +195,11 @@ class KubeConfig(ApiModel):
     secretRef: SecretKeyRef
     """Secret with a kubeconfig. If key is not set, the operator tries value, value.yaml and value.yml in this order."""
     clusterGoesWithSecret: bool | None = None
-    """Set this if the Secret is deleted only when its cluster is deleted, as is the case for a KaaS. If the Secret is missing, the deletion of the Component then does not wait for it."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """If true, a missing kubeconfig Secret does not block the deletion of the Component.
+
+    Set this if the Secret is deleted only together with its cluster, as is the case for a managed cluster in Aruba
+    Cloud (a KaaS).
+    """
 
 
 class TypeSelector(ApiModel):
@@ -268,7 +272,10 @@ class ComponentSpec(ApiModel):
     digest: str | None = None
     """If set, the operator applies nothing until the source has exactly this digest."""
     sticky: bool | None = None
-    """Finish applying one source version first: newer ones are ignored until all objects are ready or timeout ends."""
+    """If true, the operator finishes a rollout before it starts on a newer version of the source.
+
+    Newer versions wait until all objects are ready or spec.timeout has passed.
+    """
     namespace: str | None = None
     """Namespace for objects that specify none. Default: the Component's Namespace."""
     name: str | None = None
@@ -284,7 +291,7 @@ class ComponentSpec(ApiModel):
     postBuild: PostBuild | None = None
     """Changes to the rendered objects."""
     skipTemplates: bool | None = None
-    """Do not render files as templates, unless the folder is a chart."""
+    """If true, plain manifests and kustomizations are not rendered as Go templates. Charts are always rendered."""
     skipHooks: bool | None = None
     """Skip all Helm hooks, including delete hooks."""
     runTests: bool | None = None
@@ -292,19 +299,31 @@ class ComponentSpec(ApiModel):
     skipCrds: bool | None = None
     """Skip the CRDs in a chart's crds folder. Existing CRDs are kept."""
     dependencies: tuple[ObjectRef, ...] | None = None
-    """Components that must be ready before this Component is applied. Their deletion waits until it is deleted."""
+    """Components that must be ready before this Component is applied.
+
+    If you delete a dependency, its deletion waits until this Component has been deleted.
+    """
     serviceAccountName: str | None = None
     """ServiceAccount in the Component's Namespace. The operator impersonates it to read and write the objects."""
     kubeConfig: KubeConfig | None = None
     """Kubeconfig of another cluster. If set, the operator creates the objects in that cluster."""
     adoptionPolicy: AdoptionPolicy | None = None
-    """Whether existing objects are adopted. Default: IfUnowned."""
+    """Whether the Component takes ownership of objects that already exist.
+
+    Default: IfUnowned, which adopts an object unless another Component owns it.
+    """
     updatePolicy: UpdatePolicy | None = None
-    """How existing objects are updated. Default: SsaOverride."""
+    """How existing objects are updated.
+
+    Default: SsaOverride, a server-side apply that also removes fields that somebody added with kubectl.
+    """
     ignoreFields: Annotated[tuple[IgnoredFields, ...], Field(max_length=100)] | None = None
     """Fields that the operator sets once and then ignores."""
     deletePolicy: ComponentDeletePolicy | None = None
-    """What happens to objects that are no longer needed. Default: Delete."""
+    """Whether objects are deleted or kept (Orphan) when you remove their manifests or delete the Component.
+
+    Default: Delete.
+    """
     missingNamespacesPolicy: MissingNamespacesPolicy | None = None
     """Whether missing Namespaces are created. Default: Create."""
     requeueInterval: Duration | None = None
@@ -318,8 +337,12 @@ class ComponentSpec(ApiModel):
     rollback: RollbackSpec | None = None
     """Keeps the last ready revisions, and rolls back if an upgrade fails."""
     reapplyInterval: str | None = None
-    """Interval for reapplying unchanged objects. Default: 60m."""
+    """How often unchanged manifests are applied again, which undoes manual edits. Default: 60m."""
     suspend: bool | None = None
     """Nothing is applied while this is true. Deletion still works."""
     additionalManagedTypes: tuple[TypeSelector, ...] | None = None
-    """Kinds whose CRDs this Component installs indirectly, for example through an operator that it deploys. The Component applies its objects of these kinds last and deletes them first. Its deletion is blocked while objects of these kinds exist that it does not own."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Kinds whose CRDs this Component installs indirectly, for example through an operator that it deploys.
+
+    The Component applies its objects of these kinds last and deletes them first. The Component's deletion is blocked
+    while the cluster has other objects of these kinds.
+    """

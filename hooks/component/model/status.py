@@ -232,7 +232,7 @@ class Item(ApiModel):
     received: bool = False
     """Another Component has handed the object over. Pruning its data, or this Component, needs confirmation."""
     keptFor: str | None = None
-    """If the object is kept instead of deleted: the other object because of which it is kept."""
+    """Set if the operator keeps this object for the sake of another object. The value names that other object."""
     formerNames: tuple[str, ...] = ()
     """Earlier names of a renamed object."""
     hook: HookRun | None = None
@@ -375,7 +375,11 @@ class Operation(ApiModel):
     revision: int
     """Value of status.revision when the operation began. In an upgrade, charts see it as .Release.Revision."""
     startedAt: datetime | None = None
-    """When the operation began. In templates, `now` returns this time. Not set if it began in the first revision."""
+    """When the operation began.
+
+    In templates, `now` returns this time. The field is not set for an operation that began in the Component's first
+    revision.
+    """
     digest: str | None = None
     """Digest of the values and files in use. A change starts the next operation."""
     processingDigest: str | None = None
@@ -422,7 +426,7 @@ class StoredRelease(ApiModel):
     """The manifests in the Secret component-release-NAME. The operator applies them only if they have these digests."""
 
     render: str | None = None
-    """Short digest of the objects in the manifests that the field target identifies."""
+    """Short digest of the rendered objects. It describes the same manifests as status.release.target."""
     target: str | None = None
     """Digest of the manifests that are being applied, or were applied last."""
     applied: str | None = None
@@ -511,11 +515,14 @@ class SinceReady(ApiModel):
     ran: tuple[str, ...] = ()
     """Helm hooks that were started."""
     notices: tuple[str, ...] = ()
-    """Lists staleSource and unconfirmed if the last Ready status had them, so that they are not reported again."""
+    """Which of the status fields staleSource and unconfirmed were set when the Component was last Ready.
+
+    The operator does not report these fields again.
+    """
     reported: str | None = None
     """Identifies the failure, or other lasting state, that the last notification reported."""
     reportedFor: str | None = None
-    """Revision of the source at the time when the state in the field reported was last seen."""
+    """The last revision of the source with which the operator saw the state in status.sinceReady.reported."""
 
 
 class ComponentCondition(ApiModel):
@@ -553,7 +560,10 @@ class ComponentStatus(ApiModel):
     lastProcessingDigest: str | None = None
     """Digest for which revision was last incremented."""
     revision: int | None = None
-    """Counts the versions of the Component that were processed. In an upgrade, charts see it as .Release.Revision."""
+    """Number that increases with each new version of the Component's spec, annotations, values or source.
+
+    In an upgrade, charts see it as .Release.Revision.
+    """
     revisedAt: datetime | None = None
     """When this revision began, unless it is the first."""
     operation: Operation | None = None
@@ -581,7 +591,10 @@ class ComponentStatus(ApiModel):
     waits: Waits | None = None
     """Set if that message gives the state of objects."""
     unconfirmed: tuple[str, ...] = ()
-    """Values to put in the confirm annotation to allow the deletions that wait for it. A long list is cut off."""
+    """Values for the deletions that wait for your confirmation.
+
+    To allow a deletion, put its value in the Component's confirm annotation. A long list is cut off.
+    """
     staleSource: bool = False
     """True if the source is failing, so that the operator uses the last version that it got."""
     sinceReady: SinceReady | None = None

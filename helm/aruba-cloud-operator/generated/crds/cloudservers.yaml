@@ -103,7 +103,8 @@ spec:
                   required:
                     - name
                 zone:
-                  description: Data center of the server, for example ITBG-1. "" means the zone of the boot volume.
+                  description: Data center of the server, for example ITBG-1. An empty string means the zone of the boot
+                    volume.
                   type: string
                   default: ITBG-1
                 flavorName:
@@ -273,7 +274,7 @@ spec:
                   description: What the object is waiting for, or what went wrong and what to do.
                   type: string
                 details:
-                  description: The cause, advice and related objects of the message, for programs.
+                  description: 'The message in a form that programs can read: its cause, its advice and the related objects.'
                   type: object
                   properties:
                     cause:
@@ -334,8 +335,8 @@ spec:
                     operator has created a new one, the object uses it again.
                   type: string
                 origin:
-                  description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
-                    before).
+                  description: How the object got its resource. The value is Created (by this operator), TakenOver (from
+                    Aruba's Go operator) or Adopted (the resource existed before).
                   type: string
                 cloudState:
                   description: State of the resource when the operator last read it, as the Aruba API names it.
@@ -427,7 +428,8 @@ spec:
                     see it.
                   type: string
                 installation:
-                  description: Installation of the operator that manages the object, like the annotation arubacloud.com/installation.
+                  description: Which installation of the operator manages the object. The annotation arubacloud.com/installation
+                    has the same information.
                   type: string
                 namesakes:
                   description: 'Resources with the same name in the same collection that belong to other objects: ID, and
@@ -442,7 +444,8 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
+                  description: Inherited policies that prevent or delay the resource's deletion. They come from the annotations
+                    of the Namespace or from the operator's settings.
                   type: object
                   additionalProperties:
                     type: string
@@ -472,7 +475,7 @@ spec:
                       description: ID of the resource that the resize deletes.
                       type: string
                     previous:
-                      description: The value from before the resize. You can always set the spec back to it.
+                      description: The flavor from before the resize. You can always set spec.flavorName back to this value.
                       type: string
                     stopped:
                       description: Whether the old resource was switched off. If so, the new resource is switched off too.
@@ -481,7 +484,7 @@ spec:
                       description: Whether the cloud has accepted the request to delete the resource.
                       type: boolean
                     rebuiltFields:
-                      description: The edited fields, if it is a rebuild.
+                      description: In a rebuild, the fields of the spec whose change made the operator replace the server.
                       type: array
                       items:
                         type: string

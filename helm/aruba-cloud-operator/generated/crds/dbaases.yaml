@@ -116,8 +116,8 @@ spec:
                   description: Flavor of the server, for example DBO2A4 with 2 CPUs and 4 GB of memory.
                   type: string
                 zone:
-                  description: Data center of the server, for example ITBG-1. If `import` has left it empty, set it before
-                    you apply.
+                  description: Data center of the server, for example ITBG-1. If the command `import` has written a manifest
+                    with an empty zone, fill in the zone before you apply the manifest.
                   type: string
                   default: ITBG-1
                 sizeGB:
@@ -132,7 +132,8 @@ spec:
                   type: object
                   properties:
                     enabled:
-                      description: Set it to false to turn autoscaling off. It is on if freeGB and stepGB are set.
+                      description: Whether the storage grows automatically. Setting freeGB and stepGB turns autoscaling
+                        on, unless this field is false.
                       type: boolean
                     freeGB:
                       description: The storage grows when fewer GB than this are free.
@@ -220,7 +221,7 @@ spec:
                   description: What the object is waiting for, or what went wrong and what to do.
                   type: string
                 details:
-                  description: The cause, advice and related objects of the message, for programs.
+                  description: 'The message in a form that programs can read: its cause, its advice and the related objects.'
                   type: object
                   properties:
                     cause:
@@ -281,8 +282,8 @@ spec:
                     operator has created a new one, the object uses it again.
                   type: string
                 origin:
-                  description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
-                    before).
+                  description: How the object got its resource. The value is Created (by this operator), TakenOver (from
+                    Aruba's Go operator) or Adopted (the resource existed before).
                   type: string
                 cloudState:
                   description: State of the resource when the operator last read it, as the Aruba API names it.
@@ -374,7 +375,8 @@ spec:
                     see it.
                   type: string
                 installation:
-                  description: Installation of the operator that manages the object, like the annotation arubacloud.com/installation.
+                  description: Which installation of the operator manages the object. The annotation arubacloud.com/installation
+                    has the same information.
                   type: string
                 namesakes:
                   description: 'Resources with the same name in the same collection that belong to other objects: ID, and
@@ -389,7 +391,8 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
+                  description: Inherited policies that prevent or delay the resource's deletion. They come from the annotations
+                    of the Namespace or from the operator's settings.
                   type: object
                   additionalProperties:
                     type: string

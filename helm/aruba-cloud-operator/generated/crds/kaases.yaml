@@ -158,12 +158,14 @@ spec:
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         maxLength: 63
                       flavorName:
-                        description: Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory.
+                        description: Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory. An existing pool
+                          cannot change its flavor, so rename the pool in the same edit to replace it.
                         type: string
                         minLength: 1
                         maxLength: 63
                       zone:
-                        description: Data center of the nodes, for example ITBG-1. To change it, rename the pool too.
+                        description: Data center of the nodes, for example ITBG-1. An existing pool cannot change its zone,
+                          so rename the pool in the same edit to replace it.
                         type: string
                         minLength: 1
                         maxLength: 63
@@ -267,7 +269,7 @@ spec:
                   description: What the object is waiting for, or what went wrong and what to do.
                   type: string
                 details:
-                  description: The cause, advice and related objects of the message, for programs.
+                  description: 'The message in a form that programs can read: its cause, its advice and the related objects.'
                   type: object
                   properties:
                     cause:
@@ -328,8 +330,8 @@ spec:
                     operator has created a new one, the object uses it again.
                   type: string
                 origin:
-                  description: Created (by this operator), TakenOver (from the Go operator) or Adopted (the resource existed
-                    before).
+                  description: How the object got its resource. The value is Created (by this operator), TakenOver (from
+                    Aruba's Go operator) or Adopted (the resource existed before).
                   type: string
                 cloudState:
                   description: State of the resource when the operator last read it, as the Aruba API names it.
@@ -421,7 +423,8 @@ spec:
                     see it.
                   type: string
                 installation:
-                  description: Installation of the operator that manages the object, like the annotation arubacloud.com/installation.
+                  description: Which installation of the operator manages the object. The annotation arubacloud.com/installation
+                    has the same information.
                   type: string
                 namesakes:
                   description: 'Resources with the same name in the same collection that belong to other objects: ID, and
@@ -436,7 +439,8 @@ spec:
                   items:
                     type: string
                 inheritedPolicies:
-                  description: The policies from the Namespace or the settings that prevent or delay the resource's deletion.
+                  description: Inherited policies that prevent or delay the resource's deletion. They come from the annotations
+                    of the Namespace or from the operator's settings.
                   type: object
                   additionalProperties:
                     type: string

@@ -155,8 +155,8 @@ spec:
                   description: If set, the operator applies nothing until the source has exactly this digest.
                   type: string
                 sticky:
-                  description: 'Finish applying one source version first: newer ones are ignored until all objects are ready
-                    or timeout ends.'
+                  description: If true, the operator finishes a rollout before it starts on a newer version of the source.
+                    Newer versions wait until all objects are ready or spec.timeout has passed.
                   type: boolean
                 namespace:
                   description: 'Namespace for objects that specify none. Default: the Component''s Namespace.'
@@ -350,7 +350,8 @@ spec:
                         - SAP
                         - Flux
                 skipTemplates:
-                  description: Do not render files as templates, unless the folder is a chart.
+                  description: If true, plain manifests and kustomizations are not rendered as Go templates. Charts are
+                    always rendered.
                   type: boolean
                 skipHooks:
                   description: Skip all Helm hooks, including delete hooks.
@@ -363,8 +364,8 @@ spec:
                   description: Skip the CRDs in a chart's crds folder. Existing CRDs are kept.
                   type: boolean
                 dependencies:
-                  description: Components that must be ready before this Component is applied. Their deletion waits until
-                    it is deleted.
+                  description: Components that must be ready before this Component is applied. If you delete a dependency,
+                    its deletion waits until this Component has been deleted.
                   type: array
                   items:
                     description: A reference to an object that can be in another Namespace.
@@ -402,20 +403,23 @@ spec:
                       required:
                         - name
                     clusterGoesWithSecret:
-                      description: Set this if the Secret is deleted only when its cluster is deleted, as is the case for
-                        a KaaS. If the Secret is missing, the deletion of the Component then does not wait for it.
+                      description: If true, a missing kubeconfig Secret does not block the deletion of the Component. Set
+                        this if the Secret is deleted only together with its cluster, as is the case for a managed cluster
+                        in Aruba Cloud (a KaaS).
                       type: boolean
                   required:
                     - secretRef
                 adoptionPolicy:
-                  description: 'Whether existing objects are adopted. Default: IfUnowned.'
+                  description: 'Whether the Component takes ownership of objects that already exist. Default: IfUnowned,
+                    which adopts an object unless another Component owns it.'
                   type: string
                   enum:
                     - Never
                     - IfUnowned
                     - Always
                 updatePolicy:
-                  description: 'How existing objects are updated. Default: SsaOverride.'
+                  description: 'How existing objects are updated. Default: SsaOverride, a server-side apply that also removes
+                    fields that somebody added with kubectl.'
                   type: string
                   enum:
                     - Recreate
@@ -454,7 +458,8 @@ spec:
                     required:
                       - paths
                 deletePolicy:
-                  description: 'What happens to objects that are no longer needed. Default: Delete.'
+                  description: 'Whether objects are deleted or kept (Orphan) when you remove their manifests or delete the
+                    Component. Default: Delete.'
                   type: string
                   enum:
                     - Delete
@@ -537,15 +542,15 @@ spec:
                   required:
                     - history
                 reapplyInterval:
-                  description: 'Interval for reapplying unchanged objects. Default: 60m.'
+                  description: 'How often unchanged manifests are applied again, which undoes manual edits. Default: 60m.'
                   type: string
                 suspend:
                   description: Nothing is applied while this is true. Deletion still works.
                   type: boolean
                 additionalManagedTypes:
                   description: Kinds whose CRDs this Component installs indirectly, for example through an operator that
-                    it deploys. The Component applies its objects of these kinds last and deletes them first. Its deletion
-                    is blocked while objects of these kinds exist that it does not own.
+                    it deploys. The Component applies its objects of these kinds last and deletes them first. The Component's
+                    deletion is blocked while the cluster has other objects of these kinds.
                   type: array
                   items:
                     description: Selects kinds of objects.
@@ -596,8 +601,8 @@ spec:
                   description: Digest for which revision was last incremented.
                   type: string
                 revision:
-                  description: Counts the versions of the Component that were processed. In an upgrade, charts see it as
-                    .Release.Revision.
+                  description: Number that increases with each new version of the Component's spec, annotations, values
+                    or source. In an upgrade, charts see it as .Release.Revision.
                   type: integer
                   format: int64
                 revisedAt:
@@ -619,8 +624,8 @@ spec:
                       type: integer
                       format: int64
                     startedAt:
-                      description: When the operation began. In templates, `now` returns this time. Not set if it began
-                        in the first revision.
+                      description: When the operation began. In templates, `now` returns this time. The field is not set
+                        for an operation that began in the Component's first revision.
                       type: string
                       format: date-time
                     digest:
@@ -715,7 +720,7 @@ spec:
                   type: object
                   properties:
                     render:
-                      description: Short digest of the objects in the manifests that the field target identifies.
+                      description: Short digest of the rendered objects. It describes the same manifests as status.release.target.
                       type: string
                     target:
                       description: Digest of the manifests that are being applied, or were applied last.
@@ -929,8 +934,8 @@ spec:
                       description: What the message says besides that.
                       type: string
                 unconfirmed:
-                  description: Values to put in the confirm annotation to allow the deletions that wait for it. A long list
-                    is cut off.
+                  description: Values for the deletions that wait for your confirmation. To allow a deletion, put its value
+                    in the Component's confirm annotation. A long list is cut off.
                   type: array
                   items:
                     type: string
@@ -966,8 +971,8 @@ spec:
                       items:
                         type: string
                     notices:
-                      description: Lists staleSource and unconfirmed if the last Ready status had them, so that they are
-                        not reported again.
+                      description: Which of the status fields staleSource and unconfirmed were set when the Component was
+                        last Ready. The operator does not report these fields again.
                       type: array
                       items:
                         type: string
@@ -975,7 +980,7 @@ spec:
                       description: Identifies the failure, or other lasting state, that the last notification reported.
                       type: string
                     reportedFor:
-                      description: Revision of the source at the time when the state in the field reported was last seen.
+                      description: The last revision of the source with which the operator saw the state in status.sinceReady.reported.
                       type: string
                 state:
                   description: Overall state.
@@ -1099,8 +1104,8 @@ spec:
                           needs confirmation.
                         type: boolean
                       keptFor:
-                        description: 'If the object is kept instead of deleted: the other object because of which it is
-                          kept.'
+                        description: Set if the operator keeps this object for the sake of another object. The value names
+                          that other object.
                         type: string
                       formerNames:
                         description: Earlier names of a renamed object.
