@@ -83,7 +83,7 @@ def _find_retired(rivals: Sequence[_Rivals], plan: Plan, dropped: Sequence[Item]
 
     That object must have an external resource of its own. Otherwise it may be the new name of the dropped object.
     """
-    if snapshot.policies.rolls_back:
+    if snapshot.policies.rolls_back or not snapshot.policies.prunes_servers_early:
         return []
     kinds, retired = snapshot.policies.kinds, set()
     for old, new, shared in rivals:

@@ -8,12 +8,13 @@ from hooks.component.model.status import ComponentStatus, Operation, OperationSt
 
 RULES_VERSION = 2
 """Version 1 renews random triggers, grows volumes, prunes early, and does not wait for a PVC without a consumer.
-Version 2 stores the release before it applies anything, and deletes unused CRDs in a rollback.
+Version 2 stores the release before it applies anything, deletes unused CRDs in a rollback, and prunes servers early.
 
 An operation keeps the version with which it began, so that an upgrade of the operator does not by itself restart,
 resize or prune anything.
 """
 FIRST_VERSION_TO_ROLL_BACK_CRDS = 2
+FIRST_VERSION_TO_PRUNE_SERVERS_EARLY = 2
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
 """A placeholder that replaces the last operation when the status must forget it."""
 

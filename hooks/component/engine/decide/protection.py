@@ -18,7 +18,10 @@ from typing import NamedTuple
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_ROLL_BACK_CRDS
+from hooks.component.engine.decide.operation import (
+    FIRST_VERSION_TO_PRUNE_SERVERS_EARLY,
+    FIRST_VERSION_TO_ROLL_BACK_CRDS,
+)
 from hooks.component.engine.decide.shared_crds import is_replaced_by_other_installer, user_annotations
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
@@ -74,9 +77,11 @@ class DeletePolicies(NamedTuple):
     finished: bool = False
     """The stored status shows that the current operation has succeeded."""
     current_rules: bool = False
-    """The operation began under this version's rules. An operator upgrade alone must not change any object."""
+    """The operation began under version 1 of the rules or later. An operator upgrade alone must change no object."""
     confirms_crds: bool = False
     """The rollback began under rules that asked for a confirmation even before the deletion of an unused CRD."""
+    prunes_servers_early: bool = False
+    """The operation began under rules that delete a dropped server whose volume or address another server needs."""
     renamed: frozenset[Key] = frozenset()
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
     left_resources: tuple[LeftResource, ...] = ()
@@ -87,6 +92,8 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
     operation = component.status.operation
     own_rollback, follows_parent = bool(operation and operation.rollback), bool(operation and operation.parentRollback)
     finished = bool(operation and operation.stage is OperationStage.DONE)
+    rolls_back = bool(operation and operation.rolls_back)
+    rules_version = operation.rulesVersion if operation else 0
     return DeletePolicies(
         kinds or default_kinds(),
         orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
@@ -95,15 +102,14 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         default_prune=component.default_prune,
         tokens=frozenset(confirmed_tokens(component)),
         keeps_history=bool(component.spec and component.spec.rollback),
-        rolls_back=bool(operation and operation.rolls_back),
+        rolls_back=rolls_back,
         follows_parent=follows_parent,
         guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
         finished=finished,
         left_resources=component.status.leftResources,
-        current_rules=bool(operation and operation.rulesVersion),
-        confirms_crds=bool(
-            operation and operation.rolls_back and operation.rulesVersion < FIRST_VERSION_TO_ROLL_BACK_CRDS
-        ),
+        current_rules=rules_version > 0,
+        confirms_crds=rolls_back and rules_version < FIRST_VERSION_TO_ROLL_BACK_CRDS,
+        prunes_servers_early=rules_version >= FIRST_VERSION_TO_PRUNE_SERVERS_EARLY,
     )
 
 

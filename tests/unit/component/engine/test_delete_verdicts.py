@@ -268,6 +268,7 @@ def test_the_policies_have_the_kinds_the_age_and_the_consents_of_the_component()
     assert found == policies(created=NOW, tokens={"one", "two"}, keeps_history=True)
 
 
+NEWEST_RULES = {"current_rules", "prunes_servers_early"}
 FOLLOWS_PARENT = {"rolls_back", "follows_parent", "confirms_crds"}
 
 
@@ -276,9 +277,10 @@ FOLLOWS_PARENT = {"rolls_back", "follows_parent", "confirms_crds"}
     [
         ({}, {}, set()),
         ({"stage": "Done"}, {}, {"finished"}),
-        ({"rulesVersion": RULES_VERSION}, {}, {"current_rules"}),
+        ({"rulesVersion": 1}, {}, {"current_rules"}),
+        ({"rulesVersion": RULES_VERSION}, {}, NEWEST_RULES),
         ({"rollback": {"to": 1}}, {}, {"rolls_back", "guards_children", "confirms_crds"}),
-        ({"rollback": {"to": 1}, "rulesVersion": 2}, {}, {"rolls_back", "guards_children", "current_rules"}),
+        ({"rollback": {"to": 1}, "rulesVersion": 2}, {}, {"rolls_back", "guards_children", *NEWEST_RULES}),
         ({"parentRollback": True}, {}, {*FOLLOWS_PARENT, "guards_children"}),
         ({"parentRollback": True, "stage": "Done"}, {}, {*FOLLOWS_PARENT, "finished"}),
         (

@@ -213,3 +213,15 @@ def test_a_workload_is_found_among_other_dropped_objects_and_deleted_as_it_was_r
     [step] = plan_while_unready(OLD, BLOCKED).steps
     assert step.live == OLD
     assert step.item.phase == "Deleting"
+
+
+@pytest.mark.parametrize(("has_new_rules", "deleted"), [(True, ["old"]), (False, [])])
+def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(has_new_rules, deleted):
+    uses = [{"field": "spec.volume", "kind": PVC, "group": ""}]
+    description = {"data": False, "external": True, "idField": "status.id", "uses": uses}
+    kinds = Kinds({("x.io", "Widget"): json.dumps(description)})
+    old = live("Widget", "old", spec={"volume": "a"}) | {"status": {"id": "1"}}
+    new = live("Widget", "new", spec={"volume": "a"}) | {"status": {"id": "2"}}
+    plan = Plan((record(old), record(new, since=None, status="InProgress")))
+    rules = policies(current_rules=True, prunes_servers_early=has_new_rules)._replace(kinds=kinds)
+    assert deleted_names(with_early_pruning(plan, snapshot([old], [new], policies=rules))) == deleted
