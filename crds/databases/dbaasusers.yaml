@@ -110,8 +110,9 @@ spec:
                   type: object
                   properties:
                     secretKeyRef:
-                      description: Name and key of the Secret with the password. The Secret must have the type arubacloud.com/password.
-                        Changing the value in the Secret changes the password.
+                      description: Name and key of the Secret with the password. Required unless you adopt an existing user.
+                        The Secret must have the type arubacloud.com/password. Changing the value in the Secret changes
+                        the password.
                       type: object
                       properties:
                         name:

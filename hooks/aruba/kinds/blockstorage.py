@@ -122,7 +122,7 @@ BLOCK_STORAGE = Kind(
         "backupReference": _RETURN_TO_COPY,
     },
     recreate=False,
-    max_job_duration=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.1)
+    max_job_duration=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.2)
     created_quickly=is_empty,
     free_when={name: f"!has(self.spec.{name})" for name in ("snapshotReference", "backupReference")},
     sample={"sizeGB": 20, **PROJECT_FIELD},

@@ -19,7 +19,7 @@ class PasswordFrom(Schema):
     """Where the password comes from."""
 
     secretKeyRef: Annotated[SecretKey, Confidential("password", PASSWORD)]
-    """Name and key of the Secret with the password.
+    """Name and key of the Secret with the password. Required unless you adopt an existing user.
 
     The Secret must have the type arubacloud.com/password. Changing the value in the Secret changes the password.
     """

@@ -31,7 +31,7 @@ class NodePool(Schema):
     flavorName: Annotated[str, At("instance"), CaseInsensitive(), Field(min_length=1, max_length=63)]
     """Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory.
 
-    An existing pool cannot change its flavor, so rename the pool in the same edit to replace it.
+    When you change the flavor, rename the pool too. Otherwise, the cloud may rebuild all nodes at once, or refuse.
     """
     zone: Annotated[str, At("dataCenter"), CaseInsensitive(), Field(min_length=1, max_length=63)]
     """Data center of the nodes, for example ITBG-1.

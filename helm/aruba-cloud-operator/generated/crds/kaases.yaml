@@ -158,8 +158,8 @@ spec:
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         maxLength: 63
                       flavorName:
-                        description: Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory. An existing pool
-                          cannot change its flavor, so rename the pool in the same edit to replace it.
+                        description: Flavor of the nodes, for example K2A4 with 2 CPUs and 4 GB of memory. When you change
+                          the flavor, rename the pool too. Otherwise, the cloud may rebuild all nodes at once, or refuse.
                         type: string
                         minLength: 1
                         maxLength: 63
