@@ -95,10 +95,11 @@ async def _reapply(env: InstallEnvironment, user: AppUser) -> None:
 async def _snapshot(user: AppUser) -> Object:
     """Returns the revision, the inventory and the objects of the Component.
 
-    The inventory has the time of each write, also for deleted Jobs. SAP's operator ignores `hook` and `standsFor`.
+    The inventory has the time of each write, also for deleted Jobs.
     """
     status = await user.status()
-    records = {item["name"]: item | {"standsFor": None, "hook": None} for item in status["inventory"]}
+    unknown_to_sap = dict.fromkeys(("standsFor", "hook", "chartCrd"))
+    records = {item["name"]: item | unknown_to_sap for item in status["inventory"]}
     version = status["revision"], status["processingDigest"]
     return {"version": version, "inventory": records} | await sap.dependents(user)
 

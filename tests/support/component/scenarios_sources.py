@@ -11,6 +11,7 @@ from functools import partial
 from starlette.responses import Response
 
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.component.model.source_revisions import short_revision
 from tests.support.artifacts import KINDS, FakeSourceController, Repository, chart_version, pack, tar_entry
 from tests.support.component.user import component, config_map
 from tests.support.types import Object
@@ -222,7 +223,8 @@ async def tag_comes_later(flux: FakeSourceController) -> None:
     for kind in ("GitRepository", "HelmChart"):
         source, user = Repository(f"late-{kind.lower()}", kind), flux.user
         await deploy_tag(flux, source, requeueInterval="1s")
-        stale = f"The source is stale, so revision {flux.revision(source, 'v1')} remains in use: {kind} default/"
+        revision = short_revision(flux.revision(source, "v1"))
+        stale = f"The source is stale, so revision {revision} remains in use: {kind} default/"
         await flux.select(source, "v2")
         await user.until_state("Pending/Retrying", source.name, f"{stale}{source.name} is not ready")
         await until_repaired(flux, source.name)
