@@ -70,7 +70,8 @@ def test_the_package_from_a_git_url_starts_local_mode_and_deploys_a_chart(tmp_pa
         aruba-hooks manifests --to ../context
     """
     output = sh(script, work.parent, {"HOME": str(tmp_path), "PATH": ":".join(map(str, path))})
-    assert "Deployment default/myapp\nReady: All objects are ready (3)\n" in output
+    assert "Deployment default/myapp\nNOTES:\n" in output
+    assert "\n\nReady: All objects are ready (3)\n" in output
     assert "Removed    ServiceAccount default/myapp" in output
     assert "(3)\nlocal: already running" in output  # the third `deploy` has ended with 3 ready objects
     assert "exit code 2" in output  # of the second `local`
