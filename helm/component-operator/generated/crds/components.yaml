@@ -411,7 +411,7 @@ spec:
                     - secretRef
                 adoptionPolicy:
                   description: 'Whether the Component takes ownership of objects that already exist. Default: IfUnowned,
-                    which adopts an object unless another Component owns it.'
+                    which adopts an object unless another Component owns it. A takeover from Helm or Flux may need a confirmation.'
                   type: string
                   enum:
                     - Never
