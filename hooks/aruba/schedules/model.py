@@ -116,7 +116,7 @@ class BackupScheduleStatus(Schema):
 
     Each run has two hours to finish. For example, if a nightly run at 02:30 last succeeded on Monday, the schedule is
     overdue on Tuesday at 04:30. To allow more time, set the annotation arubacloud.com/timeout in the template.
-    Suspending the schedule postpones the time by up to a week.
+    A suspended schedule gets one more week, or less if the cloud would soon delete an expired copy.
     """
     lastHandledRunAt: str | None = None
     """Last value of the annotation arubacloud.com/run-at for which the schedule has started an extra run."""

@@ -274,7 +274,7 @@ spec:
                   description: Time at which the schedule reports Overdue unless a new copy is complete. Each run has two
                     hours to finish. For example, if a nightly run at 02:30 last succeeded on Monday, the schedule is overdue
                     on Tuesday at 04:30. To allow more time, set the annotation arubacloud.com/timeout in the template.
-                    Suspending the schedule postpones the time by up to a week.
+                    A suspended schedule gets one more week, or less if the cloud would soon delete an expired copy.
                   type: string
                   format: date-time
                 lastHandledRunAt:

@@ -33,7 +33,7 @@ from hooks.common.advice import Message
 from hooks.common.reconcile import requeue
 from hooks.common.text import capitalize, list_first, one_line
 
-CHANGE_BACK = advise_step("To keep the value of the spec, change it back in the console if that is possible")
+CHANGE_BACK = advise_step("To keep the value of the spec, undo the change in the console if that is possible")
 
 
 def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:

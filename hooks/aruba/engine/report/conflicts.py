@@ -46,7 +46,7 @@ def describe_ambiguity(assessment: Assessment, live: Live) -> Message:
         advice = tuple(_advise_adoption(assessment, item, f"If {item} belongs to it") for item in ids)
         return Message(f"{text}. The operator neither uses nor deletes them", advice)
     tagged = assessment.owner_tag in live.tags
-    cause = "has this object's tag, but may be a copy" if tagged else "has no owner tag"
+    cause = "has this object's tag, but somebody may have copied that tag" if tagged else "has no owner tag"
     if not (tagged or live.tags) and (missing := missing_evidence(assessment, live)):
         cause += f" (the cloud does not show {', '.join(missing)})"
     if assessment.kind.collection.by_name:
