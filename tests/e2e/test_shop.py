@@ -22,6 +22,7 @@ from tests.e2e.install_environment import FAST_METACONTROLLER_FLAGS, InstallEnvi
 from tests.e2e.pages import follow_page
 from tests.e2e.test_databases import DISABLE_DATABASES, KUBECTL_AS_OPERATOR  # a `helm upgrade`, and `kubectl --as`
 from tests.e2e.test_install_command import API_KEY_FLAGS, write_settings_file
+from tests.support.component.user import blueprint, component
 from tests.support.pages import REPO_ROOT, steps
 
 pytestmark = pytest.mark.real_time
@@ -65,6 +66,41 @@ async def assert_operator_is_denied_other_secrets(env: InstallEnvironment) -> No
         )
     for read in ("-n shop-dev get secrets", "-n aruba-system get secret aruba-hook-token"):
         assert "Forbidden" in await env.sh(f"{KUBECTL_AS_OPERATOR} {read}", fails=True)
+
+
+async def assert_dev_cannot_reach_prod(env: InstallEnvironment, project: str) -> None:
+    """Acts as an editor of dev, and then as dev's ServiceAccount, which every editor can use."""
+    await env.sh("kubectl -n shop-dev create rolebinding dev --clusterrole=edit --user=dev")
+    for resource_type in ("secrets", "projects"):
+        assert "Forbidden" in await env.sh(f"kubectl --as=dev -n shop-prod get {resource_type}", fails=True)
+
+    [prod] = await env.items("projects -n shop-prod")
+    cloud = {"apiVersion": "arubacloud.com/v1alpha1"}
+    reference = {"projectReference": {"name": prod["metadata"]["name"], "namespace": "shop-prod"}}
+    adoption = {"name": "adopt", "annotations": {"arubacloud.com/resource-id": project}}
+    config_map = "apiVersion: v1\nkind: ConfigMap\n"
+    lookup = '{{ lookup "v1" "Secret" "shop-prod" "shop-password" | toJson | quote }}'
+    attempts = [
+        cloud | {"kind": "VPC", "metadata": {"name": "refer"}, "spec": reference},
+        cloud | {"kind": "Project", "metadata": adoption, "spec": prod["spec"]},
+        blueprint("write", config_map + "metadata: {name: stray, namespace: shop-prod}"),
+        component("write"),
+        blueprint("read", config_map + "metadata: {name: copy}\ndata:\n  secret: " + lookup),
+        component("read"),
+    ]
+    for attempt in attempts:
+        attempt["metadata"]["namespace"] = "shop-dev"
+    env.write("attempts.yaml", yaml.safe_dump_all(attempts))
+    await env.sh("kubectl --as=system:serviceaccount:shop-dev:deployer create -f attempts.yaml")
+    refusals = {
+        "vpc/refer": "allow-references-from",
+        "project/adopt": "allow-adoption-in",
+        "component/write": "forbidden",
+        "component/read": "forbidden",
+    }
+    for name, text in refusals.items():
+        await env.until_prints(f"kubectl -n shop-dev get {name} -o jsonpath='{{.status.conditions}}'", text)
+    await env.sh("kubectl delete -f attempts.yaml --timeout=3m")
 
 
 def edit_prod(env: InstallEnvironment, **values: object) -> None:
@@ -117,6 +153,7 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
         await env.sh("kubectl -n shop-dev annotate backupschedule nightly arubacloud.com/run-at=now")
         [project] = await resource_ids(env, "shop-prod", "projects")
         created, writes = await resources_of(env, project), await env.cloud_writes()
+        await assert_dev_cannot_reach_prod(env, project)
 
         edit_prod(env, image="nginx:1.29")
         await follow_page(env, PAGE, ["Promote a version"])
