@@ -1,7 +1,7 @@
 """Annotations for the fields of a spec or status. They define how a field relates to the API and to other objects."""
 
 from collections.abc import Callable, Mapping
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from hooks.aruba.model.live import Live
 from hooks.common.kube_types.objects import Raw
@@ -9,19 +9,40 @@ from hooks.common.kube_types.objects import Raw
 USER_DATA, PASSWORD = "arubacloud.com/user-data", "arubacloud.com/password"
 """The types of Secrets whose values go to the cloud."""
 
+_MarkClass = TypeVar("_MarkClass", bound=type[tuple[Any, ...]])
 
+
+def _mark(cls: _MarkClass) -> _MarkClass:
+    """Makes a mark equal only to marks of its own class.
+
+    Named tuples with the same values are equal, and `typing` caches annotations by equality. A field that declares
+    `SeedMinimum("sizeGB")` could otherwise get the `OfSource("sizeGB")` of another kind.
+    """
+
+    def equals(self: tuple[Any, ...], other: object) -> bool:
+        return type(self) is type(other) and tuple.__eq__(self, other)
+
+    # The `__ne__` of `object` negates `__eq__`, whereas that of `tuple` would compare the values.
+    for name, method in (("__eq__", equals), ("__ne__", object.__ne__)):
+        setattr(cls, name, method)
+    return cls
+
+
+@_mark
 class At(NamedTuple):
     """The field is written to and read from this dotted path in `properties`."""
 
     path: str
 
 
+@_mark
 class AtMeta(NamedTuple):
     """The field is written to and read from this dotted path in `metadata`."""
 
     path: str
 
 
+@_mark
 class ReadBy(NamedTuple):
     """A function reads the field, because the response has another shape than the request (api §8.9).
 
@@ -32,24 +53,28 @@ class ReadBy(NamedTuple):
     read: Callable[[Live], Any]
 
 
+@_mark
 class To(NamedTuple):
     """The field is a reference, or a list of references, to objects of this kind."""
 
     kind: str
 
 
+@_mark
 class Inherited(NamedTuple):
     """If the spec omits this reference, it is the one of the object that the reference `source` names."""
 
     source: str
 
 
+@_mark
 class DefaultFrom(NamedTuple):
     """If this field is an empty text, the create takes that of the object that the reference `source` names."""
 
     source: str
 
 
+@_mark
 class Supplies(NamedTuple):
     """The referenced object gives the value of this other field: its API path, or what `read` finds in its status."""
 
@@ -57,10 +82,12 @@ class Supplies(NamedTuple):
     read: Callable[[Mapping[str, Any]], str | None] | None = None
 
 
+@_mark
 class Remote(NamedTuple):
     """The referenced object may have other parents than this one, such as another Project."""
 
 
+@_mark
 class Within(NamedTuple):
     """The owner of the referenced object is not this one's, but what the object of `reference` names in `field`."""
 
@@ -68,6 +95,7 @@ class Within(NamedTuple):
     field: str
 
 
+@_mark
 class Confidential(NamedTuple):
     """The field is a secret value or a `SecretKey`. Only the create sends it: in base64, at this path in `properties`.
 
@@ -81,6 +109,7 @@ class Confidential(NamedTuple):
     """The API takes the value as text, not in base64."""
 
 
+@_mark
 class Column(NamedTuple):
     """`kubectl get` shows the field in a column with this name; with priority 1 only for `-o wide`."""
 
@@ -91,24 +120,29 @@ class Column(NamedTuple):
     """It follows all other columns, so that scripts which read those by position keep working."""
 
 
+@_mark
 class Added(NamedTuple):
     """Marks a field that stored objects may lack. Their spec digest omits it while it is unset, so that the new field
     is not taken for an edit.
     """
 
 
+@_mark
 class Grows(NamedTuple):
     """The value can be increased, but not decreased."""
 
 
+@_mark
 class AtLeast(NamedTuple):
     """The value is a minimum. The cloud may raise it, which is no drift and is never undone."""
 
 
+@_mark
 class Version(NamedTuple):
     """`Grows` and `AtLeast` order the text by its three numbers, so that 1.9.0 comes before 1.10.0."""
 
 
+@_mark
 class Keyed(NamedTuple):
     """The field is a list of models whose fields have marks of their own. Their field `key` names an item.
 
@@ -126,32 +160,38 @@ class Keyed(NamedTuple):
     """Gets the added and the dropped items by key. Returns the initial values of added items that the spec omits."""
 
 
+@_mark
 class Unless(NamedTuple):
     """While this other field of the item is set, the cloud chooses the value. Only a new item gets the spec's."""
 
     field: str
 
 
+@_mark
 class OnDelete(NamedTuple):
     """The flag is this query parameter of the DELETE. `Kind.delete_query` has the value for an unreadable spec."""
 
     parameter: str
 
 
+@_mark
 class Ignored(NamedTuple):
     """The field is not compared with the cloud, for this reason."""
 
     why: str
 
 
+@_mark
 class CaseInsensitive(NamedTuple):
     """The field is compared without regard to case, like a region. For a `Literal` this is the default."""
 
 
+@_mark
 class Exclusive(NamedTuple):
     """Only one resource at a time can use the referenced one. Its `linkedResources` name the user."""
 
 
+@_mark
 class Source(NamedTuple):
     """The resource is a copy of the referenced one, made at one moment.
 
@@ -160,6 +200,7 @@ class Source(NamedTuple):
     """
 
 
+@_mark
 class Seed(NamedTuple):
     """The referenced resource provides the initial data. The reference is ignored once the new resource exists.
 
@@ -167,6 +208,7 @@ class Seed(NamedTuple):
     """
 
 
+@_mark
 class Overwrites(NamedTuple):
     """The create overwrites the data of the referenced resource. So that object must name this one in an annotation.
 
@@ -175,6 +217,7 @@ class Overwrites(NamedTuple):
     """
 
 
+@_mark
 class UsedBy(NamedTuple):
     """The status field names the objects that use this one, or else what this function finds in the cloud.
 
@@ -184,6 +227,7 @@ class UsedBy(NamedTuple):
     read: Callable[[Live], str | None]
 
 
+@_mark
 class Of(NamedTuple):
     """The status field repeats a status field of a referenced object, such as the public address of a server."""
 
@@ -191,12 +235,14 @@ class Of(NamedTuple):
     field: str
 
 
+@_mark
 class OfSource(NamedTuple):
     """The status field of a copy keeps the first value that the operator saw in this status field of its source."""
 
     field: str
 
 
+@_mark
 class SeedMinimum(NamedTuple):
     """The status field is a minimum for the spec's `field`, if the resource starts with the data of a `Seed`.
 
