@@ -226,3 +226,6 @@ def test_the_wheel_brings_all_that_its_commands_need_to_a_machine_with_only_pyth
     assert hint.endswith(f"-m pip install '/wheel/{wheel.name}[component]'")
     run(*shell, f"{hint} --no-compile")
     assert "kind: Deployment" in run(*shell, render)
+    # Debian's Python is older than that of the other tests, and its regular expressions behave differently.
+    substitute = 'from hooks.component.render.envsubst import expand; print(expand("a ${b}", {"b": "c"}))'
+    assert run("buildah", "run", container, "python", "-c", substitute) == "a c"

@@ -49,7 +49,8 @@ def extract_release(commit: str, folder: Path, *paths: str) -> Path:
     result = _git("archive", commit, *paths)
     assert result.returncode == 0, result.stderr.decode()
     with tarfile.open(fileobj=io.BytesIO(result.stdout)) as archive:
-        archive.extractall(folder, filter="data")
+        archive.extraction_filter = getattr(tarfile, "data_filter", None)  # Python has it since 3.11.4
+        archive.extractall(folder)  # noqa: S202 - the archive is a commit of this repository
     return folder
 
 

@@ -13,14 +13,16 @@ MAX_DEPTH = 50
 """Levels of expressions inside expressions."""
 
 _ESCAPE = re.compile(r"\$\$|\\[\\/]")
+# These repetitions are not possessive: before Python 3.11.5, those also consume the text of a failed lookahead.
+_LITERAL_DOLLAR = r"\$(?!\{)"
 _TEXT, _SEARCHED, _REPLACEMENT = (
-    re.compile(rf"(?:{_ESCAPE.pattern}|(?!\$\{{){character})++", re.DOTALL) for character in (".", "[^/]", "[^}]")
+    re.compile(rf"(?:{_ESCAPE.pattern}|{_LITERAL_DOLLAR}|\\|[^$\\{end}]+)+") for end in ("", "/", "}")
 )
 _FLUX_ESCAPE = re.compile(r"\$\$")
-_FLUX_TEXT = re.compile(r"(?:\$\$|(?!\$\{).)++", re.DOTALL)
+_FLUX_TEXT = re.compile(rf"(?:{_FLUX_ESCAPE.pattern}|{_LITERAL_DOLLAR}|[^$]+)+")
 """Flux keeps backslashes outside of expressions."""
-_WORD = re.compile(r"(?:(?!\$\{)[^}])++")
-_OFFSET = re.compile(r"(?:(?!\$\{)[^:}])++")
+_WORD = re.compile(rf"(?:{_LITERAL_DOLLAR}|[^$}}]+)+")
+_OFFSET = re.compile(rf"(?:{_LITERAL_DOLLAR}|[^$:}}]+)+")
 _NAME = re.compile(r"\w+")
 _OPERATOR = re.compile(r":[-=?+]?|=|[,^]{1,2}|/[/#%]?|##?|%%?")
 _DEFAULT_OPERATORS = frozenset({"=", ":=", ":-", ":?", ":+"})
