@@ -175,7 +175,14 @@ async def _take_over_and_give_back(shop: ShopRelease, flags: str, server: Artifa
     await shop.sh(f"helm upgrade shop {url} --set debug=false,trace=false")
     assert await shop.env_names() == {"MODE"}
     assert shop.hook_runs() == ["install", *["upgrade"] * 4]  # three upgrades by Helm, and one by the Component
-    assert "component-release" not in await shop.sh("kubectl get secrets")  # it stored the Component's Helm hooks
+
+    # Only the generated values remain. They must not replace the password that Helm has generated since.
+    assert set((await shop.live("Secret", "component-release-shop"))["data"]) == {"release", "values", "sealed-values"}
+    passwords = await shop.passwords()
+    await follow_page(shop, PAGE, TAKEOVER_SECTIONS)
+    await shop.sh(f"kubectl component deploy shop {url} --reuse-values --set debug=true")
+    assert await shop.passwords() == passwords
+    await shop.sh("kubectl component remove shop")
     await shop.user.delete("Namespace", shop.namespace)
 
 

@@ -8,6 +8,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.protection import loses_data
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.described import find_switch, former_key, has_handed_over
@@ -121,8 +122,10 @@ def _summarize_history(
     remarks = [f"not checked: {unchecked}"] if unchecked else []
     if remarks and before:
         remarks.append("fields with default values may appear as removed")
-    if verb is ChangeVerb.ADOPT and before and (owner := _owner_value(before, "annotations")):
-        remarks.append(f"is taken from Component {owner.partition('/')[2]}")
+    if verb is ChangeVerb.ADOPT and before and after:
+        owner = _owner_value(before, "annotations")
+        if owner not in ("", _owner_value(after, "annotations")):
+            remarks.append(f"is taken from Component {owner.partition('/')[2]}")
     effect = _DataEffect.NONE
     if any(entry.orphans for entry in history):
         effect = _DataEffect.EXPANDED
@@ -168,6 +171,9 @@ def _classify(before: Raw | None, after: Raw | None, created: bool) -> ChangeVer
     if created:
         return ChangeVerb.RECREATE
     if _owner_value(before, "labels") != _owner_value(after, "labels"):
+        return ChangeVerb.ADOPT
+    # An object that was given back to Helm or Flux still has the label of the earlier Component.
+    if is_managed_by_other_tool(before) and not is_managed_by_other_tool(after):
         return ChangeVerb.ADOPT
     return None if comparable_content(before) == comparable_content(after) else ChangeVerb.CHANGE
 
