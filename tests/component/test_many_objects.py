@@ -34,7 +34,7 @@ async def test_many_config_maps_in_ten_waves_need_few_passes_and_requests(cluste
     passes, requests = count_and_clear_requests(cluster)
     assert passes >= 2
     assert requests.keys() == {"GET"}
-    assert requests["GET"] <= 10 * passes + 3 * 6, "the Blueprint has up to six passes with three searches"
+    assert requests["GET"] <= 9 * passes + 3 * 7, "the Blueprint has up to seven passes with three searches"
 
     await user.remove()  # deletes the Component and its Blueprint, and waits until both are gone
     passes, requests = count_and_clear_requests(cluster)

@@ -35,6 +35,8 @@ def immutable_references(kind: str) -> list[tuple[str, str]]:
     """Returns the references of the subject that no request changes, each with the kind that it leads to."""
     declaration, spec = kinds.KINDS[kind], kinds.subject(kind)["spec"]
     changeable = {*declaration.mutable, *declaration.replace.fields}  # by a request, or by a replacement
+    if declaration.replace.follows_owner:
+        changeable.add(declaration.owner.name)
     return [
         (field.name, field.to.kind)
         for field in declaration.references

@@ -151,6 +151,8 @@ async def test_an_edit_of_an_immutable_field_that_bypasses_the_schema_is_reporte
             message = await subject_message(system, kind)
             actual = before if before is not None else CLOUD_DEFAULTS[field]
             values = [await as_in_message(system, field, value) for value in (other_value(kind, field), actual)]
+            if kinds.KINDS[kind].by_name[field] in kinds.KINDS[kind].rebuild_fields:
+                values = ["spec.rebuildPolicy"]  # the message says how to allow this edit instead
             for part in (f"spec.{field}", *values):
                 assert part.lower() in message.lower()
             await asyncio.sleep(20)
