@@ -73,7 +73,7 @@ def may_adopt(ctx: Context, resource_id: str) -> bool:
 
 
 def _is_proven_own(ctx: Context, live: Live) -> bool:
-    recorded = (ctx.previous.text_of("resourceID").lower(), *map(last_segment, ctx.previous.raw.get("replaces") or ()))
+    recorded = (ctx.previous.text_of("resourceID").lower(), *map(last_segment, ctx.previous.texts_of("replaces")))
     return live.id.lower() in recorded or owner_tag(ctx.parent.metadata.uid) in live.tags or has_reappeared(ctx, live)
 
 

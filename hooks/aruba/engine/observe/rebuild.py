@@ -47,7 +47,7 @@ def built_values(ctx: Context) -> dict[str, BuildValue]:
     """Returns the values from which the present resource was built."""
     bindings = recorded_bindings(ctx.previous).values()
     bound = {binding.field: BuildValue(binding.name, binding.id) for binding in bindings}
-    in_status = parse_values(ctx.previous.raw.get("builtFrom") or ())
+    in_status = parse_values(ctx.previous.texts_of("builtFrom"))
     annotation = recorded_value(ctx.parent.metadata, REQUESTED) if ctx.origin is Origin.CREATED else None
     requested = parse_values((annotation or "").split(";"))
     status_knows_resource = bool(ctx.previous.text_of("resourceID"))

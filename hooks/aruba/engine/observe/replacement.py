@@ -92,7 +92,7 @@ def _edited_fields(ctx: Context, diff: Diff, live: Live) -> tuple[str, ...]:
         applied = ctx.previous.applied_spec
         return () if (applied == diff.digest if applied else ctx.origin is Origin.GO_OPERATOR) else differing
     if sent_digest == create_only_digest(ctx):  # the spec may have followed a change in the cloud, and now be reverted
-        reported = ctx.previous.raw.get("differingFields") or ()
+        reported = ctx.previous.texts_of("differingFields")
         edited = ctx.previous.applied_spec not in ("", diff.digest)
         return tuple(name for name in differing if edited and name not in reported)
     desired, actual = desired_values(ctx.kind, ctx.references), actual_values(ctx.kind, live)

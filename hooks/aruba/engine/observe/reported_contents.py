@@ -39,7 +39,7 @@ async def observe_contents(ctx: Context, observed: Observation, cloud: CloudPort
     path = f"{ctx.path}/{live.id}/{child.collection.name}"
     since = ctx.now if ctx.reconcile_requested else ctx.now - ctx.settings.listing_age * SHARED_AGE_FACTOR
     found = await _list_unmanaged(ctx, declared, path, since, cloud, deadline)
-    if found and since < ctx.now and not set(found) <= set(ctx.previous.raw.get(declared.field) or ()):
+    if found and since < ctx.now and not set(found) <= set(ctx.previous.texts_of(declared.field)):
         found = await _list_unmanaged(ctx, declared, path, ctx.now, cloud, deadline)
     return observed._replace(contents=found)
 

@@ -176,6 +176,10 @@ class PreviousStatus(NamedTuple):
         value = self.raw.get(field)
         return value if isinstance(value, str) else ""
 
+    def texts_of(self, field: str) -> tuple[str, ...]:
+        """Returns a field of the status that is a list of strings. Values of another type are left out."""
+        return _strings(self.raw.get(field))
+
     def ids_of(self, field: str) -> frozenset[str]:
         """Returns the recorded IDs of referenced resources, in lower case."""
         return ids_in(self.raw, field)

@@ -308,7 +308,7 @@ def _content_notes(assessment: Assessment) -> Iterator[Message]:
     if declared is None:
         return
     if entries is None:
-        entries = tuple(assessment.previous.raw.get(declared.field) or ())
+        entries = assessment.previous.texts_of(declared.field)
     if entries:
         yield Message(f"{declared.text}: {list_first(entries)}", (advise_step(declared.advice),))
 
