@@ -150,4 +150,6 @@ async def test_the_policy_orphan_releases_an_object_whose_reads_get_a_403_after_
         since = await last_call_number(system)
         await system.annotate(kind, kinds.name(kind), delete_policy="orphan")
         await system.until(lambda: is_subject_gone(system, kind), within=5)
-        assert await system.calls(since) == []
+        calls = await system.calls(since)
+        # When a rule's object is gone, its SecurityGroup looks for rules that no object manages.
+        assert [call for call in calls if not (call["method"] == "GET" and call["path"].endswith("Rules"))] == []

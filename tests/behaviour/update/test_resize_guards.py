@@ -59,6 +59,12 @@ async def attach_hidden_volume(system: System) -> None:
     await attach_volume_outside_spec(system)
 
 
+async def make_volume_busy(system: System) -> None:
+    """The volume's object is suspended and stays Active, so only the resize's own check can notice the state."""
+    await system.annotate("BlockStorage", "shop", suspend="true")
+    await change_in_console(system, "BlockStorage", "shop", {"state": "Updating"})
+
+
 async def delete_key_in_console(system: System) -> None:
     await system.admin("DELETE", f"resources/{(await stored_resource(system, 'KeyPair', 'shop'))['id']}")
 
@@ -68,10 +74,7 @@ OBSTACLES: dict[str, tuple[Prepare, str]] = {
     "orphan": (lambda system: system.annotate(*SERVER, delete_policy="orphan"), "delete-policy is orphan"),
     "bad name": (lambda system: system.annotate(*SERVER, resource_name="a"), "the name 'a'"),
     "volume in deletion": (lambda system: system.delete("BlockStorage", "shop"), "default/shop is being deleted"),
-    "busy volume": (
-        lambda system: change_in_console(system, "BlockStorage", "shop", {"state": "Updating"}),
-        "BlockStorage default/shop is",
-    ),
+    "busy volume": (make_volume_busy, "BlockStorage default/shop is"),
     "key pair deleted": (delete_key_in_console, "KeyPair default/shop is missing"),
     "other zone": (
         lambda system: change_in_console(system, *SERVER, {"properties": {"dataCenter": "ITBG-2"}}),

@@ -43,7 +43,7 @@ def test_objects_are_created_edited_and_deleted_with_kubectl(local: LocalModePro
     local.kubectl("replace", "-f", "-", text=VPC)
     local.kubectl("wait", "--for=condition=Ready", "vpc/net-a", "--timeout=90s")
     refused = local.kubectl("delete", "project", "shop", "--cascade=orphan", fails=True)
-    assert "set arubacloud.com/delete-policy=orphan on it" in refused
+    assert "set arubacloud.com/delete-policy=orphan on the object" in refused
     local.kubectl("delete", "project", "shop", "--timeout=90s")
     local.kubectl("wait", "--for=delete", "vpc/net-a", "--timeout=90s")
     resources = local.get("admin", "/state", all="1").json()["resources"]  # also the deleted ones
