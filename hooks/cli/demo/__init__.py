@@ -13,10 +13,11 @@ from pathlib import Path
 
 from hooks.cli.demo import tenants
 from hooks.cli.demo.harness import DemoFailed
-from hooks.cli.shared.formatting import report_failure
+from hooks.cli.shared.formatting import print_stderr, report_failure
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.usage.options import BOTH
 from hooks.common.clock import SystemClock, system_random
+from hooks.common.text import printable
 
 
 def run(args: Namespace) -> int:
@@ -31,5 +32,14 @@ def run(args: Namespace) -> int:
             scenario = import_module(f"{__name__}.{'platform' if args.platform else args.operator}")
             return int(asyncio.run(scenario.run_demo(Path(folder), args.timings, seed, SystemClock())))
         except DemoFailed as error:
-            sys.stdout.flush()
-            return report_failure("demo", str(error), code=1)
+            _print_failure(error)
+            return 1
+
+
+def _print_failure(error: DemoFailed) -> None:
+    """Prints the cause as a message, and the further lines whole, because a traceback names its error at the end."""
+    cause, *details = str(error).splitlines()
+    sys.stdout.flush()
+    print_stderr("demo", cause)
+    for line in details:
+        print(printable(line), file=sys.stderr)

@@ -34,7 +34,7 @@ PROGRAM = (sys.executable, "-P", "-c", _BOOTSTRAP, str(PACKAGE.parent))
 
 
 class DemoFailed(Exception):
-    """An unexpected result, in a sentence."""
+    """An unexpected result, in a sentence. Further lines may show a table or a log."""
 
 
 class StackEndpoints(NamedTuple):
