@@ -12,6 +12,7 @@ from hooks.component.engine.act.forecast import RemovalForecast, forecast_remova
 from hooks.component.engine.act.related import prepare_rollback
 from hooks.component.engine.decide.ignored_fields import with_live_values
 from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
+from hooks.component.engine.decide.operation import RULES_VERSION
 from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds
@@ -68,7 +69,7 @@ async def _forecast(cluster: ApiClient, component: Component, bodies: Mapping[Ke
         return None
     dependents = {obj.key: obj._replace(instructions=kinds.instructions) for obj in stored if not obj.unmanaged}
     live = await read_live_objects(inventory, dependents, owner, resources, client, deadline, custom_kinds=READ_WHOLE)
-    policies = delete_policies(component, kinds)._replace(rolls_back=True, confirms_crds=False)
+    policies = delete_policies(component, kinds)._replace(rolls_back=True, rules_version=RULES_VERSION)
     snapshot = Snapshot(dependents, live, owner, False, (), now, policies=policies)
     manifests = await prepare_rollback(snapshot, inventory, resources, client, deadline)
     snapshot = snapshot._replace(dependents=manifests.dependents)

@@ -15,6 +15,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
+from hooks.component.engine.decide.operation import RULES_VERSION
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, may_delete
 from hooks.component.engine.decide.stateful_sets import find_protected_fields, reconstruct_predecessor
 from hooks.component.engine.decide.volume_growth import size_changes
@@ -143,7 +144,7 @@ class _Preview:
             return None
         meta = {"name": key.name, "namespace": key.namespace, "uid": "", **live.get("metadata", {})}
         live = live | {"apiVersion": item.api_version, "kind": item.kind, "metadata": meta}
-        policies = delete_policies(self._component, self._kinds)._replace(rolls_back=True, confirms_crds=False)
+        policies = delete_policies(self._component, self._kinds)._replace(rolls_back=True, rules_version=RULES_VERSION)
         verdict = may_delete(DeleteReason.PRUNE, item, live, policies)
         if forecast and key in forecast.removal.verdicts:
             verdict, removal = forecast.removal.verdicts[key], forecast.removal.removal

@@ -14,6 +14,7 @@ from hooks.component.engine.decide.autoscaling import changes_replicas, scale_ta
 from hooks.component.engine.decide.early_pruning import find_successors
 from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback, find_missing
 from hooks.component.engine.decide.kept_fields import with_kept_fields
+from hooks.component.engine.decide.operation import FIRST_VERSION_TO_INSPECT_PVCS
 from hooks.component.engine.decide.protection import Verdict
 from hooks.component.engine.decide.pruning import find_verdicts
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
@@ -73,10 +74,11 @@ class RelatedReader:
 
     async def read(self, snapshot: Snapshot, plan: Plan | None) -> RelatedState:
         """Returns the state that every plan needs, and what the steps and waits of this plan need in addition."""
-        related, current_rules = snapshot.related, snapshot.policies.current_rules
+        related = snapshot.related
+        inspects_pvcs = snapshot.policies.rules_version >= FIRST_VERSION_TO_INSPECT_PVCS
         config = await self._read_config()
-        pvcs_awaiting_pod = await self._find_pvcs_awaiting_pod(snapshot) if current_rules else frozenset()
-        growing = [obj for obj in self._stateful_sets if current_rules and _may_grow(obj, snapshot)]
+        pvcs_awaiting_pod = await self._find_pvcs_awaiting_pod(snapshot) if inspects_pvcs else frozenset()
+        growing = [obj for obj in self._stateful_sets if inspects_pvcs and _may_grow(obj, snapshot)]
         steps = plan.steps if plan else ()
         created = (step.item.key for step in steps if step.action is WriteAction.CREATE)
         remains = await self._find_remains(filter(self._needs_remains, created))

@@ -17,6 +17,7 @@ from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
+from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_EARLY, FIRST_VERSION_TO_PRUNE_SERVERS_EARLY
 from hooks.component.engine.decide.order import WEBHOOK_KINDS, delete_key
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, loses_data, may_delete
 from hooks.component.engine.decide.removal import plan_removal
@@ -44,7 +45,7 @@ def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
     due = [item for item in dropped if item.key[:2] in kinds and _may_be_first(item, dropped, snapshot)]
     rivals = list(_find_rivals(plan, dropped, snapshot))
     due += _find_retired(rivals, plan, dropped, snapshot)
-    if due and snapshot.policies.current_rules:
+    if due and snapshot.policies.rules_version >= FIRST_VERSION_TO_PRUNE_EARLY:
         changes = {"phase": Phase.DELETING, "status": Readiness.TERMINATING}
         ordered = sorted((delete_key(item, ()).priority, item.key, item) for item in due)
         steps = (
@@ -83,7 +84,7 @@ def _find_retired(rivals: Sequence[_Rivals], plan: Plan, dropped: Sequence[Item]
 
     That object must have an external resource of its own. Otherwise it may be the new name of the dropped object.
     """
-    if snapshot.policies.rolls_back or not snapshot.policies.prunes_servers_early:
+    if snapshot.policies.rolls_back or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_SERVERS_EARLY:
         return []
     kinds, retired = snapshot.policies.kinds, set()
     for old, new, shared in rivals:

@@ -13,6 +13,8 @@ Version 2 stores the release before it applies anything, deletes unused CRDs in 
 An operation keeps the version with which it began, so that an upgrade of the operator does not by itself restart,
 resize or prune anything.
 """
+FIRST_VERSION_TO_PRUNE_EARLY = 1
+FIRST_VERSION_TO_INSPECT_PVCS = 1
 FIRST_VERSION_TO_ROLL_BACK_CRDS = 2
 FIRST_VERSION_TO_PRUNE_SERVERS_EARLY = 2
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)

@@ -19,7 +19,6 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.operation import (
-    FIRST_VERSION_TO_PRUNE_SERVERS_EARLY,
     FIRST_VERSION_TO_ROLL_BACK_CRDS,
 )
 from hooks.component.engine.decide.shared_crds import is_replaced_by_other_installer, user_annotations
@@ -76,12 +75,8 @@ class DeletePolicies(NamedTuple):
     """A change that reaches a child Component now belongs to a rollback."""
     finished: bool = False
     """The stored status shows that the current operation has succeeded."""
-    current_rules: bool = False
-    """The operation began under version 1 of the rules or later. An operator upgrade alone must change no object."""
-    confirms_crds: bool = False
-    """The rollback began under rules that asked for a confirmation even before the deletion of an unused CRD."""
-    prunes_servers_early: bool = False
-    """The operation began under rules that delete a dropped server whose volume or address another server needs."""
+    rules_version: int = 0
+    """The `RULES_VERSION` with which the operation began. An operator upgrade alone must change no object."""
     renamed: frozenset[Key] = frozenset()
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
     left_resources: tuple[LeftResource, ...] = ()
@@ -93,7 +88,6 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
     own_rollback, follows_parent = bool(operation and operation.rollback), bool(operation and operation.parentRollback)
     finished = bool(operation and operation.stage is OperationStage.DONE)
     rolls_back = bool(operation and operation.rolls_back)
-    rules_version = operation.rulesVersion if operation else 0
     return DeletePolicies(
         kinds or default_kinds(),
         orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
@@ -107,9 +101,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
         finished=finished,
         left_resources=component.status.leftResources,
-        current_rules=rules_version > 0,
-        confirms_crds=rolls_back and rules_version < FIRST_VERSION_TO_ROLL_BACK_CRDS,
-        prunes_servers_early=rules_version >= FIRST_VERSION_TO_PRUNE_SERVERS_EARLY,
+        rules_version=operation.rulesVersion if operation else 0,
     )
 
 
@@ -208,7 +200,7 @@ def _passes_data_rule(
 def _is_protected_by_rollback(item: Item, policies: DeletePolicies) -> bool:
     """A rollback needs no confirmation for a CRD, because it keeps a CRD that has objects."""
     if policies.rolls_back:
-        return item.key[:2] != CRD or policies.confirms_crds
+        return item.key[:2] != CRD or policies.rules_version < FIRST_VERSION_TO_ROLL_BACK_CRDS
     return item.rolledBack
 
 

@@ -171,8 +171,8 @@ class TestObjectWithData:
 
 def test_a_rollback_asks_before_it_prunes_a_crd_only_if_it_began_under_older_rules():
     crd = live("ConfigMap") | {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}
-    assert PRUNE in reasons_with(Verdict.YES, crd, rolls_back=True)
-    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, confirms_crds=True)
+    assert PRUNE in reasons_with(Verdict.YES, crd, rolls_back=True, rules_version=2)
+    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, rules_version=1)
 
 
 def test_confirm_data_also_asks_for_a_stateful_set_whose_pvcs_remain():
@@ -268,8 +268,7 @@ def test_the_policies_have_the_kinds_the_age_and_the_consents_of_the_component()
     assert found == policies(created=NOW, tokens={"one", "two"}, keeps_history=True)
 
 
-NEWEST_RULES = {"current_rules", "prunes_servers_early"}
-FOLLOWS_PARENT = {"rolls_back", "follows_parent", "confirms_crds"}
+FOLLOWS_PARENT = {"rolls_back", "follows_parent"}
 
 
 @pytest.mark.parametrize(
@@ -277,10 +276,8 @@ FOLLOWS_PARENT = {"rolls_back", "follows_parent", "confirms_crds"}
     [
         ({}, {}, set()),
         ({"stage": "Done"}, {}, {"finished"}),
-        ({"rulesVersion": 1}, {}, {"current_rules"}),
-        ({"rulesVersion": RULES_VERSION}, {}, NEWEST_RULES),
-        ({"rollback": {"to": 1}}, {}, {"rolls_back", "guards_children", "confirms_crds"}),
-        ({"rollback": {"to": 1}, "rulesVersion": 2}, {}, {"rolls_back", "guards_children", *NEWEST_RULES}),
+        ({"rulesVersion": RULES_VERSION}, {}, set()),
+        ({"rollback": {"to": 1}}, {}, {"rolls_back", "guards_children"}),
         ({"parentRollback": True}, {}, {*FOLLOWS_PARENT, "guards_children"}),
         ({"parentRollback": True, "stage": "Done"}, {}, {*FOLLOWS_PARENT, "finished"}),
         (
@@ -293,7 +290,7 @@ FOLLOWS_PARENT = {"rolls_back", "follows_parent", "confirms_crds"}
 def test_the_policies_follow_the_stored_operation(operation, labels, flags):
     status = {"operation": {"type": "Upgrade", "revision": 2, "stage": "PostHooks", **operation}}
     found = delete_policies(component(status=status, labels=labels), KINDS)
-    assert found == policies(**dict.fromkeys(flags, True))
+    assert found == policies(rules_version=operation.get("rulesVersion", 0), **dict.fromkeys(flags, True))
 
 
 @pytest.mark.parametrize(

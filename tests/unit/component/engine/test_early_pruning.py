@@ -46,7 +46,7 @@ BLOCKED = successor("StatefulSet")
 
 def pruned_early(*dropped, new=BLOCKED, readiness="InProgress", records=(), **fields):
     items = inventory(dropped, changed=[record(new, since=None, status=readiness), *records])
-    fields.setdefault("policies", policies(current_rules=True))
+    fields.setdefault("policies", policies(rules_version=1))
     plan = with_early_pruning(Plan(tuple(items.values())), snapshot(dropped, [new], **fields))
     return set(deleted_names(plan))
 
@@ -99,7 +99,7 @@ def test_a_webhook_is_kept_unless_a_workload_is_replaced():
 
 def test_a_rollback_also_makes_room_for_an_older_workload():
     older = successor("StatefulSet", created=EARLIER - timedelta(days=1))
-    assert pruned_early(OLD, new=older, policies=policies(current_rules=True, rolls_back=True)) == {"old"}
+    assert pruned_early(OLD, new=older, policies=policies(rules_version=1, rolls_back=True)) == {"old"}
 
 
 def test_an_operation_that_an_earlier_release_has_begun_prunes_nothing_early():
@@ -150,7 +150,7 @@ def test_one_custom_object_with_a_finalizer_is_enough_to_keep_a_workload():
 def plan_while_unready(old, *new, readiness="InProgress"):
     items = inventory([old], changed=[record(obj, since=None, status=readiness) for obj in new])
     plan = Plan(tuple(items.values()), waits=("not ready",))
-    return with_early_pruning(plan, snapshot([old], new, policies=policies(current_rules=True)))
+    return with_early_pruning(plan, snapshot([old], new, policies=policies(rules_version=1)))
 
 
 def test_one_blocked_successor_among_several_is_enough():
@@ -215,13 +215,13 @@ def test_a_workload_is_found_among_other_dropped_objects_and_deleted_as_it_was_r
     assert step.item.phase == "Deleting"
 
 
-@pytest.mark.parametrize(("has_new_rules", "deleted"), [(True, ["old"]), (False, [])])
-def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(has_new_rules, deleted):
+@pytest.mark.parametrize(("rules_version", "deleted"), [(2, ["old"]), (1, [])])
+def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(rules_version, deleted):
     uses = [{"field": "spec.volume", "kind": PVC, "group": ""}]
     description = {"data": False, "external": True, "idField": "status.id", "uses": uses}
     kinds = Kinds({("x.io", "Widget"): json.dumps(description)})
     old = live("Widget", "old", spec={"volume": "a"}) | {"status": {"id": "1"}}
     new = live("Widget", "new", spec={"volume": "a"}) | {"status": {"id": "2"}}
     plan = Plan((record(old), record(new, since=None, status="InProgress")))
-    rules = policies(current_rules=True, prunes_servers_early=has_new_rules)._replace(kinds=kinds)
+    rules = policies(rules_version=rules_version)._replace(kinds=kinds)
     assert deleted_names(with_early_pruning(plan, snapshot([old], [new], policies=rules))) == deleted
