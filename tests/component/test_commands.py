@@ -390,7 +390,8 @@ async def test_why_follows_a_service_to_its_pods_and_its_load_balancer(user) -> 
     assert "is Ready\n  but Pod default/new is" in await kubectl("component why svc/web")
     await user.delete("Pod", "new")
     assert "No action is needed" in await kubectl("component why svc/web")
-    await user.patch("Service", "web", {"spec": {"type": "LoadBalancer"}})
+    pending = {"annotations": {"simulated/ready-after": "never"}}
+    await user.patch("Service", "web", {"metadata": pending, "spec": {"type": "LoadBalancer"}})
     assert "load balancer has no address" in await kubectl("component why svc/web")
 
     kubectl.forbidden = ("/pods",)

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from hashlib import sha256
 from typing import Literal
+from uuid import UUID
 
 from hooks.fakes.kubernetes.objects import Object, metadata
 
@@ -126,6 +127,18 @@ def _pvc_status(pvc: Object, phase: Phase, now: str) -> Object:
     return {"phase": "Bound", "accessModes": spec.get("accessModes") or [], "capacity": capacity}
 
 
+def _service_status(service: Object, phase: Phase, now: str) -> Object:
+    """Gives a load balancer an address from a range that is reserved for documentation."""
+    if phase != "ready" or not is_load_balancer(service):
+        return {"loadBalancer": {}}
+    host = UUID(metadata(service)["uid"]).int % 254 + 1
+    return {"loadBalancer": {"ingress": [{"ip": f"203.0.113.{host}"}]}}
+
+
+def is_load_balancer(service: Object) -> bool:
+    return (service.get("spec") or {}).get("type") == "LoadBalancer"
+
+
 def _api_service_status(service: Object, phase: Phase, now: str) -> Object:
     reasons = {"starting": "MissingEndpoints", "ready": "Passed", "failed": "FailedDiscoveryCheck"}
     return {"conditions": [_condition("Available", phase == "ready", reasons[phase])]}
@@ -139,6 +152,7 @@ STATUS_BUILDERS: dict[str, StatusBuilder] = {
     "daemonsets.apps": _daemon_set_status,
     "jobs.batch": _job_status,
     "persistentvolumeclaims": _pvc_status,
+    "services": _service_status,
     "apiservices.apiregistration.k8s.io": _api_service_status,
 }
 """The function for each table."""

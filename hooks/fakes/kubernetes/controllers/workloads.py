@@ -10,7 +10,7 @@ from math import inf
 from typing import Any
 
 from hooks.common.clock import Clock
-from hooks.fakes.kubernetes.controllers.statuses import STATUS_BUILDERS, Phase
+from hooks.fakes.kubernetes.controllers.statuses import STATUS_BUILDERS, Phase, is_load_balancer
 from hooks.fakes.kubernetes.kinds.readiness import FAILED, parse_delay, ready_after_of
 from hooks.fakes.kubernetes.kinds.resources import ResourceCatalog
 from hooks.fakes.kubernetes.objects import Key, Object, key_of, metadata
@@ -37,6 +37,8 @@ class WorkloadController:
 
     def observe(self, table: str, change: StoreEvent) -> None:
         if table not in STATUS_BUILDERS:
+            return
+        if table == "services" and not (is_load_balancer(change.new) or is_load_balancer(change.old or {})):
             return
         if change.verb == "DELETED":
             self._cancel_start(change.new)
