@@ -1,6 +1,7 @@
 """`why`: follows waiting and failure from an object to the root causes, and says what to do.
 
-Start with `find_root_causes`. The modules `cloud`, `component` and `workload` each diagnose one type of object.
+Start with `find_root_causes`. The modules `cloud`, `component`, `service` and `workload` each diagnose one type of
+object.
 """
 
 import json
@@ -16,7 +17,7 @@ from hooks.cli.shared.live_edits import LiveEditFinder
 from hooks.cli.shared.lookup import find_named_objects
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.views import ObjectKey, ObjectView, parse_object
-from hooks.cli.why import built_in, cloud, component, output, workload
+from hooks.cli.why import built_in, cloud, component, output, service, workload
 from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext
 from hooks.cli.why.sync_errors import with_sync_error
 
@@ -54,6 +55,10 @@ async def diagnose_objects(
     for obj in (obj for obj in selected if obj.key.is_component):
         diagnosis = component.with_live_edits(diagnoses[obj.key], await finder.find(obj.raw))
         diagnoses[obj.key] = await component.with_edited_children(context, obj, diagnosis)
+        if obj.is_healthy:
+            problems = await service.find_problems_of_component(context, obj)
+            diagnoses[obj.key] = diagnoses[obj.key].with_problems_below(problems)
+            diagnoses |= {problem.key: problem for problem in problems}
     return diagnoses
 
 

@@ -5,8 +5,8 @@ from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.object_client import CommandError, require
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.views import ObjectKey, component_key
-from hooks.cli.why import remedies, workload
-from hooks.cli.why.diagnosis import NOT_READY, Candidate, Cause, Diagnosis, SearchContext
+from hooks.cli.why import remedies, service, workload
+from hooks.cli.why.diagnosis import Candidate, Cause, Diagnosis, SearchContext
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
@@ -70,37 +70,13 @@ async def examine(context: SearchContext, key: ObjectKey) -> Cause:
     return Diagnosis(key, "Ready", steps=steps, ready=True, is_fine=not steps)
 
 
-async def _find_service_problem(context: SearchContext, service: Candidate) -> Diagnosis | None:
-    """Checks the Pods and the load balancer. A Component counts a Service as ready without either of them."""
-    key, raw = service
-    service_type = dig(raw, "spec", "type")
-    selector = dig(raw, "spec", "selector")
-    causes: tuple[Cause, ...] = ()
-    if selector and service_type != "ExternalName":
-        pods = await _select_pods(context, key.namespace, selector)
-        if not pods:
-            labels = ",".join(f"{name}={value}" for name, value in selector.items())
-            message = Message(f"Its selector {labels} matches no active Pod")
-            steps = await _refer_to_component(context, raw)
-            check = Message("Check that its workload has replicas, and that the Pod template has these labels.")
-            return Diagnosis(key, NOT_READY, "NoPods", message, steps or check)
-        causes = tuple(await workload.diagnose_unready_pods(context, key.namespace, pods, job=False))
-        if all(blocks_workload(pod, job=False) for pod in pods):
-            return Diagnosis(key, NOT_READY, "NoReadyPods", causes=causes)
-    if service_type == "LoadBalancer" and not dig(raw, "status", "loadBalancer", "ingress"):
-        steps = Message("", (remedies.DESCRIBE.advise(service.subject),))
-        return Diagnosis(key, NOT_READY, "NoAddress", Message("Its load balancer has no address yet"), steps)
-    if causes:
-        return Diagnosis(key, "Ready", causes=causes, ready=True, despite_causes=True)
-    return None
-
-
-async def _select_pods(context: SearchContext, namespace: str, selector: Raw) -> list[Raw]:
-    """Returns the Pods that have these labels and have not finished."""
-    listed = await context.reader.list_collection(ObjectKey("Pod", namespace, "", ""))
-    pods = require(listed, f"cannot list the Pods {describe_scope(namespace)}") or {}
-    active = (pod for pod in pods.values() if dig(pod, "status", "phase") not in ("Succeeded", "Failed"))
-    return [pod for pod in active if selector.items() <= (dig(pod, "metadata", "labels") or {}).items()]
+async def _find_service_problem(context: SearchContext, obj: Candidate) -> Diagnosis | None:
+    found = await service.find_problem(context, obj)
+    problem = require(found, f"cannot list the Pods {describe_scope(obj.key.namespace)}")
+    if problem and problem.reason in (service.NO_PODS, service.UNKNOWN_PORT):
+        # Its Component may have failed to create or update the workload.
+        return problem._replace(steps=await _refer_to_component(context, obj.raw) or problem.steps)
+    return problem
 
 
 async def _refer_to_component(context: SearchContext, raw: Raw) -> Message:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from difflib import get_close_matches
 from typing import NamedTuple
 
@@ -65,6 +66,14 @@ class Diagnosis(NamedTuple):
         known = {advice.command for advice in self.message.advice} - {()}
         return self.message.with_advice(*(item for item in self.steps.advice if item.command not in known)).advice
 
+    def with_problems_below(self, problems: Sequence[Cause]) -> Diagnosis:
+        """Adds causes that the object's own state does not show."""
+        causes = (*self.causes, *problems)
+        if not causes:
+            return self
+        summary = self.summary or self.message.cause
+        return self._replace(causes=causes, summary=summary, is_fine=False, despite_causes=True)
+
 
 Cause = Diagnosis | Candidate
 
@@ -94,15 +103,11 @@ class SearchContext:
     async def with_failures_below(self, obj: ObjectView, diagnosis: Diagnosis) -> Diagnosis:
         """Continues the search below an object that is ready or in progress."""
         failing, unread = await self._failures.find(obj)
-        causes = (*diagnosis.causes, *(Candidate(other.key, other.raw) for other in failing))
-        if unread and not causes:
+        if unread and not (diagnosis.causes or failing):
             remark = f"Problems below it are unknown, because you cannot read {list_first(unread)}."
             steps = diagnosis.steps.with_cause(f"{diagnosis.steps.cause} {remark}".lstrip())
             return diagnosis._replace(steps=steps, is_fine=False)
-        if not causes:
-            return diagnosis
-        summary = diagnosis.summary or obj.message.cause
-        return diagnosis._replace(causes=causes, summary=summary, is_fine=False, despite_causes=True)
+        return diagnosis.with_problems_below([Candidate(other.key, other.raw) for other in failing])
 
     async def diagnose_missing(self, key: ObjectKey, field: str, user: Subject) -> Diagnosis:
         """Returns the diagnosis of an object that does not exist, although a field of `user` names it."""
