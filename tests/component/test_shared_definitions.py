@@ -16,7 +16,7 @@ from tests.support.component.deploying import deploy
 from tests.support.component.plans import plan
 from tests.support.component.rollbacks import until_rolled_back
 from tests.support.component.scenarios_protection import live_uid
-from tests.support.component.user import blueprint, component, config_map, crd_manifest
+from tests.support.component.user import blueprint, component, config_map, crd_manifest, custom_object
 from tests.support.rendering import chart
 
 CRD = ("CustomResourceDefinition", f"widgets.{WIDGET_GROUP}")
@@ -165,6 +165,18 @@ async def test_remove_foresees_that_foreign_objects_block_the_deletion_of_a_crd(
         with pytest.raises(CommandError, match="nothing was deleted, because Widget default/w does not belong"):
             await Commands(user)(f"component remove app {options}")
     assert "deletionTimestamp" not in (await user.live("Component", "app"))["metadata"]
+
+
+async def test_remove_names_a_blocking_object_of_each_kind(user) -> None:
+    kinds = ("Gadget", "Widget")
+    files = chart(a=config_map("a")) | {f"crds/{kind}.yaml": crd_manifest(WIDGET_GROUP, kind) for kind in kinds}
+    assert await deploy(user, PackedFiles("chart", {path: text.encode() for path, text in files.items()})) == 0
+    for kind in kinds:
+        await user.apply(custom_object(WIDGET_GROUP, "mine", kind))
+    with pytest.raises(CommandError) as error:
+        await Commands(user)("component remove app")
+    printed = str(error.value.message.fitted())
+    assert [printed.count(f"{kind} default/mine does not belong") for kind in kinds] == [1, 1]
 
 
 async def test_deploy_says_that_a_dropped_crd_is_kept(user, capsys) -> None:

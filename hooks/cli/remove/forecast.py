@@ -27,7 +27,7 @@ from hooks.component.engine.decide.shared_crds import is_replaced_by_other_insta
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
-from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, owner_id, owner_of
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, owner_id, owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import CRD, STATEFUL_SET
@@ -109,10 +109,24 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Deletio
         "cannot check what depends on the objects, so nothing was deleted",
     )
     forecasts = list(_keep_containers(list(_with_relations(forecasts, related)), inventory))
-    # The user may lack the right to list these kinds. The operator then still checks them.
-    instance = await or_failure(describe_foreign_instance(component, owner, resources, client, deadline))
-    obstacles = instance if isinstance(instance, Message) else related.obstacles
-    return Deletion(forecasts, obstacles, related.deleted_objects)
+    instances = await _describe_foreign_instances(component, owner, resources, client, deadline)
+    return Deletion(forecasts, instances or related.obstacles, related.deleted_objects)
+
+
+async def _describe_foreign_instances(
+    component: Component, owner: OwnerId, resources: ApiResources, client: DynamicClient, deadline: Deadline
+) -> Message:
+    """Names one blocking object for each CRD. If the user may not list a kind, the operator still checks it."""
+
+    async def describe(items: Iterable[Item]) -> Message:
+        found = await or_failure(describe_foreign_instance(component, items, owner, resources, client, deadline))
+        return found if isinstance(found, Message) else Message()
+
+    first = await describe(component.status.inventory)
+    if not first:
+        return first
+    per_crd = [await describe([item]) for item in component.status.inventory if item.managedTypes]
+    return Message.join(dict.fromkeys([first, *per_crd]))
 
 
 def describe_loss(component: Component, keys: Sequence[Key]) -> Message:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
@@ -45,13 +47,19 @@ async def find_foreign_instance(
 ) -> Message | None:
     """Describes an object of another owner whose kind would be deleted with the Component, if there is one."""
     owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
-    return await describe_foreign_instance(component, owner, resources, client, deadline)
+    return await describe_foreign_instance(component, component.status.inventory, owner, resources, client, deadline)
 
 
 async def describe_foreign_instance(
-    component: Component, owner: OwnerId, resources: ApiResources, client: ClusterClient, deadline: Deadline
+    component: Component,
+    items: Iterable[Item],
+    owner: OwnerId,
+    resources: ApiResources,
+    client: ClusterClient,
+    deadline: Deadline,
 ) -> Message | None:
-    crds = [item for item in component.status.inventory if item.managedTypes]
+    """Describes the first foreign object of the kinds that `items` define, or of `spec.additionalManagedTypes`."""
+    crds = [item for item in items if item.managedTypes]
     live = await read_live_objects(crds, {}, owner, resources, client, deadline)
     owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
     policies = delete_policies(component)
