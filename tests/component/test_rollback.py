@@ -328,7 +328,7 @@ async def test_the_commands_list_the_revisions_and_go_back_step_by_step(user) ->
         f"2 generation:2 3 {changes.format(2, 1)}",
         f"3 generation:3 3 {changes.format(3, 2)}",
     ]
-    with pytest.raises(CommandError, match=r"no earlier revision.*: 1, 2, 3"):
+    with pytest.raises(CommandError, match=r"no earlier revision\. Revision 1 is in use\..*: 1, 2, 3"):
         await Commands(user)("component rollback app")
     for flags, text in (("--to-revision 2", "2"), ("--undo", "3")):
         await kubectl(f"component rollback app {flags}")

@@ -97,7 +97,8 @@ def _select_revision(component: Component, requested: int | None) -> Revision:
     if not found:
         missing = "no earlier revision" if requested is None else f"no revision {requested}"
         available = ", ".join(str(entry.revision) for entry in entries) or "none"
-        raise CommandError(f"the history has {missing}. Available revisions: {available}")
+        in_use = f" Revision {current.revision} is in use." if current else ""
+        raise CommandError(f"the history has {missing}.{in_use} Available revisions: {available}")
     if not found[-1].secret:
         raise CommandError(f"revision {found[-1].revision} was not stored: {found[-1].message}")
     return found[-1]
