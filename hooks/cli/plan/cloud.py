@@ -29,7 +29,7 @@ from hooks.cli.plan.rendered import NOTHING_RENDERED, RenderedObjects
 from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
 from hooks.cli.plan.secrets import load_secrets, secrets_in_manifests
 from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
-from hooks.cli.shared.cloud import RetryingCloud
+from hooks.cli.shared.cloud import RetryingCloud, with_local_mode_hint
 from hooks.cli.shared.cluster import ApiClient, open_client, path_name
 from hooks.cli.shared.formatting import terminal_width
 from hooks.common.advice import Message
@@ -133,7 +133,7 @@ def _read_settings(args: Namespace) -> Settings:
         Settings, getattr(args, "config_dir", None), getattr(args, "secret_dir", None), os.environ
     )
     if settings.current is None or settings.faults:
-        raise CannotPlan(*settings.faults)
+        raise CannotPlan(*with_local_mode_hint(settings.faults))
     return settings.current
 
 

@@ -1,6 +1,6 @@
 """The cloud client for commands: it retries reads. Only `probe` changes anything."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from copy import copy
 from typing import Self, TypeVar
 
@@ -13,6 +13,8 @@ from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Call, Listing, Reading
 from hooks.aruba.operator import cloud_urls
 from hooks.aruba.settings import Settings
+from hooks.cli.shared.remedies import START_LOCAL
+from hooks.common.advice import Message
 from hooks.common.clock import Clock, system_random
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
@@ -27,6 +29,14 @@ TEMPORARY_CAUSES = frozenset({Cause.THROTTLED, Cause.TRANSIENT, Cause.TECHNICAL,
 """Failures that are worth a retry."""
 
 T = TypeVar("T")
+
+
+def with_local_mode_hint(faults: Sequence[str]) -> list[str]:
+    """Returns the faults of the settings, with one more line for a user who has no API key."""
+    if not any(fault.startswith("client-id: missing") for fault in faults):
+        return list(faults)
+    hint = Message("local mode lets you try this without an account", (START_LOCAL.advise(),))
+    return [*faults, str(hint)]
 
 
 class RetryingCloud:

@@ -6,7 +6,7 @@ APPLYING_TOOLS = (Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD)
 
 START_LOCAL = Remedy(
     "start-local",
-    "A command finds no kubeconfig, or you have passed `--local` while local mode is not running.",
+    "A command finds no kubeconfig or no API key, or you have passed `--local` while local mode is not running.",
     "To start a cluster on this machine",
     "aruba-hooks local",
 )

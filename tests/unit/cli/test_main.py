@@ -91,6 +91,22 @@ def test_options_may_stand_before_the_command(line, monkeypatch):
     assert seen == ["team"]
 
 
+@pytest.mark.parametrize(
+    ("line", "code"), [("plan -f shop.yaml", 1), ("import --project shop", 2), (f"download --project {'a' * 24}", 2)]
+)
+@pytest.mark.parametrize("client_id", ["", "me"])
+def test_a_command_suggests_local_mode_only_without_an_api_key(capsys, monkeypatch, tmp_path, line, code, client_id):
+    (tmp_path / "shop.yaml").write_text("{apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: shop}}")
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "absent"))
+    monkeypatch.setenv("ARUBA_CLIENT_ID", client_id)
+    monkeypatch.delenv("ARUBA_CLIENT_SECRET", raising=False)
+    assert main(line.split()) == code
+    errors = capsys.readouterr().err
+    assert "client-secret: missing" in errors
+    assert ("`aruba-hooks local`" in errors) == (not client_id)
+
+
 def test_serve_reports_each_invalid_setting_and_does_not_start(capsys, monkeypatch):
     monkeypatch.delenv("ARUBA_CLIENT_ID", raising=False)
     monkeypatch.setenv("ARUBA_CLIENT_SECRET", "s")
