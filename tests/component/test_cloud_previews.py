@@ -22,6 +22,7 @@ from hooks.component.planning.plan import ComponentPlan
 from tests.support import rbac
 from tests.support.component import deploying
 from tests.support.component.cloud_objects import (
+    BOOT_DISK,
     KEEP_OBJECT,  # an annotation with which the Component operator keeps an object
     NETWORK,  # Project, VPC, Subnet and SecurityGroup, all named `shop`
     PROJECT,
@@ -33,6 +34,7 @@ from tests.support.component.cloud_objects import (
     running_both_operators,
     schedule,  # the BackupSchedule `nightly`, which runs at "0 3 * * *"
     security_rule,
+    server,
 )
 from tests.support.component.commands import Commands
 from tests.support.component.plans import PlanOutput, plan
@@ -214,3 +216,45 @@ async def test_a_plan_with_the_placeholder_of_a_moved_object_reports_no_edit(mon
         output, _, _ = await plan_both(platform, PROJECT, disk("data", {MOVED: "true"}))
         assert "somebody" not in output.text
         assert output.says("orphan BlockStorage default/data")
+
+
+SERVER_PARTS = (*NETWORK, BOOT_DISK, disk("boot-2", bootable=True, image="LU22-001"), disk())
+WITH_DATA = {"dataVolumeReferences": [{"name": "data"}]}
+
+
+@pytest.mark.parametrize("receiver_exists", [True, False])
+async def test_a_plan_gives_the_volume_of_a_removed_server_to_another_one(monkeypatch, receiver_exists) -> None:
+    async with running_with_cloud(monkeypatch) as platform:
+        others = [server("other", bootVolumeReference="boot-2")] if receiver_exists else []
+        await platform.deploy(*SERVER_PARTS, server(**WITH_DATA), *others)
+        manifests = *SERVER_PARTS, server("other", bootVolumeReference="boot-2", **WITH_DATA)
+        _, succeeds, text = await plan_both(platform, *manifests)
+        assert succeeds, text
+        await platform.deploy(*manifests, state="Ready")
+
+
+async def test_a_plan_says_that_a_renamed_server_would_wait_for_the_old_one(monkeypatch) -> None:
+    async with running_with_cloud(monkeypatch) as platform:
+        await platform.deploy(*SERVER_PARTS, server())
+        _, succeeds, text = await plan_both(platform, *SERVER_PARTS, server("renamed"))
+        assert not succeeds
+        assert "needs BlockStorage default/boot, which CloudServer default/shop still uses" in text
+        assert "moved-from: shop" in text
+
+        annotated = yaml.safe_load(server("renamed"))
+        annotated["metadata"]["annotations"] = {"arubacloud.com/moved-from": "shop"}
+        _, succeeds, text = await plan_both(platform, *SERVER_PARTS, yaml.safe_dump(annotated))
+        assert succeeds, text
+
+
+async def test_a_server_does_not_wait_for_one_that_another_component_removes(monkeypatch) -> None:
+    async with running_with_cloud(monkeypatch) as platform:
+        await platform.deploy(*SERVER_PARTS, server())
+        giver = blueprint("app", *SERVER_PARTS), component("app")
+        receiver = blueprint("web", server("web")), component("web")
+        changes = [change for objects in (giver, receiver) for change in (await plan(platform.user, *objects)).changes]
+        rendered = find_rendered([ComponentPlan(("default", "app"), changes=changes)])
+        cluster = ApiClient(platform.user.client, platform.user.clock)
+        report = await cloud_plan.check_rendered(rendered, args=Namespace(), cluster=cluster)
+        assert report.succeeds, as_text(report)
+        assert "1 to add, 0 to change, 1 to destroy" in report.summary

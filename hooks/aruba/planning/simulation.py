@@ -210,8 +210,12 @@ class PlanSimulation:
         self.planned.append(
             PlannedAction(str(kind), path, call, PlanVerb.DESTROY, tuple(changes), remark, warnings=tuple(warnings))
         )
-        for field in (field for field in kind.references if field.exclusive):
-            for used_id in ids_in(item["status"], field.id_field):
+        self._release_used(kind, item["status"])
+
+    def _release_used(self, kind: Kind, status: Raw) -> None:
+        """Frees the volumes and the addresses of a deleted resource for others."""
+        for field in (field for field in kind.references if field.exclusive and not field.overwrites):
+            for used_id in ids_in(status, field.id_field):
                 self._resources.release(used_id)
 
     def _record_change(self, key: ObjectKey, call: Call, states: tuple[Live, Live], events: list[str]) -> None:
@@ -241,6 +245,7 @@ class PlanSimulation:
             elif call.method == "DELETE":
                 resource_id = call.path.rpartition("/")[2]
                 self.planned.append(action(call, PlanVerb.DESTROY, remark=resource_id, irreversible=kind.holds_data))
+                self._release_used(kind, item.get("status") or {})
             elif self._resources.last_change is not None:
                 self._record_change(key, call, self._resources.last_change, events)
             else:

@@ -24,7 +24,7 @@ from hooks.cli.plan.admission import check_admission
 from hooks.cli.plan.aruba import build_report
 from hooks.cli.plan.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
 from hooks.cli.plan.output import Highlight, PlanReport, Risk, as_text, with_cluster_flags, wrap_line
-from hooks.cli.plan.renames import warn_of_renames
+from hooks.cli.plan.renames import warn_of_renames, with_blocked_successors
 from hooks.cli.plan.rendered import NOTHING_RENDERED, RenderedObjects
 from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
 from hooks.cli.plan.secrets import load_secrets, secrets_in_manifests
@@ -211,6 +211,7 @@ async def simulate_manifests(
     count_pass, engine = partial(cluster.progress.count, "Passes simulated"), operator.engine_settings(settings)
     planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
     _check_cloud_reads(resources, [*outcomes, *planner.outcomes], refusals, objects, catalog)
+    outcomes = with_blocked_successors(catalog, planned, outcomes, rendered)
     notes += _warn_of_rejections(manifests, planned, objects)
     all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
     return CloudPlan(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals, objects)

@@ -1,17 +1,21 @@
-"""Warns about plans that look like a rename without `moved-from`, which replaces data by an empty resource."""
+"""Warns about plans that look like a rename without `moved-from`, which loses data or blocks a Component."""
 
 from collections.abc import Iterator, Sequence
 
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.long_form import long_form
+from hooks.aruba.model.long_form import long_form, named_references
+from hooks.aruba.model.phases import Phase
 from hooks.aruba.planning import PlannedAction
-from hooks.aruba.planning.simulation import PlanVerb
+from hooks.aruba.planning.simulation import FinalStatus, PlanVerb
 from hooks.cli.plan import remedies
+from hooks.cli.plan.rendered import RenderedObjects
 from hooks.cli.shared.cluster import path_name
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
+from hooks.component.engine.observe.ownership import owner_of
 
 
 def warn_of_renames(
@@ -41,6 +45,48 @@ def rename_warning(kind: str, deleted: Sequence[str], created: Sequence[str], de
     old = deleted[0].rpartition("/")[2] if len(deleted) == 1 else "OLD_NAME"
     cause = f"{deletion} {kind} {list_first(deleted)} with its data, and {kind} {list_first(created)} is a new one"
     return Message(cause, (remedies.MARK_RENAME.advise(old=old),))
+
+
+def with_blocked_successors(
+    catalog: Catalog, planned: Sequence[PlannedAction], outcomes: Sequence[FinalStatus], rendered: RenderedObjects
+) -> list[FinalStatus]:
+    """Corrects the outcome of each new object that needs a volume or an address of an object that its Component drops.
+
+    The simulation deletes the dropped object at once, but the Component keeps it until the new one has been created.
+    """
+    blocked: dict[tuple[str, str], Message] = {}
+    for kind in catalog:
+        destroyed = _objects_with_verb(rendered.deleted, planned, kind, PlanVerb.DESTROY)
+        holders = {(owner_of(old), used): old for old in destroyed for _, used in _exclusive_references(kind, old)}
+        for new in _objects_with_verb(rendered.applied, planned, kind, PlanVerb.ADD):
+            for field, used in _exclusive_references(kind, new):
+                if not field.attached_later and (old := holders.get((owner_of(new), used))):
+                    cause = (
+                        f"It needs {used}, which {kind} {path_name(old)} still uses. The Component deletes the old "
+                        "object only after the new one has been created"
+                    )
+                    advice = remedies.MARK_RENAME.advise(old=old["metadata"]["name"])
+                    blocked.setdefault((str(kind), path_name(new)), Message(cause, (advice,)))
+    return [
+        outcome._replace(phase=Phase.CREATING, done=False, message=message)
+        if (message := blocked.get((outcome.kind, outcome.path)))
+        else outcome
+        for outcome in outcomes
+    ]
+
+
+def _exclusive_references(kind: Kind, item: Raw) -> Iterator[tuple[FieldSpec, str]]:
+    """Yields the objects that this one cannot share with others, each after its field."""
+    for field, ref in named_references(kind, item.get("spec") or {}, item["metadata"].get("namespace")):
+        if field.to and field.exclusive and not field.overwrites:
+            yield field, f"{field.to.kind} {ref.namespace}/{ref.name}"
+
+
+def _objects_with_verb(
+    objects: Sequence[Raw], planned: Sequence[PlannedAction], kind: Kind, verb: PlanVerb
+) -> list[Raw]:
+    paths = set(_paths_with_verb(planned, kind, verb))
+    return [item for item in objects if item["kind"] == str(kind) and path_name(item) in paths]
 
 
 def _paths_with_verb(planned: Sequence[PlannedAction], kind: Kind, verb: PlanVerb) -> list[str]:
