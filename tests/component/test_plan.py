@@ -164,3 +164,8 @@ async def test_secrets_are_hidden_in_diffs_and_errors(user) -> None:
         assert (output[-1].code, output[-1].says("(hidden)")) == (1, True)
     assert not any("sesame" in item.json for item in output)
     assert not any(item.says("sesame") or item.says(b64encode(b"new sesame").decode()) for item in output)
+
+
+async def test_a_plan_names_the_variables_that_are_not_set(user) -> None:
+    objects = blueprint("app", config_map("a${SUFFIX}")), component("app", postBuild={"substitute": {"OTHER": "x"}})
+    assert (await plan(user, *objects)).says("became an empty text: SUFFIX")

@@ -29,6 +29,7 @@ from hooks.cli.deploy.git import build_git_bundle, is_git, read_fetched
 from hooks.cli.deploy.remote import find_remote_chart, pull_chart
 from hooks.cli.deploy.secret_scan import find_secrets, has_private_key, without_examples
 from hooks.cli.deploy.values import merge_values, note_large_numbers
+from hooks.cli.deploy.variables import describe_unsubstituted
 from hooks.cli.deploy.verdict import default_timeout
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.deploy.writes import DeployError, get_named
@@ -169,6 +170,8 @@ async def deploy_inputs(
         _report_secrets(inputs.secrets, bundle)
         live = await read_live(bundle, namespace, cluster, args.templates is not None, _print_stderr)
         bundle = _choose_values(bundle, live.component, args)
+        if live.component is None and (note := describe_unsubstituted(bundle.files, bundle.component)):
+            _print_stderr(f"note: {note}")
         if args.diff:
             return await _print_plan(preview_bundle(bundle, live), args)
         component = await _apply(bundle, live, args, cluster, new_worker)
@@ -306,7 +309,13 @@ def _report_secrets(secrets: Mapping[str, str], bundle: Bundle) -> None:
 def _spec_fields(args: Namespace) -> Raw:
     timeout = args.ready_within and format_duration(args.ready_within)
     rollback = history.requested_rollback(args)
-    return {"serviceAccountName": args.service_account, "rollback": rollback, "timeout": timeout}
+    post_build = {"substitute": dict(args.substitute)} if args.substitute else None
+    return {
+        "serviceAccountName": args.service_account,
+        "rollback": rollback,
+        "timeout": timeout,
+        "postBuild": post_build,
+    }
 
 
 def _print_stderr(*lines: Message | str) -> None:

@@ -19,8 +19,9 @@ from hooks.cli.deploy.writes import (
 )
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deployed import GIT_REPOSITORY, note_appliers, waits_for_users
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.parsing.documents import merge_values
 from hooks.common.times import format_precise
 from hooks.component.model.names import API_VERSION, PRUNE
 from hooks.component.model.policies import PrunePolicy, to_kebab
@@ -103,7 +104,10 @@ def _desired_component(bundle: Bundle, namespace: str, live: Raw | None) -> Raw:
     kept = {name: value for name, value in (dig(live, "spec") or {}).items() if name not in MANAGED_FIELDS}
     if live is None and requested is None:
         desired["metadata"] = desired["metadata"] | {"labels": {history.DEFAULT_LABEL: "true"}}
-    return desired | {"spec": history.with_rollback(kept | bundle.component, history.choose_rollback(requested, live))}
+    spec = kept | bundle.component
+    if "postBuild" in bundle.component:  # --substitute keeps the other variables, and the user's patches
+        spec["postBuild"] = merge_values(dict_at(kept, "postBuild"), bundle.component["postBuild"])
+    return desired | {"spec": history.with_rollback(spec, history.choose_rollback(requested, live))}
 
 
 async def _write_with_repository(

@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from math import ceil
 from typing import NamedTuple
 
+from hooks.cli.deploy.variables import find_files_with_variables
 from hooks.cli.shared.deployed import GIT_REPOSITORY, MANAGED_LABEL
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
@@ -80,7 +81,10 @@ def build_bundle(
     The Component pins the digest of its files, so they are never rendered with the values of another run.
     """
     if values and source.literal:
-        raise BadInput(f"values have no effect on {source.kind}: add --templates, or remove the values")
+        advice = "add --templates, or remove the values"
+        if find_files_with_variables(source.files):
+            advice = "set ${NAME} with --substitute NAME=VALUE instead. For {{ }}, add --templates"
+        raise BadInput(f"values have no effect on {source.kind}: {advice}")
     content = _build_blueprint_spec(source.files)
     if isinstance(error := decode_files(content), str):
         raise BadInput(error)

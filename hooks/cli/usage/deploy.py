@@ -1,5 +1,6 @@
 """The help and options of `deploy`."""
 
+import os
 import re
 from argparse import ArgumentParser, ArgumentTypeError, BooleanOptionalAction
 
@@ -14,6 +15,7 @@ EXAMPLES = """
 %(prog)s web ./chart --reuse-values --set image.tag=1.5
 %(prog)s web oci://registry.example.com/charts/web --version 1.4.0
 %(prog)s web example/web                                # after `helm repo add example URL`
+%(prog)s api ./overlays/prod --substitute DOMAIN=example.com
 %(prog)s shop https://example.com/shop.git --branch main --path production
 %(prog)s web ./chart --auto-rollback --ready-within 2m
 %(prog)s web web-1.4.0.tgz -o yaml > web.yaml
@@ -58,6 +60,10 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_git_options(parser)
     keep_abbreviations(parser)
     add_more_value_options(parser)
+    help_text = "replace ${NAME} in the objects (spec.postBuild.substitute); repeatable; remembered for later runs"
+    parser.add_argument(
+        "--substitute", action="append", default=[], type=_parse_variable, metavar="NAME=VALUE", help=help_text
+    )
     parser.add_argument("--devel", action="store_true", help="without --version, also consider a chart's pre-releases")
     parser.add_argument("--create-namespace", action="store_true", help="create the namespace if it does not exist")
     parser.add_argument("--hide-notes", action="store_true", help="do not print the chart's notes")
@@ -120,3 +126,14 @@ def _parse_name(text: str) -> str:
     if not OBJECT_NAME.fullmatch(text) or re.search(r"\.[-.]|-\.", text):
         raise ArgumentTypeError(f"{text!r} is not a valid name: use lowercase letters, digits and hyphens")
     return text
+
+
+def _parse_variable(text: str) -> tuple[str, str]:
+    """Reads the argument as UTF-8, whatever the locale is. An error does not quote it, because it may be secret."""
+    try:
+        name, separator, value = os.fsencode(text).decode().partition("=")
+    except UnicodeError:
+        raise ArgumentTypeError("it is not valid UTF-8") from None
+    if not separator or not re.fullmatch(r"\w+", name):
+        raise ArgumentTypeError("expected NAME=VALUE, with only letters, digits and _ in the name")
+    return name, value

@@ -71,6 +71,8 @@ async def roll_out(
     result = await or_failure(_run_operation(component, desired, rollout, writer))
     await offers.wake_givers()  # also after a failure, because objects may have been taken over before it
     outcome = checked(result)
+    if warning := desired.rendered.describe_unset_variables():
+        outcome = outcome.with_sentences(after=warning)
     if outcome.inventory is None:
         return outcome
     if component.spec and not component.spec.kubeConfig:

@@ -157,6 +157,7 @@ class OfflineComponent(NamedTuple):
             for obj in assumed
             if (obj.group, obj.kind) not in default_kinds().related
         ]
+        notes += filter(None, [str(result.describe_unset_variables())])
         if ("seed",) in result.queries:
             notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
         objects = [_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, post)]

@@ -227,6 +227,8 @@ class ComponentRun:
             planned.notes.append(f"the manifests no longer have {names}; pruning comes last")
             planned.data_pruned_later = await self._find_data(pruned, observed.target)
         planned.notes += filter(None, [outcome.kept_data])
+        if outcome.state is State.READY and observed.rendered:  # otherwise the message of the outcome has it
+            planned.notes += filter(None, [observed.rendered.describe_unset_variables()])
         unready = {key: text for key, text in observed.unready.items() if not is_explained(key)}
         planned.obstacles += _describe_waits(planned.changes, unready)
         planned.acting_as = self._describe_identity()

@@ -40,11 +40,18 @@ class UndefinedVariable(BadInput):
         self.name = name
 
 
-def expand(text: str, variables: Mapping[str, str]) -> str:
-    """Returns the expanded text; unknown variables are empty. Raises BadInput, which quotes neither text nor values."""
+def expand(text: str, variables: Mapping[str, str], unset: list[str] | None = None) -> str:
+    """Returns the expanded text. Raises BadInput, which quotes neither text nor values.
+
+    An unknown variable is empty. Unless it has a default, its name is added to `unset`.
+    """
     if "$" not in text and "\\" not in text:
         return text
-    return _Expander(text, variables, flux=False).expand()
+    expander = _Expander(text, variables, flux=False)
+    expanded = expander.expand()
+    if unset is not None:
+        unset += expander.unset
+    return expanded
 
 
 def expand_as_flux(text: str, variables: Mapping[str, str]) -> str:
@@ -59,6 +66,7 @@ class _Expander:
         self._variables = variables
         self._position = 0
         self._open_positions: list[int] = []
+        self.unset: list[str] = []
 
     def expand(self) -> str:
         parts = []
@@ -86,15 +94,14 @@ class _Expander:
         value = self._variables.get(name, "")
         no_operator = wants_length or self._is_at_closing_brace()
         operator = "" if no_operator else self._expect(_OPERATOR, "has neither } nor a known operator after the name")
-        if self._flux and name not in self._variables and operator not in _DEFAULT_OPERATORS:
-            raise UndefinedVariable(name)
+        if name not in self._variables and operator not in _DEFAULT_OPERATORS:
+            if self._flux:
+                raise UndefinedVariable(name)
+            self.unset.append(name)
         if no_operator:
             return str(len(value.encode() if self._flux else value)) if wants_length else value
         if operator in _DEFAULT_OPERATORS:
-            default = []
-            while not self._is_at_closing_brace():
-                default.append(self._read_part(_WORD))
-            return value or "".join(default)
+            return self._value_or_default(value)
         if operator == ":":
             return self._substring_of_bytes(value) if self._flux else self._substring(value)
         if operator[0] == "/":
@@ -103,6 +110,14 @@ class _Expander:
             step = 1 if operator[0] == "#" else -1
             return _trim_prefix(value[::step], self._read_part(_WORD)[::step], longest=len(operator) == 2)[::step]
         return _change_case(value, operator)
+
+    def _value_or_default(self, value: str) -> str:
+        default, unset_count = [], len(self.unset)
+        while not self._is_at_closing_brace():
+            default.append(self._read_part(_WORD))
+        if value:
+            del self.unset[unset_count:]  # the variables of an unused default do not matter
+        return value or "".join(default)
 
     def _substring(self, value: str) -> str:
         offset = self._read_part(_OFFSET)

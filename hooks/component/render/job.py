@@ -151,6 +151,7 @@ class RenderContext:
         self.inputs = self.values = ""
         self.crds: list[str] | None = None
         self.notes = ""
+        self.unset_variables: set[str] = set()
         self.secrets: list[str] = []
         """For the redactor: the secret values that the server cannot find in the result."""
         self.seeds = Seeds({})

@@ -53,6 +53,7 @@ def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = N
         details: dict[str, Any] = {"blank": context.blank, "unavailable": context.unavailable}
         details |= {"inputs": context.inputs, "crds": context.crds, "generated": context.generated}
         details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
+        details["unset_variables"] = sorted(context.unset_variables)
         data = reply(objects=objects, values=context.values, notes=context.notes, **details)
     except BadInput as fault:
         text = text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…"
@@ -168,7 +169,8 @@ def _apply_post_build(
             changed = kustomize.apply_post_build(objects, job.changes, job.trace) if is_chart else objects
             objects = substitute_as_flux(changed, job.variables, context.secrets)
         else:
-            objects = kustomize.apply_post_build(substitute(objects, job.variables), job.changes, job.trace)
+            substituted = substitute(objects, job.variables, context.unset_variables)
+            objects = kustomize.apply_post_build(substituted, job.changes, job.trace)
     except BadInput:  # kustomize can quote a whole object, with its generated passwords
         fields = (obj.get(field) for obj in objects if obj.get("kind") == "Secret" for field in ("data", "stringData"))
         context.secrets += [str(value) for data in fields if isinstance(data, dict) for value in data.values()]

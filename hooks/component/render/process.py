@@ -15,9 +15,9 @@ from tempfile import mkdtemp
 from typing import Any, NamedTuple
 
 import hooks
-from hooks.common.advice import Advice
+from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw
-from hooks.common.text import one_line
+from hooks.common.text import list_first, one_line
 from hooks.component.render import remedies
 from hooks.component.render.framing import LENGTH_PREFIX, MAX_REPLY_BYTES, encode_frame
 from hooks.component.render.generated.calls import GeneratedValues, read_generated
@@ -72,6 +72,15 @@ class RenderResult(NamedTuple):
     """The chart's NOTES.txt. It can contain passwords."""
     api_groups: frozenset[str] | None = None
     """The API groups on whose kinds the objects depend; None if they may depend on any group."""
+    unset_variables: tuple[str, ...] = ()
+    """The variables that the substitution has replaced with an empty text, because they have no value."""
+
+    def describe_unset_variables(self) -> Message:
+        """Returns a warning about those variables, if there are any. As in SAP's operator, they are not an error."""
+        if not self.unset_variables:
+            return Message()
+        cause = f"These variables are not set, and became an empty text: {list_first(self.unset_variables)}"
+        return Message(cause, (remedies.SET_VARIABLE.advise(),))
 
 
 class WorkerStopped(NamedTuple):
@@ -260,6 +269,7 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
             advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
             result = result._replace(notes=str(message.get("notes", "")))
+            result = result._replace(unset_variables=tuple(map(str, message.get("unset_variables", ()))))
             if "generated" in message:
                 result = result._replace(generated=read_generated(message["generated"]))
             if (groups := message.get("api_groups")) is not None:

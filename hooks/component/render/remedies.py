@@ -1,4 +1,4 @@
-"""The advice for a failed render. A worker runs foreign templates, so its reply can only name one of these."""
+"""The advice for a render. A worker runs foreign templates, so its reply can only name one of these."""
 
 from hooks.common.advice import Remedy
 from hooks.component.model.names import DISABLE_SUBSTITUTION
@@ -8,6 +8,11 @@ ESCAPE_VARIABLE = Remedy(
     "A manifest contains `${` followed by text that is not a valid variable for substitution.",
     f'For a literal ${{{{, write $${{{{, or give the manifest the annotation {DISABLE_SUBSTITUTION}: "true"',
 )
+SET_VARIABLE = Remedy(
+    "set-variable",
+    "A manifest uses a variable that has neither a value nor a default, so it was replaced with an empty text.",
+    "Set each one in spec.postBuild.substitute, or with the option --substitute of deploy. An empty value is allowed",
+)
 BUILD_DEPENDENCIES = Remedy(
     "build-dependencies",
     "A chart declares a subchart that is missing from its `charts` folder.",
@@ -15,4 +20,4 @@ BUILD_DEPENDENCIES = Remedy(
     "helm dependency build",
     first="change to the chart's folder",
 )
-BY_NAME = {remedy.name: remedy for remedy in (ESCAPE_VARIABLE, BUILD_DEPENDENCIES)}
+BY_NAME = {remedy.name: remedy for remedy in (ESCAPE_VARIABLE, SET_VARIABLE, BUILD_DEPENDENCIES)}

@@ -27,11 +27,14 @@ _NEEDS_QUOTES = re.compile(r"""\A[\s\[\]{},#&*!|>'"%@`]|\n|: | #|[: ]\Z""")
 _SINGLE_VALUE = re.compile(r"""[-+.\w~]*|\[.*\]|\{.*\}|"([^"\\]|\\.)*"|'([^']|'')*'""")
 
 
-def substitute(objects: list[Raw], variables: Mapping[str, str]) -> list[Raw]:
-    """Returns the objects with all expressions expanded, or unchanged if there is no variable. Raises BadInput."""
+def substitute(objects: list[Raw], variables: Mapping[str, str], unset: set[str]) -> list[Raw]:
+    """Returns the objects with all expressions expanded, or unchanged if there is no variable. Raises BadInput.
+
+    It adds the variables that have neither a value nor a default to `unset`, in a form that a message may show.
+    """
     if not variables:
         return objects
-    return [obj if has_opted_out(obj) else _Substituter(obj, variables).expand_value(obj, ()) for obj in objects]
+    return [obj if has_opted_out(obj) else _Substituter(obj, variables, unset).expand_value(obj, ()) for obj in objects]
 
 
 def has_opted_out(obj: Raw) -> bool:
@@ -43,10 +46,11 @@ def has_opted_out(obj: Raw) -> bool:
 class _Substituter:
     """Expands one object. Errors use paths and names from before, so that they contain no value of a variable."""
 
-    def __init__(self, obj: Raw, variables: Mapping[str, str]) -> None:
+    def __init__(self, obj: Raw, variables: Mapping[str, str], unset: set[str]) -> None:
         self._kind = obj.get("kind")
         self._name = dig(obj, "metadata", "name")
         self._variables = variables
+        self._unset = unset
 
     def expand_value(self, value: Any, path: ObjectPath) -> Any:
         if isinstance(value, dict):
@@ -83,10 +87,14 @@ class _Substituter:
         return False
 
     def _expand_text(self, text: str, path: ObjectPath) -> str:
+        names: list[str] = []
         try:
-            return expand(text, self._variables)
+            expanded = expand(text, self._variables, names)
         except BadInput as fault:
             raise self._fault(path, str(fault), remedies.ESCAPE_VARIABLE) from None
+        if names:  # in a Secret, what looks like the name of a variable can be a part of a password
+            self._unset.update([f"a variable in Secret {self._name}"] if self._kind == "Secret" else names)
+        return expanded
 
     def _fault(self, path: ObjectPath, problem: str, remedy: Remedy | None = None) -> BadInput:
         field = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in path).removeprefix(".")

@@ -16,7 +16,7 @@ from hooks.common.advice import Tool
 from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
-from hooks.component.render.remedies import ESCAPE_VARIABLE
+from hooks.component.render.remedies import ESCAPE_VARIABLE, SET_VARIABLE
 from hooks.fakes.kubernetes import kubeconfig
 from tests.advice.catalog import REPO_ROOT
 from tests.advice.component import OTHER_CLUSTER, ComponentProblem, Row, as_cases
@@ -353,6 +353,14 @@ async def can_drop_namespace(problem: Problem) -> bool:
 
 async def shell_script(problem: Problem) -> None:
     await problem.deploy(config_map("a", text="${!x}"), postBuild={"substitute": {"a": "1"}})
+
+
+async def forgotten_variable(problem: Problem) -> None:
+    await problem.deploy(config_map("a", text="${a}.${b}"), postBuild={"substitute": {"a": "1"}})
+
+
+async def set_variable(problem: Problem) -> None:
+    await problem.user.patch("Component", "app", {"spec": {"postBuild": {"substitute": {"b": "2"}}}})
 
 
 async def empty_source(problem: Problem) -> None:
@@ -709,6 +717,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
             shell_script,
             publishes(with_metadata(config_map("a", text="${!x}"), **{DISABLE_SUBSTITUTION: "true"})),
         ),
+        Row(SET_VARIABLE, forgotten_variable, set_variable, has_text("1.2")),
         Row(remedies.RESTORE_FILES, empty_source, publishes(VOLUME)),
         Row(remedies.RETRY, failed_hook, lambda problem: problem.user.apply(config_map("fixed"))),
         Row(

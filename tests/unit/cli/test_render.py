@@ -120,3 +120,10 @@ def test_without_the_extra_the_command_says_what_to_install():  # the extra `com
     done = subprocess.run([sys.executable, "-c", SCRIPT_WITHOUT_EXTRA], capture_output=True, text=True, check=False)
     assert done.returncode == 2, done.stderr
     assert done.stderr.endswith(f"run `{install_command('component')}`\n")
+
+
+def test_a_variable_that_is_not_set_is_named(tmp_path, capsys):
+    manifest = component(postBuild={"substitute": {"OTHER": "x"}})
+    write_files(tmp_path, chart(a=config_map_template('"${DOMAIN}"')) | {"component.json": json.dumps(manifest)})
+    assert main(["render", "-f", str(tmp_path / "component.json"), "--files", str(tmp_path)]) == 0
+    assert "became an empty text: DOMAIN" in capsys.readouterr().err

@@ -11,11 +11,11 @@ from hooks.component.render.substitution import substitute
 
 
 def with_variable(obj, value):
-    return substitute([obj], {"V": value})[0]
+    return substitute([obj], {"V": value}, set())[0]
 
 
 def test_without_variables_nothing_changes():
-    assert substitute([{"a": "${V} $$ ${"}], {}) == [{"a": "${V} $$ ${"}]
+    assert substitute([{"a": "${V} $$ ${"}], {}, set()) == [{"a": "${V} $$ ${"}]
 
 
 @pytest.mark.parametrize(("annotation", "expected"), [("true", "${V}"), ("false", "x")])
@@ -81,3 +81,18 @@ def test_errors_name_object_and_field_but_no_value(item, problem):
     assert str(raised.value).startswith("spec.postBuild: Job a-${V}, spec.${V}[0]: ")
     assert problem in str(raised.value)
     assert "hunter2" not in str(raised.value)
+
+
+@pytest.mark.parametrize(
+    ("kind", "text", "expected"),
+    [
+        ("ConfigMap", "${A} ${B^^} ${A}", {"A", "B"}),
+        ("ConfigMap", "${V} ${EMPTY} ${A:=} $${B} $C", set()),
+        ("ConfigMap", "${A} ${V:-${B}} ${C:-${D}}", {"A", "D"}),
+        ("Secret", "pa${ssw}ord", {"a variable in Secret a"}),
+    ],
+)
+def test_the_variables_without_a_value_and_a_default_are_reported(kind, text, expected):
+    unset = set()
+    substitute([{"kind": kind, "metadata": {"name": "a"}, "data": {"text": text}}], {"V": "x", "EMPTY": ""}, unset)
+    assert unset == expected
