@@ -251,7 +251,7 @@ async def test_a_server_does_not_wait_for_one_that_another_component_removes(mon
     async with running_with_cloud(monkeypatch) as platform:
         await platform.deploy(*SERVER_PARTS, server())
         giver = blueprint("app", *SERVER_PARTS), component("app")
-        receiver = blueprint("web", server("web")), component("web")
+        receiver = blueprint("web", server("other")), component("web")
         changes = [change for objects in (giver, receiver) for change in (await plan(platform.user, *objects)).changes]
         rendered = find_rendered([ComponentPlan(("default", "app"), changes=changes)])
         cluster = ApiClient(platform.user.client, platform.user.clock)
