@@ -14,7 +14,6 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
 from hooks.cli.local.stack import serve_app, start_task
 from hooks.common.clock import SystemClock, seeded_random
@@ -110,7 +109,7 @@ async def _target() -> AsyncIterator[Target]:
         client = AsyncClient(base_url=url, headers={"Authorization": f"Bearer {TOKEN}"}, timeout=120)
         await stack.enter_async_context(client)
         client.event_hooks["request"].append(recorder)
-        controllers = composite_controllers(operator_names(discover(), url))
+        controllers = composite_controllers(operator_names(system.catalog, url))
         async with AsyncExitStack() as recording:
             start_task(recording, Metacontroller(controllers, kube=system.kube, hooks=client, clock=clock).run())
             await kinds.create_subject(system, "CloudServer")
