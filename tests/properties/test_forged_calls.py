@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 
 import pytest
@@ -35,6 +36,22 @@ async def test_forged_calls_cause_no_5xx_and_no_write(kind: str, count: int) -> 
             codes[code] += 1
         assert await system.writes() == writes
         assert min(codes[200], codes[400]) > count / 10  # the forgeries are neither all valid nor all invalid
+
+
+async def test_a_wrong_type_in_any_field_of_the_spec_causes_no_5xx() -> None:
+    """Random changes seldom hit one field of a call that is otherwise valid."""
+    async with running_system() as system:
+        recorder = HookCallRecorder()
+        recorder.listen(system.net)
+        await kinds.create_subject(system, "CloudServer")
+        path, text = [call for call in recorder.calls if call.path.endswith("/cloudservers/sync")][-1]
+        client = AsyncClient(transport=system.net, base_url=f"http://{HOOKS}", timeout=None)
+        for field in system.catalog["CloudServer"].spec.model_fields:
+            for value in (7, [7, "x"], [{}]):
+                body = json.loads(text)
+                body["parent"]["spec"][field] = value
+                response = await client.post(path, json=body)
+                assert response.status_code < 500, (field, value, system.log.getvalue()[-4000:])
 
 
 @pytest.mark.parametrize("count", [500, only_exhaustive(1500)])

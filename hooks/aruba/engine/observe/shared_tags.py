@@ -11,7 +11,7 @@ from hooks.aruba.model.live import Live
 def managed_tags(ctx: Context, live: Live) -> frozenset[str]:
     """Returns the tags of the spec, and those that it has dropped and the resource still has."""
     dropped = set(ctx.previous.texts_of("managedTags")) & set(live.tags)
-    return frozenset({*(ctx.parent.spec.get("tags") or ()), *dropped})
+    return ctx.spec_tags | dropped
 
 
 def other_tags(ctx: Context, live: Live) -> list[str]:

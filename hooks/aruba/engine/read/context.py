@@ -31,6 +31,7 @@ from hooks.aruba.engine.read.status import (
     mark_of,
     origin_of,
     read_status,
+    strings_in,
 )
 from hooks.aruba.engine.read.tenancy import namespace_subject
 from hooks.aruba.engine.read.users import affected_users, cached_contents, cached_users
@@ -272,6 +273,11 @@ class Context:
         meta, collection = self.parent.metadata, self.kind.collection
         old = None if collection.by_name or meta.annotations.get(RESOURCE_NAME) else moved_from(meta)
         return (self.name, old.name) if old else (self.name,)
+
+    @property
+    def spec_tags(self) -> frozenset[str]:
+        """The tags of the spec. A status needs them even if the spec is invalid."""
+        return frozenset(strings_in(self.parent.spec.get("tags")))
 
     @property
     def as_object(self) -> OtherObject:

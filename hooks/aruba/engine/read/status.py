@@ -147,7 +147,7 @@ class PreviousStatus(NamedTuple):
 
     @property
     def hidden_fields(self) -> tuple[str, ...]:
-        return _strings(self.raw.get("hiddenFields"))
+        return strings_in(self.raw.get("hiddenFields"))
 
     @property
     def refused_since(self) -> datetime | None:
@@ -156,7 +156,7 @@ class PreviousStatus(NamedTuple):
     @property
     def waiting_changes(self) -> dict[str, WaitingChange]:
         """The changes that were sent before the last one and are not done, by digest."""
-        entries = [text.split() for text in _strings(self.raw.get("waitingChanges"))]
+        entries = [text.split() for text in strings_in(self.raw.get("waitingChanges"))]
         return {parts[0]: WaitingChange(parts[1] == ACCEPTED, parse_time(parts[2])) for parts in entries if parts[2:]}
 
     @property
@@ -178,7 +178,7 @@ class PreviousStatus(NamedTuple):
 
     def texts_of(self, field: str) -> tuple[str, ...]:
         """Returns a field of the status that is a list of strings. Values of another type are left out."""
-        return _strings(self.raw.get(field))
+        return strings_in(self.raw.get(field))
 
     def ids_of(self, field: str) -> frozenset[str]:
         """Returns the recorded IDs of referenced resources, in lower case."""
@@ -211,8 +211,8 @@ def read_status(parent: Parent) -> PreviousStatus:
         applied_spec=text["appliedSpec"],
         account=text["account"],
         installation=text["installation"],
-        defaulted_fields=_strings(raw.get("defaultedFields")),
-        name_conflicts=_strings(raw.get("namesakes")),
+        defaulted_fields=strings_in(raw.get("defaultedFields")),
+        name_conflicts=strings_in(raw.get("namesakes")),
         cloud_state=text["cloudState"],
         conditions=conditions_by_type(raw.get("conditions")),
         replaced=replaced,
@@ -250,7 +250,8 @@ def is_reconcile_requested(parent: Parent) -> bool:
     return reconcile_at(parent.metadata) not in ("", (parent.status or {}).get("lastHandledReconcileAt"))
 
 
-def _strings(value: Any) -> tuple[str, ...]:
+def strings_in(value: Any) -> tuple[str, ...]:
+    """Returns the strings in a list, and nothing for a value of another type."""
     return tuple(item for item in value if isinstance(item, str)) if isinstance(value, list) else ()
 
 

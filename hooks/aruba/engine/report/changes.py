@@ -288,7 +288,7 @@ def _fixed_tag_notes(assessment: Assessment) -> Iterator[str]:
     live = assessment.observation.ready
     if live is None or not (live.tags and assessment.kind.has_fixed_tags):
         return
-    if missing := sorted(set(assessment.parent.spec.get("tags") or ()) - set(live.tags)):
+    if missing := sorted(assessment.spec_tags - set(live.tags)):
         yield f"the resource lacks the tags {list_first(missing)}, because the cloud sets tags only when it creates one"
 
 
