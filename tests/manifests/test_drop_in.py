@@ -10,7 +10,7 @@ import pytest
 
 from hooks.aruba.model.tenant import TENANT  # the pattern of `spec.tenant` in our CRDs
 from tests.manifests.objects import top_level_schema, validation_errors
-from tests.support.go_samples import sample_names, samples
+from tests.support.go_manifests import ALL_FILES, read_manifests
 from tests.support.kinds import GO_OPERATOR_KINDS
 
 CIDR = r"^([0-9]{1,3}\.){3}[0-9]{1,3}\/[0-9]{1,2}$"
@@ -159,7 +159,9 @@ def test_enums_and_limits_are_those_of_the_go_operator(crd_of, kind):
 def test_no_additional_field_is_required(crd_of, kind):
     spec = top_level_schema(crd_of[kind], "spec")
     assert set(spec.get("required", ())) <= {name for name, field in GO_SPECS[kind].items() if field.required}
-    assert set(spec["properties"]) - ADDITIONAL_FIELDS == {name for name in GO_SPECS[kind] if "." not in name}
+    theirs = {name for name in GO_SPECS[kind] if "." not in name}
+    advice = "Add the new field to ADDITIONAL_FIELDS in tests/manifests/test_drop_in.py"
+    assert set(spec["properties"]) - ADDITIONAL_FIELDS == theirs, advice
 
 
 @pytest.mark.parametrize("kind", GO_SPECS)
@@ -193,8 +195,8 @@ def test_an_object_without_a_spec_is_accepted_as_by_the_go_operator(crd_of):
     assert validation_errors(crd_of["Project"], bare) == []
 
 
-def test_the_go_operators_samples_are_accepted(crd_of):
-    resources = samples(sample_names())
+def test_manifests_for_the_go_operator_are_accepted(crd_of):
+    resources = read_manifests(ALL_FILES)
     assert {resource["kind"] for resource in resources} == set(GO_OPERATOR_KINDS)
     assert [fault for resource in resources for fault in validation_errors(crd_of[resource["kind"]], resource)] == []
 

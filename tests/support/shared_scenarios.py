@@ -12,7 +12,7 @@ from typing import Any
 from hooks.common.clock import seeded_random
 from tests.support.apply_and_delete import apply_all, delete_all, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, is_active_and_ready
-from tests.support.go_samples import sample_sets, samples
+from tests.support.go_manifests import ACCEPTANCE_SETS, read_manifests
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, name_of, references, spread_over_namespaces
 from tests.support.stacks import stack_of
 from tests.support.system import System
@@ -70,9 +70,9 @@ async def create_and_delete_shuffled(system: System, items: list[Object], seed: 
 
 
 def acceptance_test(name: str) -> list[Object]:
-    """Returns the manifests of one of the Go operator's end-to-end tests, in the Namespace that the test uses."""
+    """Returns our manifests for one of the Go operator's end-to-end tests, in the Namespace that the test uses."""
     namespace = "default" if name in ("07-Compute", "08-ComputeWithDataVolumes") else "aruba-system"
-    return samples(sample_sets("e2e")[name], stem="aruba-test", namespace=namespace)
+    return read_manifests(ACCEPTANCE_SETS[name], namespace)
 
 
 async def apply_one_by_one(system: System, items: list[Object]) -> None:

@@ -12,7 +12,7 @@ import pytest
 from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng, until_all_deleted
 from tests.support.checks import assert_no_rejected_writes, is_active_and_ready, phase_conditions
 from tests.support.console import last_call_number
-from tests.support.go_samples import sample_sets, samples
+from tests.support.go_manifests import SAMPLE_SETS, read_manifests
 from tests.support.kinds import delete_subject, until_message
 from tests.support.manifests import spread_over_namespaces
 from tests.support.shared_scenarios import create_and_delete_shuffled
@@ -36,12 +36,9 @@ async def test_the_full_stack_is_created_and_deleted() -> None:
 @pytest.mark.sample(1)
 async def test_the_go_operators_sample_sets_are_created_and_deleted(first_set: int, subtests: pytest.Subtests) -> None:
     """Each case takes every fourth set."""
-    sets = sample_sets("fixtureSets")  # the names of the manifests, by set
-    del sets["Test11"]  # its server has no boot volume
-    assert len(sets) == 14
-    for name, members in list(sets.items())[first_set::4]:
+    for name, files in list(SAMPLE_SETS.items())[first_set::4]:
         with subtests.test(name):
-            await create_and_delete(samples(members), seed=crc32(name.encode()))
+            await create_and_delete(read_manifests(files), seed=crc32(name.encode()))
 
 
 async def test_a_stack_with_a_missing_boot_volume_can_be_deleted() -> None:

@@ -1,0 +1,19 @@
+# A server that has only its boot volume.
+apiVersion: arubacloud.com/v1alpha1
+kind: CloudServer
+metadata: {name: wiki, namespace: default}
+spec:
+  tenant: ARU-000001
+  region: ITBG-Bergamo
+  projectReference: {name: wiki, namespace: default}
+  zone: ITBG-2
+  flavorName: CSO2A4
+  bootVolumeReference: {name: wiki, namespace: default}
+  keyPairReference: {name: wiki, namespace: default}
+  elasticIPReference: {name: wiki, namespace: default}
+  vpcReference: {name: wiki, namespace: default}
+  subnetReferences:
+    - {name: wiki, namespace: default}
+  securityGroupReferences:
+    - {name: wiki, namespace: default}
+  tags: [intranet]
