@@ -7,7 +7,7 @@ return to the sent value replaces the resource too.
 
 from hooks.aruba.engine.observe.diff import Diff, compute_diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.values import actual_values, desired_values, differs, digest
+from hooks.aruba.engine.observe.values import actual_values, desired_values, differs, spec_digest
 from hooks.aruba.engine.read.bindings import redirected_references
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.policies import keeps_resource
@@ -21,7 +21,7 @@ from hooks.common.advice import Message
 def create_only_digest(ctx: Context) -> str:
     """Returns the digest of the values that only a create can send."""
     desired = desired_values(ctx.kind, ctx.references)
-    return digest({name: desired[name] for name in ctx.kind.replace.fields if name in desired})
+    return spec_digest(ctx.kind, {name: desired[name] for name in ctx.kind.replace.fields if name in desired})
 
 
 def has_requested_values(ctx: Context, live: Live) -> bool:
@@ -38,7 +38,7 @@ def shown_values_digest(ctx: Context, live: Live) -> str:
     for name, value in values.items():  # the digest has the spelling of the spec
         if None not in (value, desired[name]) and not differs(kind, kind.by_name[name], desired[name], value):
             values[name] = desired[name]
-    return digest(values)
+    return spec_digest(kind, values)
 
 
 def diff_with_replacement(ctx: Context, observation: Observation) -> Diff:

@@ -59,8 +59,14 @@ def value_pairs(field: FieldSpec, left: Any, right: Any) -> Iterable[tuple[str, 
 
 
 def spec_digest(kind: Kind, desired: Values) -> str:
-    """Returns the digest for `status.appliedSpec`. A field that a release added counts only once it is set."""
-    return digest({name: value for name, value in desired.items() if value is not None or not kind.by_name[name].added})
+    """Returns the digest of a spec's values, as in `status.appliedSpec`."""
+    return digest({name: value for name, value in desired.items() if _counts_in_digest(kind.by_name[name], value)})
+
+
+def _counts_in_digest(field: FieldSpec, value: Any) -> bool:
+    """A field that a release added counts only once it is set. An unset list of references is an empty set of IDs."""
+    is_set = value is not None if field.to is None else bool(value)
+    return is_set or not field.added
 
 
 def digest(values: Any) -> str:
