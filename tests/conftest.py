@@ -180,11 +180,7 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> bool | None:
     wanted = {name: pyfuncitem.funcargs[name] for name in pyfuncitem._fixtureinfo.argnames}
     factory = asyncio.new_event_loop if real else virtual_loop
     with asyncio.Runner(loop_factory=factory) as runner:
-        try:
-            runner.run(pyfuncitem.obj(**wanted))
-        finally:
-            # Since Python 3.12 the runner waits for threads with a timeout, which would expire at once in virtual time.
-            runner.run(runner.get_loop().shutdown_default_executor())
+        runner.run(pyfuncitem.obj(**wanted))
     return True
 
 

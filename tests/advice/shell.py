@@ -41,7 +41,7 @@ _KUBECTL = f"""kubectl() {{
   esac
 }}"""
 """kubectl itself must not wait for a controller, because no time passes."""
-OUR_COMMAND = f"env PYTHONPATH={Path(__file__).parents[2]} {sys.executable} -m hooks"
+OUR_COMMAND = shlex.join(["env", f"PYTHONPATH={Path(__file__).parents[2]}", sys.executable, "-m", "hooks"])
 _OURS = f'aruba-hooks() {{ {OUR_COMMAND} "$@"; }}'  # a shell function that runs this checkout
 _FORWARDED_HEADERS = ("Accept", "Content-Type", "User-Agent")
 

@@ -26,8 +26,6 @@ def runner() -> Iterator[asyncio.Runner]:
     """The event loop that a test shares with its fixtures."""
     with asyncio.Runner(loop_factory=virtual_loop) as runner:
         yield runner
-        # Since Python 3.12 the runner waits for threads with a timeout, which would expire at once in virtual time.
-        runner.run(runner.get_loop().shutdown_default_executor())
 
 
 @pytest.fixture

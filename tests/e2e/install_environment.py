@@ -27,6 +27,7 @@ from tests.e2e.metacontroller import serving
 from tests.e2e.programs import binary
 from tests.support.offline import write_files
 from tests.support.pages import REPO_ROOT
+from tests.support.scripts import PYTHON
 from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT, Waiting
 from tools.charts import merge_values
@@ -87,7 +88,7 @@ class AdminShell(Waiting):
         folder.mkdir(exist_ok=True)
         for name in ("helm", "crds", "metacontroller", "component-operator"):  # the pages assume a checkout
             (folder / name).symlink_to(REPO_ROOT / name)
-        self.write("bin/aruba-hooks", f'#!/bin/sh\nexec {sys.executable} -m hooks "$@"\n')
+        self.write("bin/aruba-hooks", f'#!/bin/sh\nexec {PYTHON} -m hooks "$@"\n')
         (folder / "bin/aruba-hooks").chmod(0o755)
         folders = [folder / "bin", Path(sys.executable).parent, binary("helm").parent]
         inherited = {name: text for name, text in os.environ.items() if not name.startswith("ARUBA_")}

@@ -15,6 +15,7 @@ from tests.e2e.install_environment import install_environment
 from tests.e2e.programs import binary
 from tests.supply.wheel import build_wheel, install
 from tests.support.pages import REPO_ROOT
+from tests.support.scripts import PYTHON
 from tests.support.waiting import REAL_TIMEOUT
 
 pytestmark = pytest.mark.real_time
@@ -50,7 +51,7 @@ def sh(script: str, folder: Path, environ: dict[str, str] | None = None) -> str:
 
 def test_the_package_from_a_git_url_starts_local_mode_and_deploys_a_chart(tmp_path: Path) -> None:
     """The repository has only the files of the sdist, so that must be complete too."""
-    sh(f"{sys.executable} -m hatchling build --target sdist --directory {tmp_path}", REPO_ROOT)
+    sh(f"{PYTHON} -m hatchling build --target sdist --directory {tmp_path}", REPO_ROOT)
     commit = "git -c user.name=test -c user.email=test@example.com commit -qm all"
     sh(f"mkdir git; cd git; tar xf ../*.tar.gz --strip-components=1; git init -q; git add -f .; {commit}", tmp_path)
     python = install(tmp_path / "venv", f"git+file://{tmp_path}/git")  # a new venv with the package
@@ -76,7 +77,7 @@ def test_the_package_from_a_git_url_starts_local_mode_and_deploys_a_chart(tmp_pa
     assert "(3)\nlocal: already running" in output  # the third `deploy` has ended with 3 ready objects
     assert "exit code 2" in output  # of the second `local`
 
-    sh(f"{sys.executable} -m hatchling build --target wheel --directory ../again", tmp_path / "context")
+    sh(f"{PYTHON} -m hatchling build --target wheel --directory ../again", tmp_path / "context")
     with zipfile.ZipFile(next(tmp_path.glob("again/*"))) as again, zipfile.ZipFile(build_wheel(tmp_path)) as first:
         assert again.namelist() == first.namelist(), "the written files must be enough to build the image"
 

@@ -18,13 +18,16 @@ import pytest
 from hooks import __version__
 from hooks.cli.usage import COMMANDS
 from hooks.common.http import AsyncClient
+from hooks.common.kustomize_program import STANDALONE_PATH
 from tests.e2e import debian
 from tests.e2e.programs import binary
 from tests.e2e.registry import running_registry
 from tests.supply.wheel import build_wheel, read_url, write_mounted_files
 from tests.support.ordinary_user import as_ordinary_user
 from tests.support.pages import REPO_ROOT
+from tests.support.scripts import write_python_program
 from tests.support.waiting import REAL_TIMEOUT
+from tools.go.modules import read_modules
 from tools.release.release import CHECKSUM_FILE, OPERATORS
 
 pytestmark = pytest.mark.real_time
@@ -62,9 +65,7 @@ class Checkout:
             if (REPO_ROOT / name).is_file() and not name.startswith("tests/"):
                 (folder / name).parent.mkdir(parents=True, exist_ok=True)
                 shutil.copy2(REPO_ROOT / name, folder / name)
-        (home / "bin").mkdir()
-        (home / "bin/gh").write_text(f"#!{sys.executable}\n{(REPO_ROOT / 'tests/support/fake_gh.py').read_text()}")
-        (home / "bin/gh").chmod(0o755)
+        write_python_program(home / "bin/gh", (REPO_ROOT / "tests/support/fake_gh.py").read_text())
         self.gh_state = home / "github.json"
         self.gh_state.write_text(json.dumps({"tags": {}, "pages": []}))  # the fake gh's Git tags and release pages
         self.git("init")
@@ -160,18 +161,26 @@ def export_from_wheel(wheel: Path, folder: Path) -> str:
 
 
 def check_contents(container: str, operator: str, sbom: str) -> None:
-    listed = {component["name"] for component in json.loads(sbom)["components"]}
+    components = json.loads(sbom)["components"]
+    listed = {component["name"] for component in components if component["purl"].startswith("pkg:pypi/")}
     code = "from importlib.metadata import distributions; print(*(one.name for one in distributions()))"
     installed = set(run("buildah", "run", container, "python", "-c", code).lower().replace("_", "-").split())
     assert installed - listed <= {"aruba-cloud-operator"}
     assert listed <= installed
     assert ("LGPL" in sbom) == ("pysequoia" in installed)  # only that package has a part under the LGPL
+    tree = Path(run("buildah", "mount", container), "opt/aruba-hooks")
+    assert not (tree / "bin/kubectl").exists()
+    binaries = [*tree.glob(STANDALONE_PATH), *tree.glob("lib/*/site-packages/helm_python/lib/libhelm_c*")]
+    go_modules = {(part["name"], part["version"]) for part in components if part["purl"].startswith("pkg:golang/")}
+    assert go_modules == {module for file in binaries for module in read_modules(file)}
     if operator == "component":
         shell = ["buildah", "run", container, "sh", "-ec"]
         packages = "/opt/aruba-hooks/lib/*/site-packages"
         assert len(run(*shell, f"ls {packages}/helm_python/lib/libhelm_c*").split()) == 1
         render = f"cd {packages}/hooks/cli/demo; aruba-hooks render -f component.yaml --files chart"
         assert "kind: Deployment" in run(*shell, render)
+        write = "mkdir /tmp/app; echo 'configMapGenerator: [{name: generated}]' > /tmp/app/kustomization.yaml"
+        assert "name: generated-" in run(*shell, f"{write}; {render.replace('--files chart', '--files /tmp/app')}")
 
 
 def check_publishing_again(checkout: Checkout, built: Path) -> None:

@@ -2,15 +2,14 @@
 
 import os
 import subprocess
-import sys
 import tomllib
 
-from tests.support.offline import write_files
 from tests.support.pages import REPO_ROOT
+from tests.support.scripts import write_python_program
 from tools.python_support import NEWEST, OLDEST, explain_failed_installation
 
 SUPPORTED = f"Python 3.{OLDEST[1]} to 3.{NEWEST[1]}"
-FAKE_PYTHON = """#!{python}
+FAKE_PYTHON = """
 import runpy, sys
 if "pip" in sys.argv:
     sys.exit("ERROR: no matching distribution")
@@ -21,10 +20,7 @@ runpy.run_path(sys.argv[1], run_name="__main__")
 
 def write_python(folder, version):
     """Writes a Python that claims this version, and whose pip fails."""
-    write_files(folder, {"bin/python": FAKE_PYTHON.format(python=sys.executable, version=version)})
-    python = folder / "bin/python"
-    python.chmod(0o755)
-    return python
+    return write_python_program(folder / "bin/python", FAKE_PYTHON.format(version=version))
 
 
 def make_error(*arguments):

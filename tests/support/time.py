@@ -12,9 +12,15 @@ from hooks.common.reconcile.requeue import MAX_WAIT
 EPOCH = datetime(2026, 7, 1, 8, 0, 0, tzinfo=UTC)
 
 
+class _EventLoop(asyncio.SelectorEventLoop):
+    async def shutdown_default_executor(self, timeout: float | None = None) -> None:
+        """Waits for the threads without the timeout of `asyncio.Runner`, which would expire at once in virtual time."""
+        await super().shutdown_default_executor()
+
+
 def virtual_loop() -> asyncio.AbstractEventLoop:
     """Returns an event loop in virtual time. By default, looptime would idle for 42 cycles before each step."""
-    return looptime.new_event_loop(noop_cycles=0)
+    return looptime.patch_event_loop(_EventLoop(), noop_cycles=0)
 
 
 class LoopClock:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -93,7 +94,7 @@ def test_a_run_with_xdist_workers_ends_with_one_line_for_each_reason_to_skip(tmp
 @pytest.fixture
 def ci_run(tmp_path):
     """Runs a copy of `.ci/run` with a make that prints its target, and that fails for the target in FAILING."""
-    make = 'echo "make $* required=${REQUIRE_SHARED:-0}"; test "$1" != "${FAILING:-}"'
+    make = 'echo "make $* required=${REQUIRE_SHARED:-0}"; echo "$1 in $PWD"; test "$1" != "${FAILING:-}"'
     for name, text in {"make": make, "micromamba": "", "python3": ""}.items():
         (write_files(tmp_path / "bin", {name: f"#!/bin/sh\n{text}\n"}) / name).chmod(0o755)
     shutil.copytree(REPO_ROOT / ".ci", tmp_path / "clone/.ci")
@@ -111,6 +112,14 @@ def test_the_jobs_of_the_workflow_together_run_each_stage_once(ci_run):
     assert {job[0] for job in jobs} == {install}
     assert [stage for job in jobs for stage in job[1:]] == stages
     assert len(stages) + 1 == (REPO_ROOT / ".ci/run").read_text().count("stage make "), "a group is not in the list"
+
+
+def test_the_commands_of_the_readme_run_in_a_temporary_copy_with_a_space_in_its_path(ci_run, tmp_path):
+    folders = dict(re.findall(r"^(\S+) in (.*)$", ci_run("test", "demos").stdout, re.MULTILINE))
+    assert folders["test"] == folders["demo"]
+    assert " " in Path(folders["test"]).name
+    assert not Path(folders["test"]).exists()
+    assert folders["docs"] == str(tmp_path / "clone")
 
 
 def test_the_ci_stops_at_a_failed_stage_and_refuses_an_unknown_group(ci_run):

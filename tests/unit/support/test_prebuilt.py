@@ -7,8 +7,9 @@ import pytest
 
 from tests.e2e.programs import ORACLES, PACKAGES, Unavailable, binary, cache_home, install
 from tests.support.pages import REPO_ROOT
+from tests.support.scripts import write_python_program
 
-MICROMAMBA = """#!{python}
+MICROMAMBA = """
 import pathlib, sys
 with open({calls!r}, "a") as calls:
     print(*sys.argv[1:], file=calls)
@@ -30,11 +31,9 @@ def bare_machine(tmp_path, monkeypatch):
 
 def write_fake_micromamba(folder, final_code=""):
     """The script makes empty programs and then runs `final_code`. Returns the file that lists its calls."""
-    calls, file = folder / "calls", folder / "micromamba"
-    file.write_text(
-        MICROMAMBA.format(python=sys.executable, calls=str(calls), names=list(PACKAGES), final_code=final_code)
-    )
-    file.chmod(0o755)
+    calls = folder / "calls"
+    code = MICROMAMBA.format(calls=str(calls), names=list(PACKAGES), final_code=final_code)
+    write_python_program(folder / "micromamba", code)
     return calls
 
 
