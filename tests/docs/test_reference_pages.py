@@ -140,7 +140,8 @@ def test_fields_of_cloud_kinds_link_to_the_pages_that_explain_them():
 
 def test_each_field_of_a_component_links_to_the_page_that_explains_it():
     text = COMPONENT_PAGES["component.md"]
-    assert {f"spec.{name}" for name in rows(text, "Spec")} <= set(field_links.FIELD_LINKS)
+    missing = {f"spec.{name}" for name in rows(text, "Spec")} - set(field_links.FIELD_LINKS)
+    assert not missing, f"Add {sorted(missing)} to hooks/component/manifests/field_links.py, and run make generate"
     for path, target in field_links.FIELD_LINKS.items():
         assert f"[`{path.rpartition('.')[2]}`]({target})" in text, path
 

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from hooks.fakes.aruba_cloud.resource import ResourceStore
-from tests.kinds.data import kind_data  # returns a kind's test data from tests/kinds/data
+from tests.kinds.data import kind_data, update_advice
 from tests.kinds.test_drift import nulls_in
 from tests.support import kinds
 from tests.support.adoption import (
@@ -137,6 +137,13 @@ async def test_adoption_changes_no_field_that_the_manifest_omits(kind: str, subt
     for field in (field for field_kind, field in OPTIONAL_FIELDS if field_kind == kind):
         with subtests.test(field):
             await check_omitted_field(kind, field, orphaned)
+
+
+@pytest.mark.quick
+def test_the_test_data_has_a_non_default_value_for_every_optional_field() -> None:
+    for kind, field in OPTIONAL_FIELDS:
+        covered = {*CONSOLE_CHANGES, *KIND_BY_REFERENCE_FIELD, *kind_data(kind).non_default_values}
+        assert field in covered, f"{update_advice(kind, 'non_default_values')}: {field} is missing"
 
 
 async def check_omitted_field(kind: str, field: str, orphaned: OrphanedResources) -> None:

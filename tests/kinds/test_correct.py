@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import SECOND, kind_data  # SECOND: a reference to the name `second`
+from tests.kinds.data import SECOND, kind_data, update_advice  # SECOND: a reference to the name `second`
 from tests.support import kinds
 from tests.support.edits import edit, initial_value, is_up_to_date, try_patch
 from tests.support.fixed_fields import IMMUTABLE_FIELDS, extra_objects, immutable_fields, subject_with
@@ -48,7 +48,10 @@ def alternative_values(kind: str, field: str) -> list[Any]:
 
 @pytest.mark.quick
 def test_the_test_data_has_a_value_for_every_immutable_field() -> None:
-    assert [(kind, field) for kind, field in IMMUTABLE_FIELDS if not alternative_values(kind, field)] == []
+    for kind, field in IMMUTABLE_FIELDS:
+        advice = f"{update_advice(kind, 'immutable')}: {field} needs another value"
+        assert field in kind_data(kind).immutable, advice
+        assert alternative_values(kind, field), advice
     assert {kind for kind, _ in IMMUTABLE_FIELDS} == set(kinds.IN_A_PROJECT)
 
 

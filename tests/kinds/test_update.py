@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from tests.kinds.data import kind_data
+from tests.kinds.data import kind_data, update_advice
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number
@@ -87,8 +87,9 @@ async def check_request(system: System, kind: str, field: str, before: Any, call
 @pytest.mark.quick
 def test_the_test_data_has_every_mutable_field() -> None:
     for kind in kinds.WITH_ID:
-        assert set(kind_data(kind).edits) == kinds.KINDS[kind].mutable, kind
-    assert all(len(edit_values(kind, field)) >= 2 for kind, field in EDITABLE_FIELDS)
+        assert set(kind_data(kind).edits) == kinds.KINDS[kind].mutable, update_advice(kind, "edits")
+    for kind, field in EDITABLE_FIELDS:
+        assert len(edit_values(kind, field)) >= 2, f"{update_advice(kind, 'edits')}: {field} needs two values"
 
 
 @pytest.mark.core

@@ -26,5 +26,6 @@ def test_the_samples_are_valid_and_the_full_one_has_every_field(crd_of, kind):
     excluded = {"userDataFrom", "snapshotReference", "backupReference"}  # the samples have userData and image
     excluded |= {field.supplies.field for field in CATALOG[kind].references if field.supplies}  # set by a reference
     excluded |= {"at", "powerState"}  # the sample ScheduledJob has `cron`, and switches the server's power
-    assert set(full_spec) == set(spec["properties"]) - (excluded - set(spec.get("required", ())))
+    advice = f"Add the new field to `full_sample` in hooks/aruba/kinds/{kind.lower()}.py, and run make generate"
+    assert set(full_spec) == set(spec["properties"]) - (excluded - set(spec.get("required", ()))), advice
     assert all(node_at(spec, field.name) for field in CATALOG[kind].fields)

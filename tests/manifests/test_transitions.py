@@ -14,7 +14,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import samples
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
-from tests.kinds.data import kind_data
+from tests.kinds.data import kind_data, update_advice
 from tests.manifests import objects
 from tests.manifests.objects import schema_of, top_level_schema
 
@@ -85,7 +85,8 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
     increase_only = {"sizeGB": "grow", "kubernetesVersion": "be raised", "highAvailability": "be turned on or raised"}
     replacing = set(CATALOG[kind].replace.fields)  # an edit of these fields replaces the resource
     refused = set(kind_data(kind).immutable) - {"tags"}  # an edit of fixed tags is accepted, and only reported
-    assert set(rules) - set(increase_only) - references == refused - references - replacing
+    advice = update_advice(kind, "immutable")
+    assert set(rules) - set(increase_only) - references == refused - references - replacing, advice
     for name, rule in rules.items():
         end = f"can only {increase_only[name]}" if name in increase_only else "cannot be changed"
         if name in references:  # a seed is a reference that only provides the initial data, so it may be removed

@@ -98,6 +98,11 @@ class KindData:
     """Objects that the subject needs although it does not refer to them."""
 
 
+def update_advice(kind: str, member: str) -> str:
+    """Returns the message for a test that finds a member of `KindData` incomplete."""
+    return f"Update `{member}` in tests/kinds/data/{kind.lower()}.py"
+
+
 @cache
 def kind_data(kind: str) -> KindData:
     module = f"{__name__}.{kind.lower()}"

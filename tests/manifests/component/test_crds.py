@@ -38,9 +38,9 @@ def test_the_names_scope_and_version_are_those_of_saps_operator():
 
 @pytest.mark.parametrize("kind", CRDS)
 def test_every_field_is_described(kind):
-    assert [
-        path for path, node, _ in iter_fields(schema_of(CRDS[kind])["properties"]["spec"]) if "description" not in node
-    ] == []
+    fields = iter_fields(schema_of(CRDS[kind])["properties"]["spec"])
+    missing = [path for path, node, _ in fields if "description" not in node]
+    assert not missing, f"Write a docstring below each of {missing} in hooks/component/model"
 
 
 @pytest.mark.component_scenario(4)

@@ -28,6 +28,7 @@ async def test_the_component_uses_the_blueprint(size):
 
 def test_the_full_samples_have_every_field():
     """`digest` would be outdated after each change of the Blueprint. The command `deploy` sets the other two."""
+    advice = "Add the new field to the full sample in hooks/component/manifests/samples.py, and run make generate"
     shown = {kind: set(KINDS[kind].samples["full"]["spec"]) for kind in ("Component", "Blueprint")}
-    assert shown["Component"] == set(KINDS["Component"].spec["properties"]) - {"digest"}
-    assert shown["Blueprint"] == set(KINDS["Blueprint"].spec["properties"]) - {"secretFilesDigest", "archive"}
+    assert shown["Component"] == set(KINDS["Component"].spec["properties"]) - {"digest"}, advice
+    assert shown["Blueprint"] == set(KINDS["Blueprint"].spec["properties"]) - {"secretFilesDigest", "archive"}, advice

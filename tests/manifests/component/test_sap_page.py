@@ -43,6 +43,10 @@ def listed_names(place: str) -> set[str]:
     return set(re.findall(r"`(.+?)`", cell))
 
 
+def advice_for(place: str) -> str:
+    return f"""Update the row "{place}" under "Features that SAP's operator lacks" in docs/apps/from-sap.md"""
+
+
 @pytest.mark.parametrize("place", SAP_FIELDS)
 def test_the_page_lists_the_added_fields(place: str) -> None:
     schema = SPECS["Blueprint" if "Blueprint" in place else "Component"]
@@ -51,7 +55,7 @@ def test_the_page_lists_the_added_fields(place: str) -> None:
         schema = schema.get("items", schema)
     ours, theirs = set(schema["properties"]), set(SAP_FIELDS[place].split())
     assert theirs <= ours
-    assert listed_names(place) == ours - theirs
+    assert listed_names(place) == ours - theirs, advice_for(place)
 
 
 def test_the_page_lists_the_added_annotations() -> None:
@@ -61,4 +65,4 @@ def test_the_page_lists_the_added_annotations() -> None:
     ours = {value.partition(names.PREFIX)[2] for value in vars(names).values() if isinstance(value, str)}
     ours -= {"", "result"}  # "" stands for constants without the prefix, and "result" is a finalizer
     set_by_users = {name for name in ours if f"`{name}`" not in written_by_operator}
-    assert listed_names("Annotations") == set_by_users - set(SAP_ANNOTATIONS.split())
+    assert listed_names("Annotations") == set_by_users - set(SAP_ANNOTATIONS.split()), advice_for("Annotations")

@@ -10,7 +10,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Action, Collection, Kind, Names, Put
 from hooks.aruba.model.marks import At, AtMeta, Ignored, Seen, To
 from hooks.aruba.model.schema import CommonSpec, CommonStatus, Ref, Schema
-from tests.kinds.data import kind_data
+from tests.kinds.data import kind_data, update_advice
 
 KINDS = {kind.names.kind: kind for kind in discover()}
 IGNORED = {"tenant"}
@@ -24,7 +24,7 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     in_path = {kind.parent_field(word).name for word in kind.collection.placeholders}
     ignored = {f.name: f.ignored.why for f in kind.fields if f.ignored is not None}
     compared = {f.name for f in kind.fields if f.compared}
-    assert in_path == set(kind_data(name).in_path)
+    assert in_path == set(kind_data(name).in_path), update_advice(name, "in_path")
     may_be_ignored = {  # a reference that gives the resource its name
         f.name for f in kind.references if kind.collection.by_name and kind.collection.by_name.field == f.name
     }
@@ -32,11 +32,16 @@ def test_every_field_is_compared_or_in_the_path_or_ignored_with_a_reason(name: s
     may_be_ignored |= {"connectionSecret.name"} if kind.output else set()  # the kind writes a connection Secret
     may_be_ignored |= {kind.resize.policy, kind.resize.rebuild.policy} if kind.resize else set()  # the consents
     may_be_ignored |= {f.name for f in kind.references if kind.invocation} - in_path  # invocation: only a POST is sent
+    advice = (
+        f"Give the field the mark At or ReadBy in hooks/aruba/kinds/{name.lower()}.py. "
+        "If it cannot be compared, add an exception to tests/unit/aruba/model/test_fields.py"
+    )
     # A `seed` names the source of the initial data, and an `on_delete` field is a parameter of the DELETE.
-    assert set(ignored) == IGNORED | may_be_ignored | {f.name for f in kind.fields if f.seed or f.on_delete}
+    assert set(ignored) == IGNORED | may_be_ignored | {f.name for f in kind.fields if f.seed or f.on_delete}, advice
     assert all(ignored.values())  # each has a reason
     subnet_refs = {f.name for f in kind.fields if f.within}  # compared as the CIDR of their Subnet
-    assert compared == {f.name for f in kind.fields} - in_path - set(ignored) - ONLY_SENT - rotated - subnet_refs
+    not_compared = in_path | set(ignored) | ONLY_SENT | rotated | subnet_refs
+    assert compared == {f.name for f in kind.fields} - not_compared, advice
     assert ("tags" in compared) == (kind.collection.flat is None and kind.invocation is None)  # flat: no metadata
     assert kind.mutable - rotated <= compared
 
