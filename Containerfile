@@ -9,6 +9,13 @@ ENV PIP_DISABLE_PIP_VERSION_CHECK=1 \
 WORKDIR /src
 # For the Component operator: --build-arg REQUIREMENTS=runtime-component
 ARG REQUIREMENTS=runtime
+# Only the Component operator gets kustomize. Go and the sources come from proxy.golang.org, or from GOPROXY.
+ARG GOPROXY
+COPY tools/go tools/go
+COPY requirements/kustomize requirements/kustomize
+RUN if [ "${REQUIREMENTS}" = runtime-component ]; then \
+        python -m tools.go.kustomize build /opt/aruba-hooks/libexec/aruba-hooks/kustomize; \
+    fi
 # Lists before sources: a change of code does not download anything again. Wheels only: nothing foreign is run to build.
 COPY requirements/${REQUIREMENTS}.txt requirements/build.txt requirements/
 RUN python -m venv --without-pip /opt/aruba-hooks \

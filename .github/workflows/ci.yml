@@ -54,7 +54,7 @@ jobs:
             .venv
             ~/.cache/aruba-cloud-operator
           key: >-
-            ${{ matrix.group }}-${{ hashFiles('.ci/*', 'Containerfile', 'Makefile', 'requirements/*.txt',
+            ${{ matrix.group }}-${{ hashFiles('.ci/*', 'Containerfile', 'Makefile', 'requirements/**',
             'tests/e2e/debian.py', 'tests/e2e/programs.py', 'tests/e2e/oracles/**') }}
       - run: make ci-setup
       - run: make openapi

@@ -18,7 +18,8 @@ CLUSTER_FILE = "cluster.yaml"
 _IMAGE_FILES = (
     "Containerfile .dockerignore pyproject.toml README.md LICENSE hooks/**/* "
     "crds/README.md helm/README.md component-operator/**/README.md "
-    "requirements/build.txt requirements/runtime.txt requirements/runtime-component.txt"
+    "requirements/build.txt requirements/runtime.txt requirements/runtime-component.txt "
+    "requirements/kustomize/* tools/go/*.py"
 )
 
 

@@ -1,5 +1,6 @@
-"""Makes promtool and a base image from Debian packages. With the pinned wheels, buildah then needs no network.
+"""Makes promtool and a base image from Debian packages.
 
+With the pinned wheels and Go modules, buildah then needs no network.
 `make e2e` runs this first, so that the tests download nothing.
 """
 
@@ -16,8 +17,9 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
-from tests.e2e.programs import cache_home
+from tests.e2e.programs import KUSTOMIZE_PINS, cache_home, go_proxy
 from tests.support.pages import REPO_ROOT
+from tools.go import kustomize
 
 BASE = "localhost/debian-python"
 SUITE, PYTHON = "bookworm", "3.11"
@@ -61,6 +63,15 @@ def _download(pins: Path, folder: Path) -> None:
     subprocess.run([*words, f"--python-version={PYTHON}", "--requirement", pins, "--dest", folder], check=True)
 
 
+def standalone_kustomize() -> Path:
+    """Builds kustomize as the Containerfile does. That takes a minute, so it waits until a test needs the program."""
+
+    def build(folder: Path) -> None:
+        kustomize.build(KUSTOMIZE_PINS, folder / "kustomize", go_proxy().as_uri())
+
+    return _cached(KUSTOMIZE_PINS / "go.mod", build, "kustomize") / "kustomize"
+
+
 def _base() -> Path:
     return _cached(Path(__file__), _python, "base")
 
@@ -73,14 +84,20 @@ def _volumes() -> list[str]:
 
 def engine(folder: Path) -> dict[str, str]:
     """Returns the environment of a buildah that has the base, and keeps all its images in this folder."""
-    root, volumes = _base(), _volumes()
+    root = _base()
+    volumes = [*_volumes(), f"{go_proxy()}:/mnt/go:ro"]
     storage, containers = folder / "storage.conf", folder / "containers.conf"
     storage.write_text(f'[storage]\ndriver = "vfs"\ngraphroot = "{folder}/images"\nrunroot = "{folder}/run"\n')
     containers.write_text(f"[containers]\nvolumes = {volumes}\n")
     # vfs and chroot also work inside a container.
     own = {"CONTAINERS_STORAGE_CONF": str(storage), "CONTAINERS_CONF": str(containers), "BUILDAH_ISOLATION": "chroot"}
     environ = os.environ | own
-    for words in (["from", "--name=base", "scratch"], ["add", "base", root, "/"], ["commit", "--rm", "base", BASE]):
+    for words in (
+        ["from", "--name=base", "scratch"],
+        ["add", "base", root, "/"],
+        ["config", "--env=GOPROXY=file:///mnt/go", "base"],
+        ["commit", "--rm", "base", BASE],
+    ):
         subprocess.run(["buildah", *words], env=environ, check=True)
     return environ
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 import fcntl
 import hashlib
 import os
+import platform
 import shutil
 import subprocess
 import sys
@@ -19,6 +20,8 @@ from collections import ChainMap
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
+
+from tools.go import kustomize
 
 KUBERNETES = "kubernetes-server==1.34.3"
 PACKAGES = {
@@ -38,6 +41,7 @@ _ORACLE_NAMES = ("kstatus", "fluxsubst", "envsubst", "cron")
 ORACLES = {name: Path(__file__).parent / "oracles" / name for name in _ORACLE_NAMES}
 """The Go module of each oracle."""
 NAMES = (*PACKAGES, *ORACLES)
+KUSTOMIZE_PINS = Path(__file__).parents[2] / kustomize.PINS
 GO = {
     "CGO_ENABLED": "0",
     # Without debug data and inlining, the compiler needs much less time.
@@ -75,6 +79,23 @@ def install(names: Sequence[str] = NAMES) -> None:
             with _timed(f"Building the oracle {name}"):
                 _run(["go", "build", "-o", str(draft / name), "."], ORACLES[name], GO)
                 _move_into_cache(draft / name)
+
+
+def go_proxy() -> Path:
+    """Returns a module proxy in a folder, with all that the image needs to build kustomize. Raises Unavailable."""
+    folder = cache_home() / "go-modules" / hashlib.sha256((KUSTOMIZE_PINS / "go.mod").read_bytes()).hexdigest()[:16]
+    with _locked_draft_folder() as draft:
+        if folder.exists():
+            return folder
+        if shutil.which("go") is None:
+            raise Unavailable("Cannot get the sources of kustomize: install Go 1.26 or newer")
+        environ = {"GOMODCACHE": str(draft), "GOFLAGS": "-modcacherw", "GOTOOLCHAIN": "auto", "GOWORK": "off"}
+        version = kustomize.toolchain_version(KUSTOMIZE_PINS, platform.machine())
+        with _timed("Downloading the sources of kustomize"):
+            _run(["go", "mod", "download", f"{kustomize.TOOLCHAIN}@{version}"], draft, environ)
+            _run(["go", "mod", "download"], KUSTOMIZE_PINS, environ)
+        folder.parent.mkdir(exist_ok=True)
+        return (draft / "cache/download").rename(folder)
 
 
 def cache_home() -> Path:
@@ -156,5 +177,7 @@ def _timed(title: str) -> Iterator[None]:
 if __name__ == "__main__":
     try:
         install(sys.argv[1:] or NAMES)
+        if not sys.argv[1:] and sys.platform == "linux" and shutil.which("go"):  # with PREBUILT, Go is optional
+            go_proxy()
     except Unavailable as fault:
         sys.exit(str(fault))

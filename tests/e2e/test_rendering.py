@@ -18,6 +18,7 @@ from typing import Any
 import pytest
 
 from hooks.cli.deploy.packing import pack_files
+from hooks.common.kustomize_program import kubectl_path
 from hooks.common.parsing import parser as command_parser
 from hooks.common.parsing.documents import read_values
 from hooks.component.archive import unpack
@@ -26,7 +27,6 @@ from hooks.component.render.documents import read_objects
 from hooks.component.render.helm.charts import chart_files, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import RenderContext
-from hooks.component.render.sandbox import kubectl_path
 from tests.e2e.programs import binary
 from tests.e2e.rendering.charts import CHARTS, hook
 from tests.e2e.rendering.compare import (

@@ -13,6 +13,7 @@ import pytest
 from tests.process.http_server import Handler, Server
 from tools.release import offline, vulnerabilities
 from tools.release.audit import SCANNED_LISTS, audit  # SCANNED_LISTS names runtime.txt, test.txt and build.txt
+from tools.release.go_binaries import read_helm_modules, read_kustomize_modules
 from tools.release.installed import InstalledPackage, find_installed, to_spdx
 from tools.release.pins import IMAGE_ENVIRONMENT
 
@@ -48,6 +49,16 @@ def scanned_versions():
     }
 
 
+@cache
+def count_with_go_modules():
+    return len(scanned_versions()) + len({*read_kustomize_modules(ROOT), *read_helm_modules()})
+
+
+def scan_safe_modules(modules, _url):
+    """Stands in for OSV. test_go_modules.py tests the audit of Go modules."""
+    return vulnerabilities.ScanResult(checked={str(module) for module in modules})
+
+
 def pip_audit_output(vulnerable=(), skipped=()):
     """Returns the standard output and the standard error of pip-audit."""
     dependencies = [
@@ -70,7 +81,7 @@ def run_audit(capsys, outputs, lookup=installed_package, **environ):
         commands.append(words)
         return outputs[len(commands) - 1]
 
-    code = audit(ROOT, environ, lookup, run)
+    code = audit(ROOT, environ, lookup, run, scan_safe_modules)
     return code, capsys.readouterr().out.splitlines(), commands
 
 
@@ -94,7 +105,7 @@ def test_no_requirements_file_names_a_package_index():
 def test_the_audit_passes_if_pip_audit_finds_no_vulnerability(capsys):
     code, lines, commands = run_audit(capsys, [pip_audit_output()])
     assert (code, len(commands)) == (0, 1)
-    assert lines[-1] == f"audit: pins ok; no known vulnerabilities in {len(scanned_versions())} distributions"
+    assert lines[-1] == f"audit: pins ok; no known vulnerabilities in {count_with_go_modules()} distributions"
     assert "--disable-pip" in commands[0]
     assert str(ROOT / "requirements" / "runtime.txt") in commands[0]
 
@@ -112,7 +123,7 @@ def test_packages_that_were_not_checked_appear_in_the_last_line(capsys, strict, 
     assert (got, len(commands)) == (code, 2)  # pip-audit has run for both vulnerability services
     number = len(scanned_versions())
     assert lines[-1] == (
-        f"audit: pins ok; vulnerabilities NOT checked: {number} of {number} distributions;"
+        f"audit: pins ok; vulnerabilities NOT checked: {number} of {count_with_go_modules()} distributions;"
         " PyPI: ConnectionError: could not resolve osv.example"
     )
     assert any("to check: run `make audit` where" in line for line in lines)
@@ -122,7 +133,7 @@ def test_packages_unknown_to_the_service_count_as_not_checked(capsys):
     code, lines, _ = run_audit(capsys, [pip_audit_output(skipped=set(scanned_versions())), OUTPUT_WHEN_UNREACHABLE])
     number = len(scanned_versions())
     assert code == 0
-    assert f"NOT CHECKED for known vulnerabilities: {number} of {number} distributions (all)" in lines
+    assert any(line.startswith(f"NOT CHECKED for known vulnerabilities: {number} of ") for line in lines)
     assert "vulnerabilities NOT checked" in lines[-1]
 
 

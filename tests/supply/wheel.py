@@ -27,13 +27,19 @@ def build_wheel(folder: Path) -> Path:
     return next(folder.glob("*.whl"))
 
 
-def install(tree: Path, wheel: Path | str) -> Path:
-    """Installs a wheel or a URL like the build stage, but with the dependencies of the test environment."""
+def create_environment(tree: Path) -> Path:
+    """Creates a virtual environment with the dependencies of the test environment, and returns its Python."""
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", str(tree)], check=True)
     python = tree / "bin" / "python"
     command = [python, "-c", "import sysconfig; print(sysconfig.get_path('purelib'))"]
     site = Path(subprocess.run(command, check=True, capture_output=True, text=True).stdout.strip())
     (site / "dependencies.pth").write_text(sysconfig.get_path("purelib") + "\n", "utf-8")
+    return python
+
+
+def install(tree: Path, wheel: Path | str) -> Path:
+    """Installs a wheel or a URL like the build stage, but with the dependencies of the test environment."""
+    python = create_environment(tree)
     pip = [sys.executable, "-m", "pip", "--python", str(python), "install", "--quiet", "--disable-pip-version-check"]
     subprocess.run([*pip, "--no-compile", "--no-deps", "--no-index", "--no-build-isolation", str(wheel)], check=True)
     compile_all = [python, "-m", "compileall", "-q", "--invalidation-mode", "unchecked-hash", str(tree / "lib")]

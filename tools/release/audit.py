@@ -6,12 +6,15 @@ checked.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
 from packaging.utils import canonicalize_name
 
+from tools.go.modules import GoModule, UnknownModules
 from tools.release import offline, vulnerabilities
+from tools.release.go_binaries import read_helm_modules, read_kustomize_modules
+from tools.release.go_vulnerabilities import OSV_URL, scan_modules
 from tools.release.installed import BUNDLED, PackageLookup, find_installed
 from tools.release.pins import IMAGE_ENVIRONMENT, PinList
 
@@ -24,6 +27,7 @@ def audit(
     environ: Mapping[str, str],
     lookup: PackageLookup = find_installed,
     run: vulnerabilities.CommandRunner = vulnerabilities.run_command,
+    scan_go: Callable[[list[GoModule], str], vulnerabilities.ScanResult] = scan_modules,
 ) -> int:
     pin_lists = offline.read_pin_lists(root)
     problems = offline.find_problems(root, pin_lists, lookup)
@@ -31,6 +35,12 @@ def audit(
     if any(pin_list.problems for pin_list in pin_lists):
         print("audit: pins WRONG; vulnerabilities NOT checked: the lists cannot be read as they are")
         return 1
+    try:
+        modules = sorted({*read_kustomize_modules(root), *read_helm_modules()})
+    except UnknownModules as error:
+        print(f"audit: vulnerabilities NOT checked: {error}")
+        return 1
+    print(f"Go: the distributions below include {len(modules)} modules in kustomize and in Helm's library")
     scanned = [pin_list for pin_list in pin_lists if pin_list.file.removesuffix(".txt") in SCANNED_LISTS]
     names = {
         pin.name
@@ -40,9 +50,12 @@ def audit(
     }
     result = vulnerabilities.scan(names, [root / "requirements" / pin_list.file for pin_list in scanned], environ, run)
     unchecked = sorted(names - {canonicalize_name(name) for name in result.checked})
-    _print_vulnerabilities(result, len(names), unchecked)
+    result.add(scan_go(modules, environ.get("AUDIT_OSV_URL") or OSV_URL))
+    unchecked += [str(module) for module in modules if str(module) not in result.checked]
+    total = len(names) + len(modules)
+    _print_vulnerabilities(result, total, unchecked)
     print("not checked: whether a pinned release has been yanked; pip warns when it installs one")
-    print(_format_verdict(problems, result, len(names), unchecked))
+    print(_format_verdict(problems, result, total, unchecked))
     strict = environ.get("AUDIT_STRICT", "") not in {"", "0"}
     return int(bool(problems or result.vulnerabilities or (strict and unchecked)))
 
@@ -71,7 +84,7 @@ def _print_vulnerabilities(result: vulnerabilities.ScanResult, total: int, unche
     print(f"NOT CHECKED for known vulnerabilities: {len(unchecked)} of {total} distributions ({which})")
     for line in result.service_errors:
         print(f"  asked {line}")
-    print("  to check: run `make audit` where PyPI's or OSV's vulnerability service can be reached,")
+    print("  to check: run `make audit` where OSV can be reached (PyPI knows only the Python packages),")
     print("  or with AUDIT_OSV_URL=https://.../v1/query, a copy of OSV; AUDIT_STRICT=1 fails until it was checked;")
     print("  or look the versions of dist/sbom*.cdx.json (`make sbom`) up with any scanner that reads CycloneDX")
 

@@ -1,7 +1,8 @@
 """`make sbom`: the contents of an image as CycloneDX 1.6: the operator, all pinned packages and their dependencies.
 
-Versions and hashes come from requirements/runtime*.txt, licences and dependencies from the installed metadata. The same
-list always gives the same bytes.
+Versions and hashes come from requirements/runtime*.txt, licences and dependencies from the installed metadata. The
+Component operator's image also has the Go modules in kustomize and in Helm's library. The same pins always give the
+same bytes.
 """
 
 from __future__ import annotations
@@ -27,6 +28,9 @@ from packageurl import PackageURL
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
+from tools.go import kustomize
+from tools.go.modules import GoModule, UnknownModules
+from tools.release.go_binaries import HELM_PACKAGE, read_helm_modules, read_kustomize_modules
 from tools.release.installed import BUNDLED, InstalledPackage, PackageLookup, find_installed
 from tools.release.pins import IMAGE_ENVIRONMENT, Pin, read_pins
 
@@ -82,7 +86,31 @@ def build_sbom(
     bom.register_dependency(bom.metadata.component, _required_components(map(Requirement, requirements), components))
     for name, component in components.items():
         bom.register_dependency(component, _required_components(installed[name].requirements, components))
+    if extra == "component":
+        _add_go_modules(bom, root, bom.metadata.component, components[HELM_PACKAGE])
     return _make_reproducible(JsonV1Dot6(bom).output_as_string(), build_date)
+
+
+def _add_go_modules(bom: Bom, root: Path, operator: Component, helm: Component) -> None:
+    """Adds the modules at the top level, where scanners look. Each is a dependency of the binaries that contain it."""
+    try:
+        in_helm = read_helm_modules()
+    except UnknownModules as error:
+        raise SbomError(str(error)) from error
+    in_kustomize = read_kustomize_modules(root)
+    components = {module: _module_component(module) for module in (*in_helm, *in_kustomize)}
+    bom.components.update(components.values())
+    main = next(module for module in in_kustomize if module.path == kustomize.MODULE)
+    bom.register_dependency(operator, [components[main]])
+    bom.register_dependency(components[main], [components[module] for module in in_kustomize if module != main])
+    bom.register_dependency(helm, [components[module] for module in in_helm])
+
+
+def _module_component(module: GoModule) -> Component:
+    namespace, _, name = module.path.rpartition("/")
+    purl = PackageURL("golang", namespace, name, module.version)
+    kind = ComponentType.APPLICATION if module.path == kustomize.MODULE else ComponentType.LIBRARY
+    return Component(type=kind, name=module.path, version=module.version, purl=purl, bom_ref=purl.to_string())
 
 
 def _require_pinned_version(pin: Pin, package: InstalledPackage | None) -> InstalledPackage:

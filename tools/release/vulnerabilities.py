@@ -26,6 +26,11 @@ class ScanResult:
     vulnerabilities: list[str] = field(default_factory=list)
     service_errors: list[str] = field(default_factory=list)
 
+    def add(self, other: ScanResult) -> None:
+        self.checked |= other.checked
+        self.vulnerabilities += other.vulnerabilities
+        self.service_errors += other.service_errors
+
 
 def services(environ: Mapping[str, str]) -> list[tuple[str, list[str]]]:
     """Returns the services in the order to ask them, until all packages are checked. AUDIT_OSV_URL replaces them."""
@@ -71,10 +76,10 @@ def _add_response(result: ScanResult, service: str, out: str, err: str) -> None:
     for package in packages:
         if "skip_reason" not in package:
             result.checked.add(package["name"])
-            result.vulnerabilities += [_format_vulnerability(package, entry) for entry in package["vulns"]]
+            result.vulnerabilities += [format_vulnerability(package, entry) for entry in package["vulns"]]
 
 
-def _format_vulnerability(package: dict[str, Any], entry: dict[str, Any]) -> str:
+def format_vulnerability(package: dict[str, Any], entry: dict[str, Any]) -> str:
     fixed = ", ".join(entry["fix_versions"]) or "no release yet"
     aliases = "".join(f", {alias}" for alias in entry.get("aliases", ()))
     return f"{package['name']} {package['version']}: {entry['id']}{aliases}; fixed in {fixed}"

@@ -2,10 +2,10 @@
 
 import shutil
 import subprocess
-import sysconfig
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
+from hooks.common.kustomize_program import kustomize_command, read_error
 from hooks.common.parsing.documents import Content
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.files import STDIN, read_files
@@ -34,16 +34,17 @@ def read_named_files(names: Iterable[str], on_note: NoteCallback, *, recursive: 
 
 
 def run_kustomize(folder: str) -> dict[str, Content]:
-    """Returns the output of `kubectl kustomize`, which also fetches the remote bases that the files name."""
+    """Returns the output of kustomize, which also fetches the remote bases that the files name."""
     name = f"the output of the kustomization {folder}"
-    kubectl = shutil.which("kubectl", path=sysconfig.get_path("scripts")) or shutil.which("kubectl")
-    if kubectl is None:
+    installed, subcommand = kustomize_command()
+    program = installed if Path(installed).exists() else shutil.which("kubectl")
+    if program is None:
         return {name: InvalidFileError("-k needs kubectl, which is not on the PATH: install it")}
-    process = subprocess.run([kubectl, "kustomize", "--", folder], input=b"", capture_output=True, check=False)  # noqa: S603 - no shell
+    process = subprocess.run([program, subcommand, "--", folder], input=b"", capture_output=True, check=False)  # noqa: S603 - no shell
     if process.returncode == 0:
         return {name: process.stdout}
-    lines = [line for line in process.stderr.decode(errors="replace").splitlines() if not line.startswith("# Warning")]
-    return {name: InvalidFileError(f"-k {folder}: {one_line(' '.join(lines)).removeprefix('error: ')}")}
+    cause = read_error(process.stderr.decode(errors="replace"))
+    return {name: InvalidFileError(f"-k {folder}: {one_line(cause)}")}
 
 
 def _list_files(folder: Path, on_note: NoteCallback, recursive: bool) -> Iterator[str]:

@@ -1,4 +1,4 @@
-"""Runs `kubectl kustomize` on files in memory.
+"""Runs kustomize on files in memory.
 
 Kustomize's time is quadratic, so `spec.postBuild` runs in batches unless a patch renames an object.
 """
@@ -13,6 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+from hooks.common.kustomize_program import kustomize_command, read_error
 from hooks.component.render.documents import find_objects, read_map, read_objects
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import files_below
@@ -25,7 +26,6 @@ from hooks.component.render.kustomize_paths import (
     kustomization_in,
 )
 from hooks.component.render.manifest_files import find_resources
-from hooks.component.render.sandbox import kubectl_path
 
 _YAML_ERROR = re.compile(r"MalformedYAMLError: yaml: line (?P<line>\d+): (?P<text>.*?) in File: (?P<file>[^']+)")
 _BASE_IN_ERROR = re.compile(r"recursed accumulation of path '([^']+)'")
@@ -205,7 +205,7 @@ def _run_kustomize(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes
             path = Path(scratch, name)
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_bytes(content)
-        command = [kubectl_path(), "kustomize", "--load-restrictor=LoadRestrictionsNone", str(Path(scratch, folder))]
+        command = [*kustomize_command(), "--load-restrictor=LoadRestrictionsNone", str(Path(scratch, folder))]
         result = subprocess.run(command, input=b"", env=_OFFLINE_ENV, capture_output=True, check=False)  # noqa: S603 - no shell
     if result.returncode != 0:
         cause = _clean_error(result.stderr.decode(errors="replace"), scratch)
@@ -232,6 +232,6 @@ def _clean_error(errors: str, scratch: str) -> str:
     """Returns kustomize's error without warnings, the temporary folder, and objects, which may be Secrets."""
     if "out of memory" in errors or "cannot allocate memory" in errors:
         return "kustomize exceeded its memory limit"
-    text = " ".join(line.strip() for line in errors.splitlines() if not line.startswith("# Warning"))
+    text = read_error(errors)
     text = text.replace(os.path.realpath(scratch), scratch).replace(f"{scratch}/", "").replace(scratch, ".")
-    return re.sub(r"(?:map\[|\{\").*[\]}]|\b(?:data|stringData):.*", "…", text.removeprefix("error: "))
+    return re.sub(r"(?:map\[|\{\").*[\]}]|\b(?:data|stringData):.*", "…", text)

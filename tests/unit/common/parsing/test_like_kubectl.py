@@ -7,10 +7,10 @@ import subprocess
 
 import pytest
 
+from hooks.common.kustomize_program import kubectl_path
 from hooks.common.parsing import parser as command_parser
 from hooks.common.parsing.documents import read_objects
 from hooks.component.render import parser as worker_parser
-from hooks.component.render.sandbox import kubectl_path
 from tests.support.yaml_forms import MANIFESTS  # the bytes of a manifest for each form of YAML, by name
 
 END_MARKER = {"apiVersion": "example.com/v1", "kind": "End", "metadata": {"name": "end"}}
