@@ -1,5 +1,7 @@
 """The two versions that the tests compare."""
 
+from pathlib import Path
+
 import pytest
 
 from tests.compat.trees import Tree
@@ -8,11 +10,16 @@ from tests.support.releases import LATEST_RELEASE, extract_release
 
 
 @pytest.fixture(scope="session")
-def release(tmp_path_factory: pytest.TempPathFactory) -> Tree:
-    root = extract_release(LATEST_RELEASE, tmp_path_factory.mktemp("release"), ".", ":!tests")
-    return Tree(root, home=tmp_path_factory.mktemp("home"))
+def home(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return tmp_path_factory.mktemp("home")
 
 
 @pytest.fixture(scope="session")
-def checkout(release: Tree) -> Tree:
-    return Tree(REPO_ROOT, home=release.home)
+def release(tmp_path_factory: pytest.TempPathFactory, home: Path) -> Tree:
+    root = extract_release(LATEST_RELEASE, tmp_path_factory.mktemp("release"), ".", ":!tests")
+    return Tree(root, home)
+
+
+@pytest.fixture(scope="session")
+def checkout(home: Path) -> Tree:
+    return Tree(REPO_ROOT, home)

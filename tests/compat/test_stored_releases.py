@@ -1,4 +1,7 @@
-"""An upgrade of the operator changes no password and writes to no application, and `doctor` knows when to go back."""
+"""The migration from the last version of the operator without release Secrets.
+
+The upgrade changes no password and writes to no application, and `doctor` knows when it is safe to go back.
+"""
 
 from __future__ import annotations
 
@@ -10,16 +13,24 @@ from hooks.component.model.names import ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.stored.release import legacy_hooks_secret_name, release_secret_name
 from tests.compat.release_scenarios import App, Stage, Steps, run_scenarios
+from tests.compat.trees import Tree
 from tests.support.component.app import deployment
 from tests.support.component.helm_releases import release_secret
 from tests.support.component.runs import hook_job, wave_patch
 from tests.support.component.user import User, config_map, secret
+from tests.support.releases import BEFORE_RELEASE_SECRETS, extract_release
 
 pytestmark = [pytest.mark.sweep, pytest.mark.real_time]
 
 WORD = "randAlphaNum 12"
 HISTORY = {"history": 3, "automatic": False}
 SECRET = "apiVersion: v1\nkind: Secret\nmetadata: {name: NAME-db}\nstringData:\n"
+
+
+@pytest.fixture(scope="session")
+def release(tmp_path_factory, home) -> Tree:
+    root = extract_release(BEFORE_RELEASE_SECRETS, tmp_path_factory.mktemp("release"), ".", ":!tests")
+    return Tree(root, home)
 
 
 def db(*keys: str, **values: str) -> str:

@@ -26,8 +26,12 @@ if "serve" in sys.argv:
 
 
 def upgrade_cases(commits: Iterable[str]) -> list:
-    """Returns one test case for each release. The case of the latest release runs in every run of the CI."""
-    return [pytest.param(commit, marks=pytest.mark.core if commit == LATEST_RELEASE else ()) for commit in commits]
+    """Returns one test case for each release. The case of the latest release runs in every run of the CI.
+
+    The older releases are sampled, so that a new release does not make the CI slower.
+    """
+    older = [pytest.param(commit, marks=pytest.mark.sample(3)) for commit in commits if commit != LATEST_RELEASE]
+    return [*older, pytest.param(LATEST_RELEASE, marks=pytest.mark.core)]
 
 
 def prepare_released_code(folder: Path) -> Object:

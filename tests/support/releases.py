@@ -19,6 +19,7 @@ RELEASES = (
     "dc96a66",  # adds connection Secrets, and the operations and history of Components
     "1a334da",  # adds schedules, renames, resizing and watch Leases
     "caff5dd",  # adds facts as conditions, and advice in the status
+    "145470f",  # adds rebuilds and release Secrets
 )
 """The commits of all releases, oldest first. After a release, append its commit. No test needs another change."""
 LATEST_RELEASE = RELEASES[-1]
@@ -34,6 +35,7 @@ WITH_HELM_HOOKS_AS_WAVES = RELEASES[1]
 BEFORE_GROUP_SWITCHES = RELEASES[2]
 BEFORE_INSTALL_COMMAND = RELEASES[2]
 WITH_PROMISED_IMPORT_PATHS = RELEASES[2]
+BEFORE_RELEASE_SECRETS = RELEASES[4]
 
 
 def extract_release(commit: str, folder: Path, *paths: str) -> Path:
