@@ -11,14 +11,20 @@ from tests.support.system import System
 from tests.support.types import Object
 
 LASTING_STATUS_FIELD = re.compile(r"^origin$|IDs?$|[aA]ddress")
+DIGEST_FIELDS = ("appliedSpec", "builtFrom")
 
 
 async def read_lasting_fields(system: System) -> dict[str, Object]:
-    """Returns the UID and spec of each object, and the fields of its status that identify its resource."""
+    """Returns the UID and spec of each object, and the fields of its status that identify its resource.
+
+    An object at rest must also keep its digests, because the operator takes another digest for an edit.
+    """
     fields = {}
     for key, item in by_kind_and_name(await system.objects()).items():
         stored = item.get("status", {})
         status = {name: value for name, value in stored.items() if value and LASTING_STATUS_FIELD.search(name)}
+        if is_active_and_ready(item):
+            status |= {name: stored[name] for name in DIGEST_FIELDS if name in stored}
         fields[key] = {"uid": item["metadata"]["uid"], "spec": item["spec"], "status": status}
     return fields
 

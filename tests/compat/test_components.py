@@ -32,6 +32,8 @@ data:
   word: {{ .Values.word | b64enc | quote }}
 """,
 }
+RENAMED_CHART = {path.replace("secret", "renamed"): text for path, text in CHART.items()}
+"""This chart keeps its password only if the checkout can read the seeds in the release Secret."""
 STATES_AT_REST = {
     "plain": "Ready",
     "chart": "Ready",
@@ -160,10 +162,16 @@ def reconciled_components(cluster: UpgradeCluster) -> set[str]:
 
 
 async def read_revisions(user: User) -> Object:
+    """Returns the revision of each Component, and the digests whose change would start another operation."""
     revisions = {}
     for name in (*STATES_AT_REST, "starting"):
         live = await user.live("Component", name)
-        revisions[name] = live["status"].get("revision")
+        status = live["status"]
+        revisions[name] = {
+            "revision": status.get("revision"),
+            "processingDigest": status.get("processingDigest"),
+            "operation.digest": status.get("operation", {}).get("digest"),
+        }
     return revisions
 
 
@@ -180,7 +188,10 @@ async def check_edits(user: User) -> None:
     await user.apply(blueprint("plain", config_map("plain", text="edited"), deployment("plain", ready_after="0s")))
     await user.apply(blueprint("invalid", config_map("corrected")))
     await user.patch("Component", "suspended", {"spec": {"suspend": False}})
+    before = await read_secret(user)
+    await user.apply(blueprint("chart") | {"spec": {"files": RENAMED_CHART}})
     await change_word(user)
+    assert (await read_secret(user))["password"] == before["password"]
     await user.until_gone("ConfigMap", "pruned", within=TIMEOUT)
     await until_states(user, plain="Ready", invalid="Ready", suspended="Ready")
     assert (await user.live("ConfigMap", "plain"))["data"] == {"text": "edited"}

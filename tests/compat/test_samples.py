@@ -62,6 +62,7 @@ async def test_samples_secrets_schedules_and_outputs_are_the_same_after_an_upgra
             first_copy = await run_schedule(cluster, "first")
             released_outputs = await read_outputs(cluster, release, working, others)
         objects = await read_lasting_fields(cluster)
+        assert objects[f"BlockStorage/{VOLUME}"]["status"]["appliedSpec"]
         secrets = await read_secrets(cluster)
         last_call = await last_call_number(cluster)
 
