@@ -107,5 +107,5 @@ def test_planted_differences_make_a_step_worse(tmp_path: Path, capsys: pytest.Ca
     assert "Deployment web has spec.template.metadata.annotations.mark 'v', but 'v2.0.0' with the Component" in upgrade
     assert "only the Component changes the Secret value login/password" in upgrade
     assert "Pods of Deployment/web: 1 with the Component, and 0 without" in upgrade
-    assert "hook runs: {} with Helm, but {'Pod/migrate': 1}" in upgrade
+    assert "hook runs: [] with Helm, but ['Pod/migrate']" in upgrade
     assert code == 1

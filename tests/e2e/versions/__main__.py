@@ -7,11 +7,13 @@ import sys
 from argparse import ArgumentParser
 from collections import Counter
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
 from tests.e2e.installing.stand_ins import WITHOUT_WEBHOOKS
+from tests.e2e.versions.catalog import Histories, find_histories
 from tests.e2e.versions.compare import compare_versions
-from tests.e2e.versions.history import Action, History, histories_in
+from tests.e2e.versions.history import Action, History
 from tests.e2e.versions.verdicts import Result, Verdict
 
 MAX_REASONS = 8  # that are printed for one step
@@ -23,16 +25,28 @@ def main(arguments: list[str] | None = None) -> int:
     parser.add_argument("--only", default="", help="names of histories, with commas between")
     parser.add_argument("--at-once", type=int, default=1, help="number of histories that run at the same time")
     args = parser.parse_args(arguments)
-    histories = {history.name: history for history in histories_in(args.folder)}
-    if not histories:
-        parser.error(f'no subfolder of "{args.folder}" has versions of a chart: name a folder with CHARTS=DIR')
-    names = args.only.replace(",", " ").split() or list(histories)
-    if unknown := [name for name in names if name not in histories]:
-        parser.error(f"ONLY names the unknown history {unknown[0]}: use {', '.join(histories)}")
-    with temporary_control_plane(WITHOUT_WEBHOOKS) as cluster:
-        results = asyncio.run(_compare_and_print(cluster, [histories[name] for name in names], args.at_once))
+    with TemporaryDirectory() as scratch:
+        found = find_histories(args.folder, Path(scratch))
+        histories = _select(parser, found, args.only.replace(",", " ").split())
+        with temporary_control_plane(WITHOUT_WEBHOOKS) as cluster:
+            results = asyncio.run(_compare_and_print(cluster, histories, args.at_once))
     _print_table(results)
     return int(any(result.verdict is Verdict.WORSE for result in results))
+
+
+def _select(parser: ArgumentParser, found: Histories, names: list[str]) -> list[History]:
+    """Returns the named histories, or without names all whose charts are present."""
+    for name in names:
+        if name in found.missing:
+            parser.error(found.missing[name])
+        if name not in found.available:
+            parser.error(f"ONLY names the unknown history {name}: use {', '.join([*found.available, *found.missing])}")
+    if not names:
+        for message in found.missing.values():
+            print(f"skipped: {message}", file=sys.stderr)
+    if not found.available:
+        parser.error("no subfolder has the versions of a chart: name a folder with CHARTS=DIR")
+    return [found.available[name] for name in names or found.available]
 
 
 async def _compare_and_print(cluster: ControlPlane, histories: list[History], at_once: int) -> list[Result]:

@@ -16,7 +16,7 @@ from tests.e2e.switching.snapshots import discover
 from tests.e2e.versions.deployers import Helm, Plugin
 from tests.e2e.versions.history import History
 from tests.e2e.versions.playing import Player
-from tests.e2e.versions.renders import Renders
+from tests.e2e.versions.renders import described_keys, render_history
 from tests.e2e.versions.verdicts import Judge, Result
 from tests.support.waiting import REAL_TIMEOUT
 
@@ -50,13 +50,14 @@ class Comparison:
 
     async def run(self, history: History) -> Report:
         async with self._slots:
-            renders = Renders(self._cluster, history, await expected.capabilities(self._kube))
-            await renders.load()
-            described = renders.keys(await discover(self._kube))
+            capabilities = await expected.capabilities(self._kube)
+            renders = await render_history(self._cluster, history, capabilities, await discover(self._kube))
+            described = described_keys(renders)
             player = Player(self._kube, self._node, history, described)
             async with self._reservations.holding(described):
                 with_helm = await player.play(Helm(self._cluster, self._kube, history.name))
-                with_component = await player.play(Plugin(self._cluster, self._kube, history.name))
-            judge = Judge(renders)
+                failed = {step for step, seen in zip(history.steps, with_helm, strict=True) if seen.outcome.error}
+                with_component = await player.play(Plugin(self._cluster, self._kube, history.name, failed))
+            judge = Judge(history.name, renders)
             steps = zip(history.steps, with_helm, with_component, strict=True)
-            return history, [await judge.judge(*step) for step in steps]
+            return history, [judge.judge(*step) for step in steps]

@@ -7,12 +7,15 @@ from typing import NamedTuple, Protocol
 
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import API_VERSION
+from hooks.component.model.remedies import CONFIRM_NEW_VALUES
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.processes import run_helm, run_plugin
 from tests.e2e.versions.history import Action, Step
 from tests.support.types import Object
 
 TIMEOUT = "--timeout=3m"
+SHORT_TIMEOUT = "--timeout=45s"
+"""For a step in which Helm has failed. The operator retries such an error until the command gives up."""
 CONFIRMATION = "--delete-data"
 
 
@@ -21,6 +24,10 @@ class Outcome(NamedTuple):
     """The end of the command's output, if it has failed."""
     confirmed: bool = False
     """The command has asked for a confirmation, and has run again with it."""
+
+    @property
+    def asks_about_passwords(self) -> bool:
+        return CONFIRM_NEW_VALUES.action in self.error
 
 
 class Deployer(Protocol):
@@ -54,7 +61,8 @@ class Helm:
 
 
 class Plugin:
-    def __init__(self, cluster: ControlPlane, kube: AsyncClient, name: str) -> None:
+    def __init__(self, cluster: ControlPlane, kube: AsyncClient, name: str, failed_with_helm: set[Step]) -> None:
+        self._failed_with_helm = failed_with_helm
         self._cluster = cluster
         self._kube = kube
         self._name = name
@@ -68,15 +76,16 @@ class Plugin:
             command = ["rollback", self._name, f"--to-revision={self._revisions[step.target]}"]
         else:
             command = ["deploy", self._name, *step.arguments]
+        command.append(SHORT_TIMEOUT if step in self._failed_with_helm else TIMEOUT)
         error = await self._run(*command)
-        asks = CONFIRMATION in error
+        asks = CONFIRMATION in error and not Outcome(error).asks_about_passwords
         if asks:
             error = await self._run(*command, CONFIRMATION)
         self._revisions.append((await self._status()).get("revision", 0))
         return Outcome(error, confirmed=asks)
 
     async def _run(self, *command: str) -> str:
-        return _error(await run_plugin(self._cluster.admin, *command, f"--namespace={self._name}", TIMEOUT))
+        return _error(await run_plugin(self._cluster.admin, *command, f"--namespace={self._name}"))
 
     async def _status(self) -> Object:
         response = await self._kube.get(self._path)
@@ -87,4 +96,4 @@ def _error(result: CompletedProcess[str]) -> str:
     if result.returncode == 0:
         return ""
     output = " ".join((result.stdout + result.stderr).split())
-    return f"exit code {result.returncode}: {output[-1000:]}"
+    return f"exit code {result.returncode}: {output[-1500:]}"

@@ -31,9 +31,9 @@ class Step(NamedTuple):
         return f"{self.action} {self.chart.name}"
 
     @property
-    def arguments(self) -> list[str]:
+    def arguments(self) -> tuple[str, ...]:
         """The chart and its values, which Helm and `deploy` take in the same form."""
-        return [str(self.chart), *(f"--values={file}" for file in self.values)]
+        return (str(self.chart), *(f"--values={file}" for file in self.values))
 
 
 class History(NamedTuple):
@@ -42,14 +42,9 @@ class History(NamedTuple):
     steps: list[Step]
 
 
-def histories_in(folder: Path) -> list[History]:
-    """Returns a history for each subfolder that contains charts."""
-    subfolders = sorted(path for path in folder.resolve().glob("*") if _versions(path))
-    return [_history(subfolder) for subfolder in subfolders]
-
-
-def _history(folder: Path) -> History:
-    first, *later = _versions(folder)
+def build_history(charts: list[Path], folder: Path) -> History:
+    """Lists the steps through these versions. The folder has the files with the values, and names the history."""
+    first, *later = charts
     values = (folder / VALUES,) if (folder / VALUES).exists() else ()
     steps = [Step(Action.INSTALL, first, values)]
     steps += [Step(Action.UPGRADE, chart, values) for chart in later]
@@ -62,7 +57,7 @@ def _history(folder: Path) -> History:
     return History(re.sub("[^a-z0-9]+", "-", folder.name.lower()).strip("-"), steps)
 
 
-def _versions(folder: Path) -> list[Path]:
+def charts_in(folder: Path) -> list[Path]:
     """Returns the chart folders and archives, ordered by the numbers in their names."""
     charts = [*folder.glob("*.tgz"), *(file.parent for file in folder.glob("*/Chart.yaml"))]
     return sorted(charts, key=lambda chart: [int(number) for number in re.findall(r"\d+", chart.name)])

@@ -16,9 +16,10 @@ from tests.bench.rivals.watches import background_tasks
 from tests.e2e.controlplane.cluster import merge_patch
 from tests.e2e.controlplane.kubelet import Kubelet, Run
 from tests.e2e.controlplane.watching import changes
-from tests.e2e.switching.snapshots import Key, Snapshot, discover, is_quiet, is_record_name
+from tests.e2e.switching.snapshots import Key, Snapshot, discover, is_record_name
 from tests.e2e.versions.deployers import Deployer, Outcome
-from tests.e2e.versions.history import History, Step
+from tests.e2e.versions.history import Action, History, Step
+from tests.e2e.versions.workloads import unsettled
 from tests.support.rbac import bare_object
 from tests.support.types import Object
 from tests.support.waiting import until
@@ -33,6 +34,7 @@ CRD_CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
 """The finalizer with which Kubernetes deletes the objects of a CRD."""
 SETTLING_TIME = 30.0
 """Seconds after which workloads that are still not complete are compared as they are."""
+SETTLING_TIME_AFTER_ERROR = 3.0
 
 
 class Observation(NamedTuple):
@@ -44,8 +46,10 @@ class Observation(NamedTuple):
     changed_secrets: set[str]
     """`NAME/KEY` of each value that was replaced, even if only for a moment."""
     pod_starts: Counter[str]
-    hook_runs: Counter[str]
-    """Counts all Pods that are meant to end, so also those of Jobs that are no hooks."""
+    hook_runs: list[str]
+    """The owners of all Pods that are meant to end, in their order. It includes Jobs that are no hooks."""
+    records: set[Key]
+    """The deployer's own objects, such as release Secrets."""
 
 
 class Player:
@@ -76,11 +80,13 @@ class Player:
         self._changed_secrets = set()
         earlier_runs = len(self._node.runs)
         outcome = await deployer.take(step)
-        objects = await self._settled()
+        found = await self._settled(step, outcome)
+        records = _records(found)
+        objects = {key: item for key, item in found.items() if key not in records and not _is_owned_pod(key, item)}
         runs = [run for run in self._node.runs[earlier_runs:] if run.namespace == self._namespace]
         pod_starts = Counter(_workload(run) for run in runs if not run.is_finite)
-        hook_runs = Counter(run.owner for run in runs if run.is_finite)
-        return Observation(outcome, before, objects, self._changed_secrets, pod_starts, hook_runs)
+        hook_runs = [run.owner for run in runs if run.is_finite]
+        return Observation(outcome, before, objects, self._changed_secrets, pod_starts, hook_runs, records)
 
     async def _create_namespace(self, name: str) -> None:
         await self._kube.post("/api/v1/namespaces", json=bare_object("Namespace", name))
@@ -102,18 +108,19 @@ class Player:
                     self._changed_secrets.add(place)
                 known[place] = value
 
-    async def _settled(self) -> Snapshot:
-        """Waits until Kubernetes' controllers have finished, and returns the objects that are compared."""
+    async def _settled(self, step: Step, outcome: Outcome) -> Snapshot:
+        """Waits until Kubernetes' controllers have finished, and returns the objects of the history."""
         found: Snapshot = {}
 
         async def has_settled() -> bool:
             nonlocal found
             found = await self._new_objects()
-            return is_quiet(found)
+            awaits_garbage_collection = step.action is Action.REMOVE and _records(found)
+            return not unsettled(found) and not awaits_garbage_collection
 
-        with suppress(AssertionError):
-            await until(has_settled, SETTLING_TIME, every=0.5)
-        return {key: item for key, item in found.items() if _is_compared(key, item)}
+        with suppress(AssertionError):  # the judge reports what has not settled
+            await until(has_settled, SETTLING_TIME_AFTER_ERROR if outcome.error else SETTLING_TIME, every=0.5)
+        return found
 
     async def _delete_leftovers(self) -> bool:
         """Deletes what the removal has kept, such as CRDs and PVCs. Returns True if there was nothing."""
@@ -158,13 +165,13 @@ class Player:
         return found
 
 
-def _is_compared(key: Key, item: Object) -> bool:
-    """Leaves out the deployers' own records, and the Pods of workloads, for which the Pod starts stand."""
-    if key.kind == "Pod":
-        return "ownerReferences" not in item["metadata"]
-    if key.kind == "Secret":
-        return not _is_record(item)
-    return key.group != GROUP
+def _is_owned_pod(key: Key, item: Object) -> bool:
+    """Such Pods have random names, so their starts are compared instead."""
+    return key.kind == "Pod" and "ownerReferences" in item["metadata"]
+
+
+def _records(objects: Snapshot) -> set[Key]:
+    return {key for key, item in objects.items() if key.group == GROUP or (key.kind == "Secret" and _is_record(item))}
 
 
 def _is_record(secret: Object) -> bool:
