@@ -7,6 +7,7 @@ import pytest
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.results import RequestFailed, Stale, checked
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.finalize import delete_component
@@ -15,7 +16,7 @@ from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.location import LOCAL, ClusterLocation
 from hooks.component.engine.report.outcome import DELETED, deletion_blocked
 from hooks.component.model.faults import refused
-from hooks.component.model.names import CONFIRM, DELETE_POLICY, HOOK, HOOK_RUN, RESULT_FINALIZER
+from hooks.component.model.names import CONFIRM, DELETE_POLICY, DROPPED, HOOK, HOOK_RUN, RESULT_FINALIZER
 from hooks.component.model.status import Reason
 from tests.unit.component.engine.deletions import (
     CRD,
@@ -67,6 +68,7 @@ class Finalization:
         self.target = TargetCluster(self.cluster, self.cluster, ClusterLocation(LOCAL, OURS.cluster), {})
         self.is_cluster_gone = False
         self.has_slot = True
+        self.options = {}
 
     def _answer(self, request, result=None):
         async def call(*arguments):
@@ -76,6 +78,7 @@ class Finalization:
 
     def _answer_or_raise(self, request, result=None):
         async def call(*arguments, **options):
+            self.options[request] = options
             return checked(self.cluster.respond(request, result))
 
         return call
@@ -602,3 +605,36 @@ async def test_a_hook_runs_although_the_cached_discovery_lacks_its_kind():
     deletion.stored_hooks = [hook("pre-delete") | {"apiVersion": "x.io/v1", "kind": "Widget"}]
     result = await deletion.run_without_loss()
     assert [(item.kind, item.namespace) for item in result.hooks] == [("Widget", "home")]
+
+
+# Reverts and hand-overs
+
+
+@pytest.mark.parametrize(("obj", "deleted"), [(VOLUME, []), (CONFIG, ["config"])])
+async def test_a_component_that_is_back_in_the_source_of_its_parent_deletes_no_data(obj, deleted):
+    deletion = Finalization(obj, annotations={BACK_IN_SOURCE: "true"})
+    await deletion.run()
+    assert deletion.cluster.deleted == deleted
+
+
+async def test_no_delete_hook_runs_after_another_component_has_taken_over():
+    deletion = Finalization(live(PVC, owner=OTHER), status=with_hooks(), labels={DROPPED: "true"})
+    result = await deletion.run_without_loss()
+    assert result.operation.deleteHooksIn == ()
+    assert "read hooks" not in deletion.cluster.requests
+
+
+@pytest.mark.parametrize(
+    ("delete_policies", "spec", "keeps_values"),
+    [
+        (["Orphan"], {}, True),
+        ([], {"deletePolicy": "Orphan"}, True),
+        (["Orphan", "Delete"], {}, False),
+        ([], {}, False),
+    ],
+)
+async def test_the_generated_values_are_kept_if_all_objects_are_orphaned(delete_policies, spec, keeps_values):
+    records = [record(live("Secret", policy.lower()), deletePolicy=policy) for policy in delete_policies]
+    deletion = Finalization(records=records, spec=spec)
+    assert await deletion.run() is DELETED
+    assert deletion.options["clear release"] == {"keeps_values": keeps_values}

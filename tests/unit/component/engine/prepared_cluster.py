@@ -2,7 +2,7 @@
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import API_VERSIONS, DESCRIPTIONS, NOW, OURS, by_key, live
 
@@ -92,9 +92,37 @@ class PreparedCluster:
         return failure
 
 
+class WritableCluster(PreparedCluster):
+    """Also stores new and replaced objects. It refuses a write that is based on an older version."""
+
+    async def create(self, resource, obj, deadline):
+        return self._write("create", obj, is_stale=Key.of(obj) in self.objects)
+
+    async def replace(self, resource, obj, deadline):
+        version = self.objects[Key.of(obj)]["metadata"]["resourceVersion"]
+        return self._write("replace", obj, is_stale=obj["metadata"]["resourceVersion"] != version)
+
+    async def apply(self, resource, obj, deadline):
+        return self._write("apply", obj, is_stale=False)
+
+    async def try_create(self, resource, obj, deadline):
+        return self.respond(f"try {resource.kind}", obj)
+
+    def _write(self, verb, obj, is_stale):
+        if failure := self.respond(f"{verb} {obj['kind']}"):
+            return failure
+        if is_stale:
+            return Stale("the object has changed")
+        metadata = obj["metadata"] | {"resourceVersion": f"request-{len(self.requests)}"}
+        self.objects[Key.of(obj)] = obj | {"metadata": {"uid": "uid-new"} | metadata}
+        return self.objects[Key.of(obj)]
+
+
 def _is_selected(obj, selector):
     if not selector:
         return True
+    if "=" not in selector:
+        return selector in obj["metadata"].get("labels", {})
     label, _, value = selector.partition("=")
     is_equal = obj["metadata"].get("labels", {}).get(label.removesuffix("!")) == value
     return not is_equal if label.endswith("!") else is_equal

@@ -7,18 +7,22 @@ import pytest
 
 from hooks.common.times import format_time
 from hooks.component.engine.decide.early_pruning import with_early_pruning
+from hooks.component.engine.decide.protection import consent_token
 from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
+from hooks.component.engine.observe.relations import Relatives
 from hooks.component.model.descriptions import Kinds
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CONFIRM_PRUNING,
     CRD,
     DELETES_PVCS,
+    DESCRIPTIONS,
     EARLIER,
     KEEP,
     NOW,
     OTHER,
+    PROTECTED,
     PVC,
     deleted_names,
     inventory,
@@ -215,13 +219,52 @@ def test_a_workload_is_found_among_other_dropped_objects_and_deleted_as_it_was_r
     assert step.item.phase == "Deleting"
 
 
-@pytest.mark.parametrize(("rules_version", "deleted"), [(2, ["old"]), (1, [])])
+def server(name, resource_id, annotations=None, volume="a", **fields):
+    spec = {"volume": volume, "config": "shared"}
+    return live("Widget", name, annotations, spec=spec, status={"id": resource_id}, **fields)
+
+
+OLD_SERVER = server("old", "1")
+NEW_SERVER = server("new", "2")
+
+
+def retired(old=OLD_SERVER, new=NEW_SERVER, described=None, others=(), rules=None, **options):
+    """Returns what is pruned while the new server is not ready. `described` changes the description of their kind."""
+    uses = [
+        {"field": "spec.volume", "kind": PVC, "group": ""},
+        {"field": "spec.config", "kind": "ConfigMap", "group": ""},
+    ]
+    description = json.loads(DESCRIPTIONS["Project"]) | {"data": False, "uses": uses} | (described or {})
+    part = {"external": True, "data": True, "partOf": [{"field": "spec.server", "kind": "Widget", "content": True}]}
+    kinds = Kinds({("x.io", "Widget"): json.dumps(description), ("x.io", "Database"): json.dumps(part)})
+    settings = policies(rules_version=2)._replace(kinds=kinds, **(rules or {}))
+    related = RelatedState(relatives=Relatives({}))
+    return pruned_early(old, *others, new=new, policies=settings, related=related, **options)
+
+
+@pytest.mark.parametrize(("rules_version", "deleted"), [(2, {"old"}), (1, set())])
 def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(rules_version, deleted):
-    uses = [{"field": "spec.volume", "kind": PVC, "group": ""}]
-    description = {"data": False, "external": True, "idField": "status.id", "uses": uses}
-    kinds = Kinds({("x.io", "Widget"): json.dumps(description)})
-    old = live("Widget", "old", spec={"volume": "a"}) | {"status": {"id": "1"}}
-    new = live("Widget", "new", spec={"volume": "a"}) | {"status": {"id": "2"}}
-    plan = Plan((record(old), record(new, since=None, status="InProgress")))
-    rules = policies(rules_version=rules_version)._replace(kinds=kinds)
-    assert deleted_names(with_early_pruning(plan, snapshot([old], [new], policies=rules))) == deleted
+    assert retired(rules={"rules_version": rules_version}) == deleted
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        {"new": server("new", "")},  # it may be the new name of the old server
+        {"new": server("new", "1")},
+        {"new": server("new", "2", volume="b")},
+        {"readiness": "Current"},
+        {"readiness": None},
+        {"described": {"data": True}},
+        {"described": {"external": False}},
+        {"old": server("old", "1", CONFIRM_PRUNING)},
+        {"old": server("old", "1", PROTECTED)},
+        {"old": server("old", "1", {"x.io/orphaned": "true"})},
+        {"old": server("old", "1", deleting=True)},
+        {"others": [live("Database", spec={"server": "old"})]},
+        {"others": [live("Job")], "records": [record(OLD_SERVER, deleteOrder=1)]},
+        {"rules": {"rolls_back": True, "tokens": {consent_token(OLD_SERVER)}}},
+    ],
+)
+def test_a_server_is_pruned_early_only_if_another_needs_its_volume_and_nothing_is_lost(case):
+    assert retired(**case) == set()

@@ -72,6 +72,8 @@ def patches(steps):
         (giver(record(CLAIM), annotations=ASKS), True),
         (giver(annotations=ASKS), True),  # it was kept, and has no record
         (giver(record(CLAIM, received=True)), True),
+        (giver(record(CLAIM), record(live("ConfigMap"), since=None), annotations=ASKS), True),
+        (giver(record(CLAIM), status={}, annotations=ASKS), False),
         (giver(record(CLAIM, since=None), labels={DROPPED: "true"}), True),
         (giver(record(CLAIM)), False),
         (giver(record(CLAIM), record(live("ConfigMap"), received=True)), False),
@@ -104,6 +106,7 @@ def test_an_offer_is_expected_only_for_a_while():
         (OTHER, AdoptionPolicy.NEVER, False),
         (OURS, AdoptionPolicy.IF_UNOWNED, False),
         (owner_id("c1", "elsewhere", "other"), AdoptionPolicy.IF_UNOWNED, False),
+        (owner_id("c1", "home", "other?watch"), AdoptionPolicy.IF_UNOWNED, False),
         (owner_id("c2", "home", "other"), AdoptionPolicy.IF_UNOWNED, False),
     ],
 )
@@ -120,6 +123,14 @@ def test_an_offered_object_is_recorded_before_it_is_taken_and_only_from_its_give
     assert patches(plan_waves(first.inventory, state).steps) == [OURS.metadata]
     taken_meanwhile = state.with_live(by_key([live(PVC, "data", owner=owner_id("c1", "home", "third"))]))
     assert plan_waves((), taken_meanwhile).faults
+    assert plan_waves(first.inventory, taken_meanwhile).steps == ()
+    deleted_meanwhile = state.with_live(by_key([live(PVC, "data", owner=OTHER, deleting=True)]))
+    assert plan_waves(first.inventory, deleted_meanwhile).steps == ()
+
+
+def test_an_object_still_counts_as_received_when_the_offer_has_ended():
+    plan = plan_waves([record(CLAIM, since=None, received=True)], snapshot((), [live(PVC, "data")]))
+    assert plan.inventory[0].received
 
 
 @pytest.mark.parametrize(("rendered", "is_rename"), [("abc", True), ("ab", False), ("", False)])
@@ -127,6 +138,10 @@ def test_a_rename_has_more_than_half_of_the_objects(rendered, is_rename):
     old = giver(*(record(live("ConfigMap", name), since=None) for name in "abcd"))
     keys = [Key.of(live("ConfigMap", name)) for name in rendered]
     assert (find_predecessor(keys, [old]) is old) == is_rename
+
+
+def test_objects_that_a_component_has_dropped_do_not_make_it_a_predecessor():
+    assert find_predecessor([KEY], [giver(record(CLAIM))]) is None
 
 
 def test_received_data_is_pruned_only_after_a_confirmation():
@@ -174,10 +189,22 @@ def test_what_is_dropped_with_data_is_offered_first_and_its_secrets_wait(age, de
     assert sorted(deleted_names(plan)) == deleted
 
 
-@pytest.mark.parametrize(("replicas", "name", "deleted"), [(1, "a", []), (0, "a", ["a"]), (1, "other", ["a"])])
-def test_a_claim_is_not_deleted_while_a_workload_mounts_it(replicas, name, deleted):
+@pytest.mark.parametrize(
+    ("kind", "spec", "namespace", "name", "deleted"),
+    [
+        ("Deployment", {"replicas": 1}, "home", "a", []),
+        ("Deployment", {}, "home", "a", []),
+        ("StatefulSet", {}, "home", "a", []),
+        ("DaemonSet", {}, "home", "a", []),
+        ("Deployment", {"replicas": 0}, "home", "a", ["a"]),
+        ("Deployment", {}, "home", "other", ["a"]),
+        ("Deployment", {}, "away", "a", ["a"]),
+        ("Job", {}, "home", "a", ["a"]),
+    ],
+)
+def test_a_claim_is_not_deleted_while_a_workload_mounts_it(kind, spec, namespace, name, deleted):
     pod = {"spec": {"volumes": [{"persistentVolumeClaim": {"claimName": name}}]}}
-    workload = live("Deployment", "web", spec={"replicas": replicas, "template": pod})
+    workload = live(kind, "web", namespace=namespace, spec=spec | {"template": pod})
     assert deleted_names(prune(live(PVC), needed=[workload])) == deleted
 
 
@@ -221,3 +248,39 @@ def test_a_dropped_name_is_renamed_back_unless_the_former_one_has_a_resource(own
     old = live("Server", "old", status=former_status)
     dependents = with_reverted_renames(snapshot([new], [old]), inventory([new], [old]).values())
     assert dependents[Key.of(old)].body["metadata"]["annotations"].get("x.io/moved-from") == annotation
+
+
+@pytest.mark.parametrize(
+    ("old", "exists", "annotation"),
+    [
+        (live("Server", "old"), False, "new"),
+        (live("Server", "old", {"x.io/handed-over": "new"}, status={"id": "1"}), True, "new"),
+        (live("Server", "old", namespace="away"), False, None),
+        (live("Server", "unrelated"), False, None),
+    ],
+)
+def test_a_finished_rename_is_reverted_only_to_the_former_name_in_the_same_namespace(old, exists, annotation):
+    key = Key.of(old)
+    new = live("Server", "new", {"x.io/moved-from": f"{key.namespace}/old"}, status={"id": "1"})
+    state = snapshot([new], [old]).with_live(by_key([new, old] if exists else [new]))
+    dependent = with_reverted_renames(state, [record(new)])[key]
+    assert dependent.body["metadata"]["annotations"].get("x.io/moved-from") == annotation
+    assert (dependent.digest != state.dependents[key].digest) == exists
+
+
+def test_a_rename_is_not_reverted_while_the_manifests_have_the_new_name():
+    objects = [live("Server", "new", {"x.io/moved-from": "old"}), live("Server", "old")]
+    state = snapshot((), objects)
+    assert with_reverted_renames(state, inventory((), objects).values()) == state.dependents
+
+
+@pytest.mark.parametrize(
+    ("kinds", "received", "confirms_pruning"), [(["Deployment"], False, True), (["Deployment", PVC], True, False)]
+)
+def test_a_dropped_workload_keeps_running_during_its_offer(kinds, received, confirms_pruning):
+    objects = [live(kind) for kind in kinds]
+    records = [record(obj, since=NOW, received=received) for obj in objects]
+    plan = prune(*objects, records=records, policies=policies(confirms_pruning=confirms_pruning))
+    assert deleted_names(plan) == []
+    assert plan.retry_at == NOW + OFFER_TIME
+    assert not plan.done

@@ -68,3 +68,11 @@ async def test_a_missing_or_invalid_secret_is_reported(fields, cause, text):
     fault = await read({"a": {"values": b"\xff"}}, **fields)
     assert fault.cause is cause
     assert text in fault.text
+
+
+@pytest.mark.parametrize(
+    "fields", [{"valuesFrom": [A]}, {"postBuild": {"substituteFrom": [A]}}, {"decryption": {"secretRef": A}}]
+)
+async def test_the_values_of_each_referenced_secret_are_marked_for_redaction(fields):
+    found = await read({"a": {"values": b"password"}}, **fields)
+    assert found.sensitive in ((b"password",), ("password",))

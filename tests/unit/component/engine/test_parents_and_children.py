@@ -1,0 +1,80 @@
+"""Neither a parent nor its child prunes on the basis of a commit that the other has not applied yet."""
+
+from datetime import timedelta
+
+import pytest
+
+from hooks.component.engine.decide.parents import MAX_PARENT_WAIT, must_wait_for_parent
+from hooks.component.engine.decide.steps import Plan
+from hooks.component.engine.decide.unchanged_children import prune_beside_children
+from hooks.component.model.names import DIGEST
+from tests.unit.component.engine.deletions import deleted_names, live, record, snapshot
+
+SOURCE = {"sourceRef": {"blueprint": {"name": "files"}}}
+CHILD = live("Component", "child", {DIGEST: "old spec"}, spec=SOURCE)
+TIMEOUT = timedelta(minutes=10)
+NO_TIME = timedelta()
+
+
+def parent(digest="old spec", phase="Ready", spec=None, **changes):
+    """Returns a parent that has rendered the commit. `digest` and `phase` are those of its record of the child."""
+    records = [record(live("Component", "child", namespace="away")), record(CHILD, digest=digest, phase=phase)]
+    rendered = {
+        "lastAttemptedDigest": "commit",
+        "processingDigest": "inputs",
+        "operation": {"processingDigest": "inputs"},
+        "inventory": [item.model_dump(mode="json") for item in records],
+    }
+    return live("Component", "app", spec=SOURCE | (spec or {}), status=rendered | changes)
+
+
+@pytest.mark.parametrize(
+    ("obj", "waited", "must_wait"),
+    [
+        (parent(), NO_TIME, False),
+        (parent(inventory=[]), NO_TIME, False),
+        (parent(lastAttemptedDigest="earlier"), NO_TIME, True),
+        (parent(lastAttemptedDigest="earlier", state="Error"), NO_TIME, True),
+        (parent(lastAttemptedDigest="earlier"), MAX_PARENT_WAIT, False),
+        (parent(processingDigest="newer"), NO_TIME, True),
+        (parent(processingDigest="newer", state="Error"), NO_TIME, False),
+        (parent(conditions=[{"type": "Ready", "reason": "Restarting"}]), NO_TIME, True),
+        (parent("new spec"), NO_TIME, True),
+        (parent("new spec"), MAX_PARENT_WAIT, False),
+        (parent("new spec", "ScheduledForApplication"), MAX_PARENT_WAIT, True),
+        (parent("new spec", "ScheduledForApplication"), TIMEOUT, False),
+        (parent("new spec", spec={"suspend": True}), NO_TIME, False),
+        (parent("new spec", spec={"revision": "v1"}), NO_TIME, False),
+        (parent("new spec", spec={"sourceRef": {"blueprint": {"name": "other"}}}), NO_TIME, False),
+    ],
+)
+def test_a_child_waits_while_its_parent_may_change_it_with_the_same_commit(obj, waited, must_wait):
+    assert must_wait_for_parent(CHILD, obj, "commit", waited, TIMEOUT) == must_wait
+
+
+BROKEN_EARLIER = live("Component", status={"sinceReady": {"source": "earlier"}})
+
+
+@pytest.mark.parametrize(
+    ("unready", "changes", "is_pruned"),
+    [
+        (BROKEN_EARLIER, {}, True),
+        (live("Component", spec={"suspend": True}), {}, True),
+        (BROKEN_EARLIER, {"changedIn": 2}, False),
+        (BROKEN_EARLIER, {"phase": "ScheduledForApplication", "status": "Current"}, False),
+        (live("Component", status={"sinceReady": {"source": "commit"}}), {}, False),
+        (live("Component"), {}, False),
+        (live("Job", spec={"suspend": True}), {}, False),
+    ],
+)
+def test_a_parent_prunes_beside_an_unready_child_only_if_the_commit_has_not_changed_it(unready, changes, is_pruned):
+    dropped = live("ConfigMap", "dropped")
+    ready = live("ConfigMap", "ready")
+    records = (
+        record(dropped),
+        record(ready, since=None, phase="Ready", status="Current"),
+        record(unready, since=None, **{"phase": "Ready", "status": "InProgress"} | changes),
+    )
+    state = snapshot([dropped], [ready, unready], operation=2, source_digest="commit")
+    plan = prune_beside_children(Plan(records), state)
+    assert bool(plan and deleted_names(plan)) == is_pruned

@@ -1,0 +1,224 @@
+"""What a pass stores in the release, and what the readers of the Component's Secrets can see of it."""
+
+from datetime import timedelta
+
+import pytest
+
+from hooks.common.kube_types.results import RequestFailed
+from hooks.common.times import format_time
+from hooks.component.controllers import storing
+from hooks.component.controllers.stores.releases import LEGACY_HOOKS_TYPE, SEALED_PREFIX
+from hooks.component.engine.decide.operation import RULES_VERSION
+from hooks.component.model.names import HOOK, MOVED
+from hooks.component.render.generated.calls import GeneratedValues
+from hooks.component.stored.release import (
+    OBJECTS_KEY,
+    RECORD_KEY,
+    SEALED_KEY,
+    VALUES_KEY,
+    digest_of,
+    pack_hooks,
+    read_by_digest,
+    read_items,
+    read_part,
+    read_stored_notes,
+)
+from tests.unit.component.engine.deletions import EARLIER, NOW, component, live, record
+from tests.unit.component.engine.manifests import config_map, manifest
+from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE
+from tests.unit.component.stores.prepared_stores import (
+    NO_VALUES,
+    OTHER_VALUES,
+    PASSWORD,
+    REMOTE,
+    VALUES,
+    PreparedStores,
+    login,
+    operation,
+    release_record,
+    release_secret,
+    secret,
+    status,
+)
+
+HOOKS = pack_hooks([login()])
+WITH_HOOKS = operation(storedHooks=digest_of(HOOKS))
+
+
+def hook_secret(**metadata):
+    return login() | {"metadata": {"name": "hook", "annotations": {HOOK: "pre-install"}, **metadata}}
+
+
+def lookup(kind, namespace, kubeconfig=""):
+    return {"queries": [("object", "v1", kind, namespace, "a", kubeconfig)]}
+
+
+def after(stored, last=None):
+    """Returns the Component with the status that a pass has left."""
+    return component(status=status(release=stored, operation=last or operation()))
+
+
+@pytest.mark.parametrize(
+    ("other", "render", "is_readable"),
+    [
+        (config_map(), {}, True),
+        (manifest("Namespace", "away"), {}, True),
+        (hook_secret(), {}, True),
+        (config_map(namespace="away"), {}, False),
+        (login(namespace="away"), {}, False),
+        (config_map(), {"namespace": "away"}, False),
+        (hook_secret(namespace="away"), {}, False),
+        (hook_secret(), {"namespace": "away"}, False),
+        (config_map(), {"owner": component(spec=REMOTE)}, False),
+    ],
+)
+async def test_values_and_manifests_for_another_namespace_or_cluster_need_the_key(other, render, is_readable):
+    stores = PreparedStores()
+    stored = await stores.store(login(namespace="home"), other, **render)
+    assert (await stores.load()).private == VALUES
+    assert login(namespace="home") in await stores.read_manifests(stored.target)
+
+    without_key = PreparedStores(stores.get_secret(), key=None)
+    assert ((await without_key.load()).private == VALUES) == is_readable
+    assert bool(await without_key.read_manifests(stored.target)) == is_readable
+
+
+async def test_the_plain_copies_are_removed_when_the_same_objects_move_to_another_cluster():
+    stores = PreparedStores()
+    local = await stores.store(login())
+    remote = await stores.store(login(), owner=component(spec=REMOTE, status=status(release=local)))
+    assert stores.get_secret()["data"].keys() == {RECORD_KEY, OBJECTS_KEY, SEALED_KEY, remote.target}
+    assert read_part(stores.get_secret(), remote.target).startswith(SEALED_PREFIX)
+
+
+@pytest.mark.parametrize(
+    ("other", "render", "is_stored"),
+    [
+        (login(), {}, True),
+        (config_map(namespace="away"), lookup("ConfigMap", "away"), True),
+        (login(), lookup("Secret", "home"), True),
+        (login(namespace="away"), {}, False),
+        (hook_secret(namespace="away"), {}, False),
+        (config_map(), {"namespace": "away"}, False),
+        (login(), {"owner": component(spec=REMOTE)}, False),
+        (login(), lookup("Secret", "away"), False),
+        (login(), lookup("Secret", ""), False),
+        (login(), lookup("Secret", "home", "a kubeconfig"), False),
+    ],
+)
+async def test_notes_are_withheld_if_they_could_repeat_a_secret_from_elsewhere(other, render, is_stored):
+    stores = PreparedStores()
+    await stores.store(other, notes=PASSWORD, **render)
+    release = await stores.load()
+    assert (read_stored_notes(release.secret) == PASSWORD) == is_stored
+    assert release.record.withholds_notes != is_stored
+
+
+@pytest.mark.parametrize("values", [VALUES, OTHER_VALUES])
+async def test_an_upgrade_stores_both_copies_of_its_values(values):
+    stores = PreparedStores()
+    first = await stores.store(login())
+    await stores.store(login(), owner=after(first), values=values, during=operation("Objects", 2))
+    release = await stores.load()
+    assert read_part(release.secret, VALUES_KEY) == values.pack()
+    assert (await stores.releases.verify(component(), release, DEADLINE)).private == values
+
+
+@pytest.mark.parametrize(("uid", "sealed"), [("uid-app", NO_VALUES), ("uid-before-the-restore", VALUES)])
+async def test_unchanged_plain_values_are_sealed_only_after_a_restore(uid, sealed):
+    stores = PreparedStores(release_secret({VALUES_KEY: VALUES.pack()}, uid=uid))
+    await stores.store(login())
+    assert (await stores.releases.verify(component(), await stores.load(), DEADLINE)).private == sealed
+
+
+async def test_the_record_has_what_a_restore_needs_to_render_the_same_manifests():
+    fields = {"revision": 5, "releaseService": "Helm", "keyFingerprint": "a.b", "createdAt": format_time(EARLIER)}
+    stores = PreparedStores()
+    owner = component(status=fields)._replace(former_cluster="c0")
+    await stores.store(login(), owner=owner, generated=GeneratedValues(follows_positions=False))
+    assert (await stores.load()).record == release_record(
+        revision=5, service="Helm", fingerprint="a.b", created=EARLIER, former_cluster="c0", follows_positions=False
+    )
+
+
+async def test_the_record_omits_the_delete_hooks_and_the_text_of_a_failure():
+    stores = PreparedStores()
+    rollback = operation("Objects", storedHooks="a", deleteHooksIn=["home"], rollback={"to": 1, "failure": PASSWORD})
+    await stores.store(login(), during=rollback)
+    assert (await stores.load()).record.operation == operation("PreHooks", rollback={"to": 1, "failure": ""})
+
+
+async def test_only_objects_that_run_once_are_listed_with_their_digest():
+    stores = PreparedStores()
+    job = manifest("Job", "job", "batch/v1", spec={"ttlSecondsAfterFinished": 0})
+    placeholder = config_map() | {"metadata": {"name": "moved", "annotations": {MOVED: "true"}}}
+    await stores.store(login(), job, config_map("purged", purge_order="0"), placeholder)
+    listed = {item.name: (item.phase, bool(item.digest)) for item in read_items(stores.get_secret())}
+    assert listed == {"login": ("Ready", False), "job": ("Completed", True), "purged": ("Completed", True)}
+
+
+async def test_the_running_manifests_are_kept_until_an_upgrade_has_finished():
+    stores = PreparedStores()
+    owner = after(await stores.store(login("running")))
+    for revision, password in ((2, "broken"), (2, "broken"), (3, "corrected")):
+        upgrade = operation("Objects", revision)
+        stored = await stores.store(login(password), owner=owner, during=upgrade)
+        assert await stores.read_manifests(stored.applied) == [login("running")]
+        assert await stores.read_manifests(stored.target) == [login(password)]
+        assert [item.name for item in read_items(stores.get_secret())] == ["login"]
+        owner = after(stored, upgrade)
+    await stores.store(login("corrected"), owner=owner, during=operation("Done", 3))
+    assert await stores.read_manifests(stored.applied) is None
+
+
+async def test_the_values_are_stored_even_if_the_manifests_do_not_fit(monkeypatch):
+    monkeypatch.setattr(storing, "MAX_SECRET_BYTES", 1)
+    stores = PreparedStores()
+    stored = await stores.store(login())
+    assert stored.problem
+    assert stores.get_secret()["data"].keys() == {RECORD_KEY, OBJECTS_KEY, VALUES_KEY, SEALED_KEY}
+
+
+@pytest.mark.parametrize(("failure", "hooks"), [(UNAVAILABLE, None), (FORBIDDEN, HOOKS)], ids=["temporary", "hooks"])
+async def test_a_failed_write_ends_the_pass_if_it_is_temporary_or_has_hooks(failure, hooks):
+    with pytest.raises(RequestFailed):
+        await PreparedStores(failures={"create Secret": failure}).store(login(), hooks=hooks)
+
+
+async def test_the_old_hooks_are_kept_until_the_status_names_the_new_hooks():
+    stores = PreparedStores()
+    first = await stores.store(during=WITH_HOOKS, hooks=HOOKS)
+    new_hooks = pack_hooks([login("new")])
+    upgrade = operation("PreHooks", 2, storedHooks=digest_of(new_hooks))
+    await stores.store(owner=after(first, WITH_HOOKS), during=upgrade, hooks=new_hooks)
+    for hooks in (HOOKS, new_hooks):
+        assert read_by_digest(stores.get_secret(), digest_of(hooks)) == hooks
+
+
+@pytest.mark.parametrize(("failure", "deleted"), [(None, ["component-hooks-uid-app"]), (FORBIDDEN, [])])
+async def test_the_hooks_of_an_older_operator_are_deleted_only_after_they_were_copied(failure, deleted):
+    legacy = secret("component-hooks-uid-app", {digest_of(HOOKS): HOOKS}, LEGACY_HOOKS_TYPE)
+    stores = PreparedStores(legacy, failures={"create Secret": failure})
+    await stores.store(owner=after(None, WITH_HOOKS), during=WITH_HOOKS)
+    assert stores.cluster.deleted == deleted
+    assert await stores.releases.read_hooks(component(), await stores.load(), digest_of(HOOKS), DEADLINE) == [login()]
+
+
+@pytest.mark.parametrize(
+    ("rules_version", "applied_at", "follows_positions", "is_stored"),
+    [
+        (0, NOW, True, False),
+        (0, NOW, False, True),
+        (0, None, True, True),
+        (0, NOW - timedelta(days=1), True, True),
+        (RULES_VERSION, NOW, True, True),
+    ],
+)
+async def test_only_an_operator_upgrade_with_derivable_values_postpones_the_first_write(
+    rules_version, applied_at, follows_positions, is_stored
+):
+    stores = PreparedStores()
+    owner = component(record(live("Secret", "login"), since=None, lastAppliedAt=applied_at))
+    generated = GeneratedValues(follows_positions=follows_positions)
+    await stores.store(login(), owner=owner, during=operation(rulesVersion=rules_version), generated=generated)
+    assert bool(stores.get_secret()) == is_stored
