@@ -91,10 +91,11 @@ class PreparedStores:
         desired = await validate_stored(owner or component(), operation(), chart, values, self.target, DEADLINE)
         return desired._replace(rendered=desired.rendered._replace(**rendered))
 
-    async def store(self, *manifests, owner=None, during=None, hooks=None, **render):
+    async def store(self, *manifests, owner=None, during=None, hooks=None, fingerprint=None, **render):
         """Stores the release as a pass of the operation `during` does. Returns the new `status.release`."""
         owner = owner or component()
         desired = await self.desired(*manifests, owner=owner, **render)
+        desired = desired._replace(seed_fingerprint=fingerprint)
         writer = ReleaseWriter(owner, desired, await self.load(owner), self, DEADLINE)
         await writer.store(during or operation(), hooks)
         return writer.status

@@ -222,3 +222,46 @@ async def test_only_an_operator_upgrade_with_derivable_values_postpones_the_firs
     generated = GeneratedValues(follows_positions=follows_positions)
     await stores.store(login(), owner=owner, during=operation(rulesVersion=rules_version), generated=generated)
     assert bool(stores.get_secret()) == is_stored
+
+
+async def test_an_upgrade_records_its_own_revision_and_seed():
+    stores = PreparedStores(release_secret(fingerprint="old"))
+    generated = GeneratedValues(follows_positions=False)
+    owner = component(status={"keyFingerprint": "old"})
+    await stores.store(owner=owner, during=operation("Done", 2), fingerprint="new", generated=generated)
+    stored = (await stores.load()).record
+    assert (stored.revision, stored.fingerprint, stored.follows_positions) == (2, "new", False)
+
+
+async def test_a_rollback_does_not_claim_that_an_older_operator_could_derive_the_values():
+    stores = PreparedStores(release_secret(follows_positions=False))
+    await stores.store(during=operation(rollback={"to": 1}))
+    assert not (await stores.load()).record.follows_positions
+
+
+@pytest.mark.parametrize("stage", ["Objects", "Done"])
+async def test_a_repeated_pass_does_not_change_a_finished_release(stage):
+    stores = PreparedStores()
+    stored = await stores.store(login())
+    finished = stores.get_secret()
+    await stores.store(login(), owner=component(status=status(release=stored, revision=2)), during=operation(stage))
+    assert stores.get_secret() == finished
+
+
+async def test_a_lost_release_is_written_again_completely():
+    before = PreparedStores()
+    stored = await before.store(login())
+    stores = PreparedStores()
+    assert await stores.store(login(), owner=after(stored)) == stored
+    assert stores.get_secret()["data"] == before.get_secret()["data"]
+
+
+@pytest.mark.parametrize("policy", ["on-object-change", "once"])
+async def test_both_versions_are_stored_if_the_status_already_has_the_new_operation(policy):
+    old, new = (config_map(data={"version": version}, reconcile_policy=policy) for version in "12")
+    stores = PreparedStores()
+    upgrade = operation("PreHooks", 2)
+    owner = after(await stores.store(old), upgrade)
+    stored = await stores.store(new, owner=owner, during=upgrade)
+    assert await stores.read_manifests(stored.applied) == [old]
+    assert await stores.read_manifests(stored.target) == [new]

@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.component.controllers.desired.rendering import _read_missing_secret
 from hooks.component.controllers.repair import repair_running_version
 from hooks.component.engine.report.outcome import failed
 from hooks.component.model.names import DROPPED
@@ -24,13 +25,18 @@ def hook_run(name="hook", **run):
     return applied("Job", name, hook={"id": "run", "operation": UPGRADE.revision} | run)
 
 
-async def repair(*records, existing=(), **fields):
-    """Repairs during an upgrade from the password `old` to `new`. Returns the objects that were written."""
-    stores = PreparedStores(*existing)
+async def begin_upgrade(stores, *records, **fields):
+    """Returns the Component during an upgrade from the password `old` to `new`."""
     stored = await stores.store(login("old"), *MANIFESTS)
     installed = component(status=status(release=stored, operation=operation()))
     stored = await stores.store(login("new"), *MANIFESTS, owner=installed, during=UPGRADE)
-    owner = component(*records, status=status(release=stored, operation=UPGRADE), **fields)
+    return component(*records, status=status(release=stored, operation=UPGRADE), **fields)
+
+
+async def repair(*records, existing=(), **fields):
+    """Returns the objects that the repair writes."""
+    stores = PreparedStores(*existing)
+    owner = await begin_upgrade(stores, *records, **fields)
     before = list(stores.cluster.objects.values())
     await repair_running_version(owner, failed("no source"), await stores.load(), stores.target, stores, DEADLINE)
     assert stores.cluster.deleted == []
@@ -75,3 +81,21 @@ async def test_a_component_that_offers_its_objects_creates_nothing():
 )
 async def test_nothing_is_created_while_a_hook_may_have_deleted_it_on_purpose(hooks, is_repaired):
     assert bool(await repair(applied(), *hooks)) == is_repaired
+
+
+@pytest.mark.parametrize(
+    ("item", "password"),
+    [
+        (applied(), b"new"),
+        (applied(phase="ScheduledForApplication"), b"old"),
+        (applied(name="other"), b""),
+        (applied(since=EARLIER), b""),
+        (applied(lastAppliedAt=None), b""),
+        (applied(phase="Completed"), b""),
+    ],
+)
+async def test_a_lookup_finds_the_last_written_password_of_a_lost_secret(item, password):
+    stores = PreparedStores()
+    owner = await begin_upgrade(stores, item)
+    found = await _read_missing_secret(owner, OURS, await stores.load(), stores, DEADLINE, applied().key)
+    assert read_part(found, "password") == password

@@ -1,0 +1,118 @@
+"""The last checks before an object is deleted, re-created or replaced for larger volumes."""
+
+import pytest
+
+from hooks.common.kube_types.results import RequestFailed
+from hooks.component.engine.act.apply import DependentWriter
+from hooks.component.engine.act.resizing import VolumeResizer, size_patch
+from hooks.component.engine.decide.steps import Step, WriteAction
+from hooks.component.engine.decide.volume_growth import VolumeGrowth
+from hooks.component.model.advisor import Advisor
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.status import Key
+from tests.unit.component.engine.deletions import CRD, KINDS, OTHER, OURS, PVC, live, record, snapshot
+from tests.unit.component.engine.manifests import config_map, valid_dependents
+from tests.unit.component.engine.prepared_cluster import (
+    DEADLINE,
+    FORBIDDEN,
+    SERVED,
+    UNAVAILABLE,
+    PreparedCluster,
+    WritableCluster,
+)
+
+DEFINITION = live(CRD, "widgets")
+STATEFUL_SETS = SERVED.find("apps", "StatefulSet")
+
+
+async def execute(cluster, action, obj, **fields):
+    writer = DependentWriter(cluster, SERVED, OURS, False, cluster, DEADLINE, Advisor(), KINDS)
+    return await writer.apply([Step(action, record(obj), live=obj, **fields)])
+
+
+@pytest.mark.parametrize(
+    ("container", "may_keep", "recorded"),
+    [(live("Namespace", "home"), False, ["Orphan"]), (DEFINITION, True, ["Orphan"]), (DEFINITION, False, [])],
+)
+async def test_a_container_with_a_foreign_object_is_kept_or_waits(container, may_keep, recorded):
+    cluster = PreparedCluster(container, live("Widget", owner=OTHER))
+    result = await execute(cluster, WriteAction.DELETE, container, may_keep=may_keep)
+    assert cluster.deleted == []
+    assert [item.deletePolicy for item in result.items.values()] == recorded
+
+
+@pytest.mark.parametrize(
+    ("instances", "patches"),
+    [([live("Widget")], []), ([], [{"metadata": {"finalizers": ["x.io/other"], "resourceVersion": "7"}}])],
+)
+async def test_a_terminating_crd_loses_only_the_own_finalizer_and_only_without_objects(instances, patches):
+    cluster = PreparedCluster(*instances)
+    await execute(cluster, WriteAction.RELEASE, live(CRD, deleting=True, finalizers=[SAP_OPERATOR_NAME, "x.io/other"]))
+    assert list(cluster.patches.values()) == patches
+
+
+@pytest.mark.parametrize(("failure", "deleted"), [(None, ["a"]), (FORBIDDEN, []), (UNAVAILABLE, [])])
+async def test_an_object_is_deleted_for_a_recreation_only_if_its_successor_can_be_created(failure, deleted):
+    cluster = WritableCluster(live("ConfigMap"), failures={"try ConfigMap": failure})
+    [dependent] = valid_dependents(config_map())
+    await execute(cluster, WriteAction.DELETE, live("ConfigMap"), dependent=dependent)
+    assert cluster.deleted == deleted
+
+
+# Larger volumes
+
+
+class ResizingCluster(PreparedCluster):
+    async def delete(self, resource, obj, deadline, orphan=False):
+        assert orphan, "the Pods and PVCs would be deleted too"
+        return await super().delete(resource, obj, deadline)
+
+    async def try_patch(self, resource, obj, change, deadline):
+        return self.respond(f"try {resource.kind}", obj)
+
+
+def stateful_set(size="1Gi", observed=2, when_deleted="Retain"):
+    spec = {
+        "replicas": 4,
+        "volumeClaimTemplates": [{"metadata": {"name": "data"}, **size_patch(size)}],
+        "persistentVolumeClaimRetentionPolicy": {"whenDeleted": when_deleted},
+    }
+    return live("StatefulSet", "db", generation=2, spec=spec, status={"observedGeneration": observed})
+
+
+def claim(ordinal, owner=None, **fields):
+    return live(PVC, f"data-db-{ordinal}", owner=owner, **size_patch("1Gi"), **fields)
+
+
+async def check_claims(cluster, with_manifest=()):
+    [larger] = snapshot((), [stateful_set("2Gi")]).dependents.values()
+    resizer = VolumeResizer(cluster, OURS, DEADLINE)
+    return await resizer.check_claims(larger, stateful_set(), lambda pvc: pvc in with_manifest)
+
+
+@pytest.mark.parametrize(
+    ("obj", "failure", "deleted"),
+    [
+        (stateful_set(), None, ["db"]),
+        (stateful_set(), FORBIDDEN, []),
+        (stateful_set(when_deleted="Delete"), None, []),
+        (stateful_set(observed=1), None, []),
+    ],
+)
+async def test_a_stateful_set_is_replaced_only_when_its_pvcs_are_expanded_and_retained(obj, failure, deleted):
+    cluster = ResizingCluster(obj, failures={f"patch {PVC}": failure})
+    growth = VolumeGrowth(claims=((Key.of(claim(0)), "2Gi"),))
+    await VolumeResizer(cluster, OURS, DEADLINE).replace(growth, obj, STATEFUL_SETS)
+    assert cluster.deleted == deleted
+
+
+async def test_only_the_stateful_sets_own_pvcs_are_expanded():
+    others = [claim(0, namespace="away"), claim(1, owner=OTHER), claim(2, deleting=True), claim(3)]
+    assert await check_claims(ResizingCluster(claim(0), *others), [claim(3)]) == [(Key.of(claim(0)), "2Gi")]
+
+
+@pytest.mark.parametrize("call", [f"list {PVC}", f"try {PVC}"])
+async def test_volumes_do_not_grow_unless_each_pvc_has_passed_a_dry_run(call):
+    assert (await check_claims(ResizingCluster(claim(0), failures={call: FORBIDDEN}))).refusal
+    with pytest.raises(RequestFailed):
+        await check_claims(ResizingCluster(claim(0), failures={call: UNAVAILABLE}))

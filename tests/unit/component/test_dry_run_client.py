@@ -1,0 +1,28 @@
+"""The client of the command `plan` changes nothing in the cluster."""
+
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.results import failure_of
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.planning.shadow import dry_run_client
+from hooks.component.sources.secrets import CONFIG_MAP
+from hooks.kube.dynamic import DynamicClient
+from tests.support.component.cluster import KUBE, FakeCluster
+from tests.unit.component.engine.manifests import config_map
+
+
+async def test_each_write_succeeds_without_an_effect():
+    cluster = FakeCluster()
+    deadline = cluster.deadline()
+    existing = await cluster.objects.create(CONFIG_MAP, config_map(namespace="default"), deadline)
+    real = AsyncClient(transport=cluster.net, base_url=f"http://{KUBE}")
+    client = DynamicClient(dry_run_client(real), cluster.clock, SAP_OPERATOR_NAME)
+    change = {"data": {"a": "1"}}
+    results = [
+        await client.create(CONFIG_MAP, config_map("new", namespace="default"), deadline),
+        await client.replace(CONFIG_MAP, existing | change, deadline),
+        await client.patch(CONFIG_MAP, existing, change, deadline),
+        await client.delete(CONFIG_MAP, existing, deadline),
+    ]
+    assert not any(map(failure_of, results))
+    assert await cluster.get(CONFIG_MAP, "a") == existing
+    assert await cluster.get(CONFIG_MAP, "new") is None

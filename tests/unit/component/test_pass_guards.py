@@ -1,0 +1,119 @@
+"""What ends a pass before it writes an object or stores a Helm hook."""
+
+from contextlib import nullcontext
+from types import SimpleNamespace
+
+import pytest
+
+from hooks.common.kube_types.results import RequestFailed
+from hooks.component.controllers.desired.rendering import validate_stored
+from hooks.component.controllers.reconcile import apply_component
+from hooks.component.controllers.release import roll_out
+from hooks.component.engine.decide.dependencies import check_dependency_names, dependency_names
+from hooks.component.engine.observe.ownership import owner_id
+from hooks.component.engine.observe.readiness import assess_readiness
+from hooks.component.model.names import DROPPED, HOOK
+from hooks.component.model.status import Reason
+from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_by_digest
+from tests.unit.component.engine.deletions import OTHER, PVC, component, live, record
+from tests.unit.component.engine.manifests import config_map
+from tests.unit.component.engine.prepared_cluster import DEADLINE, UNAVAILABLE
+from tests.unit.component.stores.prepared_stores import VALUES, PreparedStores, login, operation, release_secret
+
+TAKEN = live("Secret", "login", owner=OTHER)
+
+
+def returning(result):
+    async def call(*arguments):
+        return result
+
+    return call
+
+
+class PassPorts(PreparedStores):
+    """Has no source, so a pass fails the test if it gets as far as the render."""
+
+    def __init__(self, *objects, **options):
+        super().__init__(*objects, **options)
+        self.steps.read_dependencies = returning({})
+        self.steps.resolve_cluster = returning(self.target)
+        self.cluster.get_shared = returning(None)
+        self.health = SimpleNamespace(build_check=returning(assess_readiness))
+        self.clusters = SimpleNamespace(slot=lambda *_: nullcontext(True))
+        self.absent_cache = {}
+
+    def options(self):
+        return SimpleNamespace(prune="", default_service_account="", cross_namespace_dependencies=True)
+
+    def wrap_readiness(self, check):
+        return check
+
+    async def roll_out(self, *manifests, owner=None, during=None, **render):
+        owner = owner or component()
+        during = during or operation("PreHooks")
+        chart = StoredManifests(list(manifests), (), "home")
+        desired = await validate_stored(owner, during, chart, VALUES, self.target, DEADLINE)
+        desired = desired._replace(rendered=desired.rendered._replace(**render))
+        return await roll_out(owner, desired, await self.load(), self.target, self, DEADLINE)
+
+    @property
+    def writes(self):
+        verbs = ("create", "apply", "replace", "patch", "delete")
+        return [request for request in self.cluster.requests if request.startswith(verbs)]
+
+
+def hook(event):
+    return config_map() | {"metadata": {"name": "hook", "annotations": {HOOK: event}}}
+
+
+async def test_a_dropped_component_applies_nothing_after_a_handover():
+    owner = component(record(TAKEN, since=None), labels={DROPPED: "true"})
+    assert (await apply_component(owner, PassPorts(TAKEN), DEADLINE)).reason is Reason.HANDED_OVER
+
+
+async def test_a_restored_component_takes_its_objects_and_its_seed_before_it_renders():
+    volume = live(PVC, owner=owner_id("c0", "home", "app"))
+    parts = {OBJECTS_KEY: pack_json([record(volume, since=None).model_dump(mode="json")])}
+    ports = PassPorts(volume, release_secret(parts, uid="uid-earlier", cluster="c0", fingerprint="a.b"))
+    outcome = await apply_component(component(), ports, DEADLINE)
+    assert outcome.restored["keyFingerprint"] == "a.b"
+    assert ports.writes == [f"patch {PVC}"]
+
+
+@pytest.mark.parametrize("hooks", [[], [hook("pre-delete")], [hook("pre-upgrade")]])
+async def test_a_conflict_with_another_owner_stores_and_runs_nothing(hooks):
+    ports = PassPorts(TAKEN)
+    outcome = await ports.roll_out(login(), *hooks)
+    assert outcome.cannot_start
+    assert ports.writes == []
+
+
+async def test_a_rollback_does_not_take_back_an_object_that_has_moved_to_another_component():
+    owner = component(spec={"adoptionPolicy": "Always"})
+    outcome = await PassPorts(TAKEN).roll_out(login(), owner=owner, during=operation("Objects", rollback={"to": 1}))
+    assert outcome.inventory == ()
+
+
+async def test_a_password_is_not_applied_before_its_seed_is_stored():
+    ports = PassPorts(failures={"create Secret": UNAVAILABLE})
+    with pytest.raises(RequestFailed):
+        await ports.roll_out(login(), owner=component(record(TAKEN, since=None)))
+    assert ports.writes == ["create Secret"]
+
+
+async def test_a_hook_that_may_depend_on_a_lookup_is_stored_before_it_runs():
+    ports = PassPorts()
+    outcome = await ports.roll_out(hook("pre-upgrade"), queries=[("object", "v1", "Secret", "home", "login", "")])
+    assert read_by_digest(ports.get_secret(), outcome.operation.storedHooks)
+    assert outcome.hooks == ()
+    assert ports.writes == ["create Secret"]
+
+
+@pytest.mark.parametrize(
+    ("namespace", "setting", "is_allowed"), [("home", False, True), ("away", True, True), ("away", False, False)]
+)
+def test_a_dependency_in_another_namespace_needs_the_setting(namespace, setting, is_allowed):
+    raw = component(spec={"dependencies": [{"name": "db", "namespace": namespace}]}).raw
+    assert (check_dependency_names(raw, setting) is None) == is_allowed
+    assert bool(dependency_names(raw, setting)) == is_allowed
