@@ -3,11 +3,11 @@
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers.handover import check_handed_over, read_predecessor
+from hooks.component.controllers.handover import OfferReader, check_handed_over, read_predecessor
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED
 from hooks.component.model.status import Key, Reason
-from tests.unit.component.engine.deletions import OTHER, OURS, PVC, component, live, record
+from tests.unit.component.engine.deletions import OTHER, OURS, PVC, component, live, record, snapshot
 from tests.unit.component.engine.prepared_cluster import DEADLINE, UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import PreparedStores
 
@@ -51,3 +51,11 @@ async def test_a_predecessor_is_another_dropped_component_in_the_same_namespace(
 async def test_an_unreadable_predecessor_does_not_count_as_missing():
     with pytest.raises(RequestFailed):
         await read_predecessor(component(), [], PreparedStores(failures={"list Component": UNAVAILABLE}), DEADLINE)
+
+
+@pytest.mark.parametrize(("namespace", "is_offered"), [("home", True), ("away", False)])
+async def test_the_offer_is_read_from_the_owner_and_not_from_its_namesake(namespace, is_offered):
+    stores = PreparedStores(component(name="other", namespace=namespace, labels={DROPPED: "true"}).raw)
+    state = snapshot((), [TAKEN])
+    offers = await OfferReader(component(), stores, DEADLINE).read(state.dependents, state.live, OURS)
+    assert offers.allows(TAKEN) == is_offered

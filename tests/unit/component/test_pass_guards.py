@@ -6,12 +6,16 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
+from hooks.component.controllers import reconcile
 from hooks.component.controllers.desired.rendering import validate_stored
-from hooks.component.controllers.reconcile import apply_component
+from hooks.component.controllers.reconcile import _offer_dropped, apply_component
 from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.dependencies import check_dependency_names, dependency_names
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.readiness import assess_readiness
+from hooks.component.engine.report.outcome import failed
+from hooks.component.model.faults import refused
 from hooks.component.model.names import DROPPED, HOOK
 from hooks.component.model.status import Reason
 from hooks.component.stored.manifests import StoredManifests
@@ -38,7 +42,6 @@ class PassPorts(PreparedStores):
         super().__init__(*objects, **options)
         self.steps.read_dependencies = returning({})
         self.steps.resolve_cluster = returning(self.target)
-        self.cluster.get_shared = returning(None)
         self.health = SimpleNamespace(build_check=returning(assess_readiness))
         self.clusters = SimpleNamespace(slot=lambda *_: nullcontext(True))
         self.absent_cache = {}
@@ -117,3 +120,13 @@ def test_a_dependency_in_another_namespace_needs_the_setting(namespace, setting,
     raw = component(spec={"dependencies": [{"name": "db", "namespace": namespace}]}).raw
     assert (check_dependency_names(raw, setting) is None) == is_allowed
     assert bool(dependency_names(raw, setting)) == is_allowed
+
+
+@pytest.mark.parametrize(("can_render", "offered"), [(True, ["dropped"]), (False, [])])
+async def test_a_waiting_component_offers_only_what_a_successful_render_lacks(monkeypatch, can_render, offered):
+    ports = PassPorts()
+    rendered = await ports.desired(login()) if can_render else refused("a lookup has failed")
+    monkeypatch.setattr(reconcile, "render_desired", returning(rendered))
+    owner = component(record(TAKEN, since=None), record(live(PVC, "dropped"), since=None))
+    outcome = await _offer_dropped(owner, failed("waiting"), None, Release(), ports.target, ports, DEADLINE)
+    assert [item.name for item in outcome.inventory or () if not item.is_needed] == offered

@@ -76,3 +76,7 @@ async def test_a_kustomization_in_another_namespace_is_read_only_with_the_compon
     assert await find_losses({}, namespace="away", failure=FORBIDDEN)
     with pytest.raises(RequestFailed):
         await find_losses({}, namespace="away", failure=UNAVAILABLE)
+
+
+async def test_an_unrelated_kustomization_with_the_same_name_in_another_namespace_is_not_read():
+    assert await find_losses({"suspend": False}, namespace="away", objects=[live("ConfigMap")]) == []

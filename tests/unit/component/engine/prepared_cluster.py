@@ -70,6 +70,10 @@ class PreparedCluster:
         key = Key(resource.group, resource.kind, namespace, name)
         return self.respond(f"get {resource.kind}", self.objects.get(key))
 
+    async def get_shared(self, plural, namespace, name, deadline):
+        resource = next(resource for resource in self.served if resource.plural == plural)
+        return await self.get(resource, namespace, name, deadline)
+
     async def list(self, resource, deadline, namespace="", selector="", metadata_only=False, **query):
         keys = [key for key in self.objects if key.kind == resource.kind and namespace in ("", key.namespace)]
         found = [self.objects[key] for key in keys if _is_selected(self.objects[key], selector)]

@@ -306,3 +306,14 @@ def test_the_policies_follow_the_stored_operation(operation, labels, flags):
 )
 def test_confirm_data_asks_for_each_well_known_kind_with_data(obj):
     assert reasons_with(Verdict.AFTER_CONSENT, obj, confirms_pruning=True) == {PRUNE, RECREATE}
+
+
+def test_a_rollback_under_the_current_rules_asks_before_it_prunes_a_pvc():
+    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, VOLUME, rolls_back=True, rules_version=RULES_VERSION)
+
+
+def test_the_policies_have_the_setting_for_children_and_the_resources_that_were_left_behind():
+    owner = component(status={"leftResources": [{"group": "x.io", "kind": "Server", "name": "left"}]})
+    found = delete_policies(owner._replace(default_prune="confirm-data"))
+    assert found.default_prune == "confirm-data"
+    assert [resource.name for resource in found.left_resources] == ["left"]

@@ -262,6 +262,7 @@ def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_need
         {"old": server("old", "1", {"x.io/orphaned": "true"})},
         {"old": server("old", "1", deleting=True)},
         {"others": [live("Database", spec={"server": "old"})]},
+        {"owned_pvcs": {Key.of(OLD_SERVER): OwnedPvcs((live(PVC, "kept", KEEP),))}},
         {"others": [live("Job")], "records": [record(OLD_SERVER, deleteOrder=1)]},
         {"rules": {"rolls_back": True, "tokens": {consent_token(OLD_SERVER)}}},
     ],

@@ -15,7 +15,7 @@ from hooks.component.engine.decide.handover import (
     find_offers,
     find_predecessor,
 )
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, may_delete
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, may_delete
 from hooks.component.engine.decide.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import owner_id
@@ -23,6 +23,7 @@ from hooks.component.model.names import DROPPED, PRUNE
 from hooks.component.model.policies import AdoptionPolicy
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
+    CRD,
     EARLIER,
     NOW,
     OTHER,
@@ -284,3 +285,32 @@ def test_a_dropped_workload_keeps_running_during_its_offer(kinds, received, conf
     assert deleted_names(plan) == []
     assert plan.retry_at == NOW + OFFER_TIME
     assert not plan.done
+
+
+def test_a_deletion_stays_paused_exactly_as_long_as_the_manifests_have_the_object():
+    paused = live("Server", "a", PAUSED, deleting=True)
+    for since in (EARLIER, None):
+        plan = plan_waves([record(paused, since=since)], snapshot((), [paused]))
+        assert plan.steps == ()
+        assert not plan.done
+    pruned = live("Server", deleting=True)
+    assert plan_waves([record(pruned)], snapshot([pruned])).steps == ()
+
+
+def test_the_advice_to_keep_data_includes_the_secrets_in_its_namespace():
+    secrets = [live("Secret", "login"), live("Secret", "elsewhere", namespace="away")]
+    advice = str(prune(live(PVC), *secrets, policies=policies(confirms_pruning=True)).consent)
+    assert "secret/login" in advice
+    assert "elsewhere" not in advice
+    assert consent_token(live(PVC)) in advice
+
+
+def test_a_shared_crd_is_not_handed_over():
+    state = snapshot((), [live(CRD, owner=OTHER)])
+    dependents = {key: obj._replace(is_chart_crd=True) for key, obj in state.dependents.items()}
+    assert find_contested(dependents, state.live, OURS) == {}
+
+
+def test_only_a_component_can_report_that_it_has_handed_over():
+    obj = child("HandedOver", labels=[DROPPED]) | {"apiVersion": "x.io/v1", "kind": "Server"}
+    assert may_delete(DeleteReason.PRUNE, record(obj), obj, policies(confirms_pruning=True)) is Verdict.AFTER_CONSENT

@@ -6,13 +6,14 @@ import pytest
 
 from hooks.component.engine.decide.managed_fields import RELEASE_NAME
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, may_delete
+from hooks.component.engine.decide.shared_crds import user_annotations
 from hooks.component.engine.decide.steps import RelatedState, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.gitops_annotations import FLUX_RECONCILE
 from hooks.component.model.names import DIGEST, PURGE_ORDER, RESULT_FINALIZER, SAP_OPERATOR_NAME, SHARED_WITH_PREFIX
-from hooks.component.model.policies import AdoptionPolicy, UpdatePolicy
+from hooks.component.model.policies import AdoptionPolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
     CRD,
@@ -24,6 +25,7 @@ from tests.unit.component.engine.deletions import (
     OURS,
     PROTECTED,
     PVC,
+    SHARED_WITH_OTHER,
     by_key,
     deleted_names,
     live,
@@ -39,10 +41,12 @@ TTL = {"ttlSecondsAfterFinished": 0}
 FORMER = owner_id("c0", "home", "app")
 
 
-def plan_object(obj, manifest=None, item=None, users=(), **fields):
+def plan_object(obj, manifest=None, item=None, users=(), exists=True, **fields):
     """Plans an object that was applied a moment ago. `manifest` and `item` change its `Dependent` and its record."""
     key = Key.of(obj)
     state = snapshot((), [obj], related=RelatedState(relatives=Relatives(by_key(users))), **fields)
+    if not exists:
+        state = state.with_live({})
     dependent = state.dependents[key]._replace(digest="current", **(manifest or {}))
     applied = {"since": None, "digest": "current", "phase": "Updating", "lastAppliedAt": NOW}
     return plan_waves([record(obj, **applied | (item or {}))], state._replace(dependents={key: dependent}))
@@ -132,7 +136,38 @@ def test_a_finalizer_is_removed_only_from_an_own_object(owner, expected):
     assert actions(plan_object(finished, {"tracks_result": True}, {"phase": "Ready"})) == expected
 
 
+def test_a_crd_that_is_not_being_deleted_keeps_its_finalizer_and_its_users():
+    definition = live(CRD, "a", SHARED_WITH_OTHER, finalizers=[SAP_OPERATOR_NAME])
+    [step] = plan_object(definition, {"body": live(CRD)}).steps
+    assert step.action is WriteAction.UPDATE
+    assert user_annotations(step.dependent.body) == SHARED_WITH_OTHER
+
+
+def test_a_reapply_does_not_overwrite_an_object_that_is_applied_once():
+    plan = plan_object(live("Secret", "a", CURRENT), {"reconcile": ReconcilePolicy.ONCE}, {"due": True})
+    assert actions(plan) == []
+
+
+def test_a_purge_order_does_not_allow_the_recreation_of_data():
+    assert actions(plan_object(live(PVC, "a", {PURGE_ORDER: "0"}), RECREATE)) == ["UPDATE"]
+
+
 # Jobs
+
+
+@pytest.mark.parametrize(
+    ("item", "expected"),
+    [
+        ({}, ["CREATE"]),
+        ({"failedIn": "earlier"}, ["CREATE"]),
+        ({"failedIn": "this"}, []),
+        ({"phase": "Ready"}, []),
+        ({"phase": "Completed"}, []),
+    ],
+)
+def test_a_job_does_not_run_again_because_its_ttl_has_deleted_it(item, expected):
+    plan = plan_object(live("Job", spec=TTL), {"tracks_result": True}, item, exists=False, attempt_id="this")
+    assert actions(plan) == expected
 
 
 @pytest.mark.parametrize(

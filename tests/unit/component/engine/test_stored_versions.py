@@ -3,8 +3,8 @@
 import pytest
 
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.common.kube_types.results import Stale
-from hooks.component.engine.act.stored_versions import forget_stored_versions
+from hooks.common.kube_types.results import KubeFailure, Stale, StatusCause
+from hooks.component.engine.act.stored_versions import forget_stored_versions, is_refused_for_stored_version
 from tests.unit.component.engine.deletions import CRD, by_key, live
 from tests.unit.component.engine.prepared_cluster import (
     BUILT_IN,
@@ -71,3 +71,9 @@ async def test_a_version_is_not_forgotten_while_an_object_may_be_stored_in_it(st
     assert await cluster.drop_v1() is None
     assert cluster.written_status is None
     assert bool(cluster.patches) == is_patched
+
+
+@pytest.mark.parametrize(("field", "is_recognized"), [("status.storedVersions[0]", True), ("spec.scope", False)])
+def test_a_refusal_for_a_stored_version_is_recognized_by_its_field(field, is_recognized):
+    refusal = KubeFailure("invalid", causes=(StatusCause("FieldValueInvalid", field),))
+    assert is_refused_for_stored_version(refusal) == is_recognized

@@ -33,6 +33,8 @@ def test_a_url_that_the_setting_lists_is_allowed(url):
         "https://files.test/team/%252e%252e/b/a",
         "https://files.test/team/..;/b/a",
         "https://[",
+        "https://files.test:port/team/a",
+        "file:///team/a",
     ],
 )
 def test_a_url_that_the_setting_does_not_list_is_refused(url):

@@ -10,6 +10,9 @@ from hooks.component.model.faults import FaultCause
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.sources.secrets import SECRET, read_secrets
 from tests.support.component.cluster import FakeCluster
+from tests.unit.component.engine.deletions import component, live
+from tests.unit.component.engine.prepared_cluster import DEADLINE, PreparedCluster
+from tests.unit.component.stores.prepared_stores import secret
 
 A, B = {"name": "a"}, {"name": "b"}  # references to the Secrets a and b
 
@@ -18,8 +21,8 @@ async def read(secrets, **fields):
     cluster = FakeCluster()
     for name, data in secrets.items():
         encoded = {key: b64encode(value).decode() for key, value in data.items()}
-        secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "default"}}
-        await cluster.objects.create(SECRET, {**secret, "data": encoded}, cluster.deadline())
+        manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "default"}}
+        await cluster.objects.create(SECRET, {**manifest, "data": encoded}, cluster.deadline())
     spec = ComponentSpec.model_validate({"sourceRef": {}, **fields})
     return await read_secrets("default", spec, cluster.objects, cluster.deadline())
 
@@ -76,3 +79,11 @@ async def test_a_missing_or_invalid_secret_is_reported(fields, cause, text):
 async def test_the_values_of_each_referenced_secret_are_marked_for_redaction(fields):
     found = await read({"a": {"values": b"password"}}, **fields)
     assert found.sensitive in ((b"password",), ("password",))
+
+
+async def test_a_config_map_does_not_replace_a_secret_with_the_same_name():
+    cluster = PreparedCluster(live("ConfigMap") | {"data": {"values": "public"}}, secret("a", {"values": b"password"}))
+    spec = component(spec={"valuesFrom": [{**A, "kind": "ConfigMap"}, A]}).spec
+    found = await read_secrets("home", spec, cluster, DEADLINE)
+    assert [content for _, content in found.values] == [b"public", b"password"]
+    assert found.sensitive == (b"password",)

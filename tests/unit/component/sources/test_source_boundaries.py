@@ -112,3 +112,14 @@ async def test_neither_a_url_nor_its_redirect_may_leave_the_allowed_addresses(pa
     settings = {"cross_namespace": True, "allowed": (f"{SERVER}/gitrepository/home",)}
     assert isinstance(await resolve(OWN_REF, repository("home", path), **settings), result)
     assert isinstance(await resolve({"httpRepository": {"url": SERVER + path}}, **settings), result)
+
+
+@pytest.mark.parametrize(
+    ("condition", "observed"),
+    [({"observedGeneration": 0}, 1), ({}, 0), ({"message": "pulled 'shop' chart with version 'v2'"}, 1)],
+)
+async def test_the_artifact_for_an_earlier_spec_of_the_source_is_not_applied(condition, observed):
+    source = repository("home", OWN_PATH)
+    source["status"]["conditions"][0] |= condition
+    source["status"]["observedGeneration"] = observed
+    assert (await resolve(OWN_REF, source)).cause is FaultCause.MISSING
