@@ -95,10 +95,10 @@ async def check_sibling_consent(ctx: Context, found: Observation, ports: Ports, 
     if target is None or ctx.previous.resource_id or not (refusal or found.state is ResourceState.GONE):
         return found
     path, since = reference_uri(target).rpartition("/")[0], ctx.now - MaxAge.OF_NAMED_RESOURCE
-    listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=False)
-    in_cloud = (
-        None if isinstance(listing, Failure) else {row.name for row in listing.rows} - {strip_id_suffix(target.id)}
-    )
+    listing = await ports.cloud.list_resources(ctx.tenant, path, since, deadline, proof=True)
+    in_cloud = None
+    if not isinstance(listing, Failure) and listing.complete:
+        in_cloud = {row.name for row in listing.rows} - {strip_id_suffix(target.id)}
     refusal = refusal or await _check_siblings(ctx, target, in_cloud, ports.kube, deadline)
     if refusal is None:
         return found

@@ -26,6 +26,7 @@ from hooks.aruba.model.phases import API_VERSION, GROUP
 from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.wire import Listing, ProjectVisibility, Reading
 from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.kube_types.secrets import secret_value_of
 from hooks.common.reconcile.ports import KubePort
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Parent, SyncCall
@@ -76,16 +77,22 @@ def deleted(kind, annotations=None, ago=60, **more):
     return obj(kind, annotations, deleted_ago=ago, **more)
 
 
-def refer(raw, field_name, name):
+def refer(raw, field_name, name, namespace="default"):
     """Adds a reference to an object, with its labels and its recorded ID. Returns the object."""
     kind = CATALOG[raw["kind"]]
     [field] = (field for field in kind.references if field.name == field_name)
-    set_at(raw["spec"], field_name, {"name": name, "namespace": "default"})
+    set_at(raw["spec"], field_name, {"name": name, "namespace": namespace})
     raw["status"][field.id_field] = f"{name}-id"
     raw["metadata"]["labels"][user_label(f"{name}-uid")] = "true"
     if field is kind.owner:
         raw["metadata"]["labels"][OWNER_LABEL + field.to.kind.lower()] = f"{name}-uid"
     return raw
+
+
+def with_spec(raw, **fields):
+    """Returns a copy of the object with these fields in its spec. None removes a field."""
+    spec = raw["spec"] | fields
+    return raw | {"spec": {name: value for name, value in spec.items() if value is not None}}
 
 
 def namespace(name="default", annotations=None, **metadata):
@@ -115,6 +122,25 @@ def used_by(kind, name):
     return {"linkedResources": [{"uri": f"{path(kind)}/{name}-id"}]}
 
 
+def sync_call(subject, *others):
+    """Returns the webhook call for `subject`. Of other objects with the same name, it has the last."""
+    related = {}
+    for raw in others:
+        meta = raw["metadata"]
+        if raw["kind"] == "Namespace":
+            related.setdefault("Namespace.v1", {})[meta["name"]] = raw
+        else:
+            related.setdefault(f"{raw['kind']}.{API_VERSION}", {})[f"{meta['namespace']}/{meta['name']}"] = raw
+    parent = Parent.model_validate(subject)
+    return SyncCall(parent=parent, related=related, finalizing=parent.metadata.deleting)
+
+
+def context_of(subject, *others, **live_state):
+    """Returns the context of a pass whose webhook call has these objects."""
+    call = sync_call(subject, *others)
+    return build_context(CATALOG[subject["kind"]], CATALOG, call, EngineSettings(), NOW, LiveState(**live_state))
+
+
 class PreparedKube(KubePort):
     """Serves fixed objects and records the writes. The read with the number `failing_read` fails."""
 
@@ -122,6 +148,7 @@ class PreparedKube(KubePort):
         self._objects = objects
         self.reads = 0
         self.failing_read = None
+        self.read_failure = KUBE_DOWN
         self.writes = []
         self.write_failure = None
         self.patch_failures = {}
@@ -129,7 +156,7 @@ class PreparedKube(KubePort):
 
     def _respond(self, result):
         self.reads += 1
-        return KUBE_DOWN if self.reads == self.failing_read else result
+        return self.read_failure if self.reads == self.failing_read else result
 
     def _of_kind(self, plural):
         [kind] = (str(kind) for kind in CATALOG if kind.names.plural == plural)
@@ -146,13 +173,24 @@ class PreparedKube(KubePort):
         found = {raw["metadata"]["name"]: raw for raw in self._objects if raw["kind"] == "Namespace"}
         return self._respond(found.get(name) or namespace(name))
 
+    get_shared = get_object
+
+    async def cluster_id(self, deadline):
+        return "cluster"
+
+    async def secret_value(self, namespace, name, key, secret_type, deadline):
+        secrets = (raw for raw in self._objects if raw["kind"] == "Secret")
+        found = {(raw["metadata"]["namespace"], raw["metadata"]["name"]): raw for raw in secrets}
+        secret = found.get((namespace, name))
+        return self._respond(secret and secret_value_of(secret, key, secret_type))
+
     async def delete(self, plural, namespace, name, uid, deadline):
         self.writes.append(("delete", f"{plural}/{namespace}/{name}", uid))
         return self.write_failure
 
     async def patch_metadata(self, target, annotations, labels, deadline):
         self.writes.append(("annotate", target.uid, annotations))
-        return self.patch_failures.get(target.uid) or self.write_failure or Patched({})
+        return self.patch_failures.get(target.uid) or self.write_failure or Patched({"metadata": {}})
 
     async def set_finalizers(self, target, finalizers, deadline):
         self.writes.append(("set finalizers", target.uid, finalizers))
@@ -202,7 +240,7 @@ class PreparedCloud:
         self.max_ages["visibility"] = (NOW - since).total_seconds()
         return self.visibility
 
-    async def write(self, tenant, call, deadline):
+    async def write(self, tenant, call, deadline, send_by=None):
         assert tenant == TENANT, "the request uses other credentials"
         self.writes.append(call)
         return self.responses.pop(0) if self.responses else Live({})
