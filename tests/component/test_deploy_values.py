@@ -69,6 +69,7 @@ async def test_values_may_be_omitted_if_no_data_is_lost_and_an_explicit_value_ma
     assert (await deploy(user, chart(), "--set", "disk.enabled=false"), await has_claim(user)) == (0, False)
 
 
+@pytest.mark.quick
 async def test_reused_values_are_merged_and_a_new_default_deletes_no_data(user, capsysbinary):
     assert await deploy(user, chart(enabled="true"), "--reuse-values", "--set", "a.b=1,a.c=1,d={1,2},e=1") == 0
     flags, merged = ("--reuse-values", "--set", "a.b=2,d[0]=3,e=null"), {"a": {"b": 2, "c": 1}, "d": [3]}
@@ -91,12 +92,14 @@ async def test_reusing_the_values_of_an_upgrade_that_was_rolled_back_gives_a_war
     assert "keeps the values of the upgrade that was rolled back" in capsys.readouterr().err
 
 
+@pytest.mark.quick
 async def test_dropping_a_value_is_refused_if_the_scale_down_would_delete_volumes(user):
     assert await deploy(user, chart(other=STATEFUL_SET), "--set", "replicas=2") == 0
     assert await deploy(user, chart(other=STATEFUL_SET)) == 1
     assert (await user.live("StatefulSet", "db"))["spec"]["replicas"] == 2
 
 
+@pytest.mark.quick
 async def test_dropping_a_value_is_refused_if_it_would_prune_the_owner_of_a_pvc(user):
     await user.install_crd(crd_manifest("db.example", "Database"))
     database = chart(optional=custom_object("db.example", "db", "Database"))
@@ -107,12 +110,14 @@ async def test_dropping_a_value_is_refused_if_it_would_prune_the_owner_of_a_pvc(
     assert (await deploy(user, database), await has_claim(user)) == (1, True)
 
 
+@pytest.mark.quick
 async def test_a_run_that_cannot_be_rendered_does_not_let_the_next_run_delete_data(user):
     await deploy(user, chart(), *ENABLE_DISK)
     assert await deploy(user, chart(other='{{ fail "on purpose" }}')) == 1
     assert (await deploy(user, chart()), await has_claim(user)) == (0, True)
 
 
+@pytest.mark.quick
 async def test_dropping_a_value_with_a_git_source_keeps_the_pvc_until_the_prune_is_confirmed(capsys):
     async with running_source_controller() as flux:
         await flux.release(GIT_SOURCE, "v2", pack(dict(chart().files)))  # publishes the chart under the tag v2

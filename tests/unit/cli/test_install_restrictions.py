@@ -10,6 +10,7 @@ import yaml
 
 from hooks.__main__ import main
 from hooks.cli.install.helm import render_chart
+from hooks.cli.install.installations import forget_changed_restrictions
 from hooks.cli.install.installer import Installer, Request
 from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.install.values import Choices, choose_values
@@ -17,9 +18,12 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import ARUBA, COMPONENT
 from hooks.cli.shared.recorded_restrictions import RESTRICTIONS
 from tests.support.manifests import cloud_object
+from tests.unit.cli.stored_cluster import CRD, StoredCluster
 from tests.unit.cli.test_install import EXPORT, HELM_RELEASE, NO_WORKLOADS, OWNED_BY_HELM, FakeCluster, FakeHelm
 
 STRICT = {"strict": True}
+ONE_KEY = {"config": {"auth": {"mode": "single"}}}
+VAULT = {"config": {"auth": {"mode": "multi"}}}
 ADMIN_BINDING = {"roleRef": {"name": "admin"}}
 
 
@@ -70,10 +74,49 @@ def test_strict_keeps_earlier_restrictions_and_yields_to_the_values_of_this_run(
     assert (options["defaultServiceAccount"], options["remoteClusters"], options["prune"]) == ("a", False, "automatic")
 
 
-@pytest.mark.parametrize(("mode", "policy"), [("single", None), ("multi", "namespace")])
-def test_strict_restricts_tenants_only_if_they_have_keys_of_their_own(mode, policy):
-    values = choose_values(ARUBA, {}, Choices({"config": {"auth": {"mode": mode}}}, strict=True), installed=True)
+@pytest.mark.parametrize(
+    ("previous", "chosen", "policy"),
+    [
+        ({}, ONE_KEY, None),
+        ({}, VAULT, "namespace"),
+        (VAULT, {}, "namespace"),
+        (ONE_KEY, VAULT, "namespace"),
+        (VAULT, ONE_KEY, None),
+    ],
+)
+def test_strict_restricts_tenants_only_if_they_have_keys_of_their_own(previous, chosen, policy):
+    values = choose_values(ARUBA, previous, Choices(chosen, strict=True), installed=True)
     assert values["settings"].get("tenant-policy") == policy
+
+
+@pytest.mark.parametrize(
+    ("chart", "section", "key", "before", "after"),
+    [
+        (ARUBA, "settings", "adoption-scope", "any", "namespace"),
+        (ARUBA, "settings", "adoption-scope", "none", "none"),
+        (COMPONENT, "options", "httpSources", ["any"], ["none"]),
+        (COMPONENT, "options", "defaultServiceAccount", "", "deployer"),
+    ],
+)
+def test_strict_replaces_an_earlier_value_only_with_a_stricter_one(chart, section, key, before, after):
+    values = choose_values(chart, {section: {key: before}}, Choices({}, strict=True), installed=True)
+    assert values[section][key] == after
+
+
+@pytest.mark.parametrize("text", ["{", "[]", '{"rbac": true}'])
+async def test_a_damaged_record_of_restrictions_stops_the_reinstallation(text):
+    annotations = OWNED_BY_HELM["metadata"]["annotations"] | {RESTRICTIONS: text}
+    crd = {"metadata": OWNED_BY_HELM["metadata"] | {"annotations": annotations}}
+    with pytest.raises(CommandError, match="does not contain chart values"):
+        await plan(Cluster({f"/customresourcedefinitions/{ARUBA.main_kind}": crd}), (ARUBA,))
+
+
+@pytest.mark.parametrize(("policy", "is_kept"), [("granted", True), ("any", False)])
+async def test_the_record_of_restrictions_is_removed_only_if_the_user_changes_one(policy, is_kept):
+    cluster = StoredCluster()
+    cluster.add(CRD, ARUBA.main_kind, {"annotations": {RESTRICTIONS: '{"settings": {"reference-policy": "granted"}}'}})
+    await forget_changed_restrictions(cluster.api, ARUBA, {"settings": {"reference-policy": policy}})
+    assert (RESTRICTIONS in cluster.get(CRD, ARUBA.main_kind)["metadata"]["annotations"]) == is_kept
 
 
 def test_the_strict_export_gives_the_cloud_kinds_only_to_the_listed_teams(capsys):
@@ -235,3 +278,13 @@ def test_all_users_of_the_api_key_are_named(capsys):
     teams = [f"team-{number}" for number in range(7)]
     assert main([*EXPORT, "--strict", *(f"--restrict-to={team}" for team in teams)]) == 0
     assert re.findall(r"everybody with the role edit in ([\w-]+),", capsys.readouterr().err) == teams
+
+
+async def test_a_dry_run_writes_nothing():
+    """Neither `Cluster` nor `FakeHelm` has a method that writes."""
+    cluster = Cluster({"/version": {"gitVersion": "v1.33.0"}})
+    cluster.allowed = [None]  # a review of one's own access names no user
+    request = Request((COMPONENT,), Choices({}, registry="registry.example", strict=True), "", None, 0, dry_run=True)
+    lines = []
+    await Installer(cluster, FakeHelm(), request, lines.append).run()
+    assert "options.remoteClusters: false" in map(str.strip, lines)

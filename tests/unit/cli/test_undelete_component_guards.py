@@ -13,6 +13,7 @@ from hooks.cli.shared.views import ObjectKey
 from hooks.cli.undelete.component_report import can_undelete
 from hooks.cli.undelete.component_status import status_before_deletion
 from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.location import LOCAL
@@ -651,3 +652,11 @@ async def test_each_lost_volume_is_named_after_the_other_dependents(cluster, cap
     )
     await cluster.undelete(APP)
     assert "default/second" in capsys.readouterr().out
+
+
+async def test_the_new_component_keeps_its_annotations_except_the_mark_of_the_revert(cluster):
+    cluster.edit("Component", "app", metadata={"annotations": {BACK_IN_SOURCE: "true", "team": "blue"}})
+    assert await cluster.undelete(APP) == 0
+    annotations = cluster.get("Component", "app")["metadata"]["annotations"]
+    assert annotations["team"] == "blue"
+    assert BACK_IN_SOURCE not in annotations

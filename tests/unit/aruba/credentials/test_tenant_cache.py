@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from base64 import b64encode
 from collections.abc import Callable
 
 import pytest
@@ -47,6 +48,7 @@ def successful_lookup(credential: Credential) -> VaultLookup:
 VAULT_SEALED = VaultLookup(LookupOutcome.DOWN, None, "Vault is sealed")
 LOGIN_REFUSED = VaultLookup(LookupOutcome.REFUSED, None, "refused")  # Vault has refused the operator's login
 SECRET_MISSING = VaultLookup(LookupOutcome.MISSING, None, "there is no secret")
+READ_DENIED = VaultLookup(LookupOutcome.DENIED, None, "no permission")
 
 
 @pytest.fixture
@@ -103,9 +105,12 @@ async def test_during_a_vault_outage_the_cached_credential_is_used_for_an_hour(h
     assert await harness.get_credential() == FIRST_KEY
 
 
-async def test_a_credential_deleted_in_vault_is_dropped_after_the_next_lookup(harness: CacheHarness) -> None:
+@pytest.mark.parametrize("lookup", [SECRET_MISSING, READ_DENIED], ids=["deleted", "denied"])
+async def test_a_credential_withdrawn_in_vault_is_dropped_after_the_next_lookup(
+    harness: CacheHarness, lookup: VaultLookup
+) -> None:
     await harness.get_credential()
-    harness.results["t-1"] = SECRET_MISSING
+    harness.results["t-1"] = lookup
     await asyncio.sleep(301)  # past `refresh_after`
     await harness.get_credential()  # starts the lookup in the background
     await asyncio.sleep(1)
@@ -163,3 +168,37 @@ async def test_a_cancelled_caller_does_not_end_the_lookup_for_the_others(harness
     cancelled.cancel()
     assert await waiting == FIRST_KEY
     assert harness.looked_up == ["t-1"]
+
+
+@pytest.mark.parametrize("tenant", ["", "..", "t-2/../t-1", "t-1?version=1"])
+async def test_an_invalid_tenant_never_becomes_a_path_in_vault(harness: CacheHarness, tenant: str) -> None:
+    assert isinstance(await harness.get_credential(tenant), Failure)
+    assert harness.looked_up == []
+
+
+async def test_a_rejected_credential_is_not_used_while_its_lookup_runs(harness: CacheHarness) -> None:
+    await harness.get_credential()
+    await asyncio.sleep(REJECTED_BACKOFF + 1)
+    harness.delay["t-1"] = 20
+    harness.cache.report_rejected("t-1", FIRST_KEY)
+    assert isinstance(await harness.cache.get_credential("t-1", seconds=1), Failure)
+
+
+async def test_a_credential_is_looked_up_again_when_the_settings_change(harness: CacheHarness) -> None:
+    settings = {"mount": "first"}
+    cache = TenantCredentialCache(harness.look_up, CacheAges, LoopClock(), harness.run_lookup, settings=settings.copy)
+    await cache.get_credential("t-1")
+    settings["mount"] = "second"
+    harness.results["t-1"] = successful_lookup(SECOND_KEY)
+    await cache.get_credential("t-1")  # starts the lookup in the background
+    await asyncio.sleep(1)
+    assert await cache.get_credential("t-1") == SECOND_KEY
+
+
+@pytest.mark.parametrize("other", [Credential("id-1", "secret-2"), Credential("id-2", "secret-1")])
+def test_credentials_share_tokens_and_listings_only_if_both_parts_are_equal(other: Credential) -> None:
+    assert other.cache_key != FIRST_KEY.cache_key
+
+
+def test_every_encoding_of_a_secret_is_known_for_redaction() -> None:
+    assert set(Credential("id", "a&b").secret_encodings) == {"a&b", "a%26b", b64encode(b"id:a%26b").decode()}

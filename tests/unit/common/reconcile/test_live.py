@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from hooks.common.kube_types.results import Stale
-from hooks.common.reconcile.fencing import SchemaChanged, check_fresh
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_metadata
 from hooks.common.webhook_api.requests import Parent  # Metacontroller's name for the object of a webhook call
 from tests.support.types import Object
 
@@ -32,8 +32,11 @@ LIVE: Object = {
 
 
 class FakeKube:
-    async def get_object(self, *_where: Any) -> Object:
-        return LIVE
+    def __init__(self, found: Object | KubeFailure | None = LIVE) -> None:
+        self._found = found
+
+    async def get_object(self, *_where: Any) -> Object | KubeFailure | None:
+        return self._found
 
 
 async def compare_with_live(object_in_call: Object) -> Any:
@@ -97,3 +100,22 @@ async def test_different_values_are_stale(object_in_call: Object) -> None:
 async def test_missing_or_additional_fields_mean_another_schema(object_in_call: Object) -> None:
     """A change of the CRD prunes or defaults fields without a new resourceVersion. The live object is used instead."""
     assert await compare_with_live(object_in_call) == SchemaChanged(LIVE)
+
+
+@pytest.mark.parametrize(
+    ("found", "result"),
+    [
+        (None, Stale),
+        (with_change("metadata", uid="u-2"), Stale),
+        (with_change("metadata", resourceVersion="8"), Stale),
+        (with_change("metadata", deletionTimestamp="2026-07-01T09:00:00Z"), Stale),
+        (KubeFailure("the API server is down"), KubeFailure),
+    ],
+)
+async def test_a_call_is_fresh_only_if_the_same_version_of_the_same_object_is_read(found, result):
+    assert isinstance(await check_fresh(FakeKube(found), "vpcs", Parent.model_validate(LIVE), None), result)
+
+
+async def test_an_object_without_a_version_is_not_patched():
+    parent = Parent.model_validate(with_change("metadata", resourceVersion=None))
+    assert isinstance(await patch_metadata(FakeKube(), "vpcs", parent, None, {"a": "b"}, {}), Stale)

@@ -88,7 +88,9 @@ def pruned(kind, annotations=None, tool=ARGO_TRACKING_ID, **more):
     return raw
 
 
-@pytest.mark.parametrize("conditions", [WAS_BLOCKED, {"Stalled": "SnapshotsExist"}, {"Ready": "Suspended"}], ids=str)
+@pytest.mark.parametrize(
+    "conditions", [WAS_BLOCKED, {"Stalled": "SnapshotsExist"}, {"Ready": "Suspended"}, {"Ready": "Observing"}], ids=str
+)
 async def test_a_prune_that_has_had_to_stop_needs_a_confirmation_only_with_the_setting(conditions):
     stopped = {"conditions": conditions, "phase": "Deleting"}
     assert await decision(pruned("KMS", **stopped), obj("Project"), **CONFIRM) is BLOCK
@@ -141,3 +143,9 @@ async def test_a_deletion_that_waits_for_a_user_skips_the_guards_only_if_no_reve
     assert not await skips_guards(pruned("BlockStorage"), **CONFIRM)
     assert not await skips_guards(restored(deleted("BlockStorage")))
     assert not await skips_guards(deleted("BlockStorage", {"moved-from": "old"}))
+    assert not await skips_guards(deleted("BlockStorage", PROTECTED))
+
+
+async def test_the_cascade_of_a_namesake_of_the_owner_replaces_no_confirmation():
+    namesake = deleted("Project", conditions=CASCADING, resourceID="another-id")
+    assert await decision(pruned("KMS", conditions=WAS_BLOCKED), namesake, **CONFIRM) is BLOCK

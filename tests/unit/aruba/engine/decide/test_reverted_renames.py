@@ -2,13 +2,13 @@
 
 import pytest
 
-from hooks.aruba.engine.act.hand_over import hand_back
+from hooks.aruba.engine.act.hand_over import hand_back, hand_over, inherited_annotations
 from hooks.aruba.engine.decide.step import Step, restrict_step
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.live_state import LiveState
 from hooks.aruba.engine.read.moves import read_move
 from hooks.aruba.engine.read.policies import EngineSettings
-from hooks.aruba.model.annotations import MOVED_FROM
+from hooks.aruba.model.annotations import MOVED_FROM, OVERWRITTEN_BY, RESIZING, SECRET_REPLACED
 from hooks.aruba.model.long_form import ReferencedName
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
@@ -16,6 +16,7 @@ from hooks.common.webhook_api.requests import Parent, SyncCall
 from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, NOW, time_ago
 from tests.unit.aruba.engine.deletions import (
     ALLOWED,
+    KUBE_DOWN,
     OBSERVED,
     ORPHANED,
     PROTECTED,
@@ -23,6 +24,7 @@ from tests.unit.aruba.engine.deletions import (
     PreparedKube,
     deleted,
     obj,
+    row,
 )
 
 RENAMED = {"moved-from": "old", "resource-name": "old"}
@@ -128,3 +130,58 @@ async def test_a_new_database_backup_waits_while_the_renamed_one_may_be_given_ba
     live = LiveState(move=await move_of(new, renamed))
     ctx = build_context(CATALOG["DBaaSBackup"], CATALOG, call, EngineSettings(), NOW, live)
     assert any("had this name before" in wait for wait in ctx.references.waits) == waits
+
+
+async def test_an_object_that_has_a_resource_of_its_own_gets_no_second_one():
+    adopted = obj("DBaaSBackup", name="old", origin="Adopted")
+    assert not await hands_back(deleted("DBaaSBackup", {"moved-from": "old"}), adopted)
+
+
+@pytest.mark.parametrize(
+    ("annotations", "holder"),
+    [
+        ({"moved-from": "team/kms", "handed-over": "team/kms old-uid"}, obj("KMS", namespace="team")),
+        ({"moved-from": "third"}, obj("KMS", name="third", resourceID="kms-id")),
+    ],
+    ids=["another Namespace", "not the successor"],
+)
+async def test_a_resource_is_taken_back_only_from_the_successor_in_the_same_namespace(annotations, holder):
+    assert not (await move_of(left_over(annotations), holder)).takes_back
+
+
+@pytest.mark.parametrize(
+    "subject",
+    [left_over(), left_over({"moved-from": "kms"}), new_object({"moved-from": "kms"}), new_object(kind="DBaaSBackup")],
+    ids=["successor", "return", "predecessor", "former name"],
+)
+async def test_a_failed_read_does_not_mean_that_there_is_no_rename(subject):
+    kube = PreparedKube([subject])
+    kube.failing_read = 1
+    parent = Parent.model_validate(subject)
+    assert await read_move(CATALOG[subject["kind"]], parent, EngineSettings(), kube, DEADLINE) == KUBE_DOWN
+
+
+async def test_the_old_object_takes_the_newer_records_back_with_its_resource():
+    old = left_over({"moved-from": "kms", "resizing": "outdated old-uid"})
+    holder = obj("KMS", RENAMED | {"secret-replaced": "digest kms-uid", "overwritten-by": "default/undo undo-uid"})
+    move = await move_of(old, holder)
+    records = inherited_annotations(await DeletionPass(old, move=move).context(), move.predecessor, row("old"))
+    assert records[RESIZING] is None
+    assert records[SECRET_REPLACED] == "digest old-uid"
+    assert records[OVERWRITTEN_BY] == "default/undo undo-uid"
+
+
+@pytest.mark.parametrize(
+    ("status", "is_released"),
+    [
+        ({}, True),
+        ({"resourceID": ""}, False),
+        ({"phase": "Creating"}, False),
+        ({"conditions": {"Ready": "WaitingForSecret"}}, False),
+        ({"conditions": {"Ready": "Moved"}}, False),
+    ],
+)
+async def test_the_old_object_remains_until_its_successor_has_the_resource_and_the_secret(status, is_released):
+    objects = deleted("KMS", HANDED_OVER, ago=1, name="old", resourceID="kms-id"), obj("KMS", RENAMED, **status)
+    outcome = await DeletionPass(*objects, move=await move_of(*objects)).run(hand_over)
+    assert outcome.gone == is_released

@@ -1,0 +1,243 @@
+"""Which resources an object may treat as its own, adopt, or take from another object.
+
+The author of an object can write every annotation, and anybody can copy a tag in the console.
+"""
+
+from dataclasses import replace
+
+import pytest
+
+from hooks.aruba.engine.observe.adoption import refuse_empty_restore, resolve_name_conflicts
+from hooks.aruba.engine.observe.adoption_scope import restrict_to_scope
+from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, confirms_create, creation_tag, ownership_of
+from hooks.aruba.engine.read.moves import Move, follow_rename, read_move
+from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
+from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.model.moves import MOVE_LABEL, move_digest
+from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, time_ago
+from tests.unit.aruba.engine.deletions import (
+    KUBE_DOWN,
+    PROTECTED,
+    PreparedKube,
+    context_of,
+    deleted,
+    namespace,
+    obj,
+    path,
+    refer,
+    row,
+    tag,
+    with_spec,
+)
+
+OWN_TAG = tag("shop")
+OTHER_TAG = tag("another")
+NOT_SENT = {"create-pending": "none shop-uid"}
+LOST_RESPONSE = {"create-pending": f"{time_ago(600)} shop-uid"}
+RESTORE = NOT_SENT | {"adoption-policy": "restore"}
+
+
+def creating(kind, annotations, began=610):
+    """Returns the object shop, whose status recorded the intent to create some seconds ago, and has no ID yet."""
+    raw = obj(kind, annotations, name="shop", resourceID="", origin="", phase="Creating")
+    condition = {"type": "Creating", "status": "True", "reason": "ShallSynchronize"}
+    raw["status"]["conditions"] = [condition | {"lastTransitionTime": time_ago(began)}]
+    return with_spec(raw, name="shop") if kind == "DBaaSDatabase" else raw
+
+
+def resource(*tags, name="shop", age=600, **metadata):
+    return row(name, tags=list(tags), creationDate=age and time_ago(age), **metadata)
+
+
+@pytest.mark.parametrize(
+    ("subject", "live", "ownership"),
+    [
+        (creating("VPC", LOST_RESPONSE), resource(OWN_TAG), Ownership.OURS),
+        (creating("VPC", LOST_RESPONSE), resource(OWN_TAG, name="copy"), Ownership.UNPROVEN),
+        (creating("VPC", LOST_RESPONSE), resource(OWN_TAG, age=9000), Ownership.UNPROVEN),
+        (creating("VPC", LOST_RESPONSE), resource(), Ownership.UNPROVEN),
+        (creating("VPC", LOST_RESPONSE), resource(name="another"), Ownership.OTHERS),
+        (creating("VPC", LOST_RESPONSE), resource(age=9000), Ownership.OTHERS),
+        (creating("VPC", LOST_RESPONSE), resource(OTHER_TAG), Ownership.OTHERS),
+        (creating("VPC", NOT_SENT), resource(OWN_TAG), Ownership.UNPROVEN),
+        (creating("VPC", NOT_SENT), resource(), Ownership.OTHERS),
+        (obj("VPC", name="shop"), resource(), Ownership.OURS),
+        (obj("VPC", name="shop"), resource(OTHER_TAG), Ownership.OTHERS),
+        (obj("VPC", name="shop"), resource(OWN_TAG, id="copy-id"), Ownership.UNPROVEN),
+        (obj("VPC", name="shop", origin="Adopted"), resource(OTHER_TAG), Ownership.OURS),
+        (creating("DBaaSDatabase", NOT_SENT), resource(), Ownership.OTHERS),
+        (obj("DBaaSDatabase", LOST_RESPONSE, name="shop", resourceID="shop"), resource(), Ownership.OURS),
+        (obj("DBaaSDatabase", LOST_RESPONSE, name="shop", resourceID="shop"), resource(age=5), Ownership.UNPROVEN),
+    ],
+)
+def test_a_resource_is_ours_only_by_its_recorded_id_or_if_it_fits_the_last_request(subject, live, ownership):
+    assert ownership_of(context_of(subject), live) is ownership
+
+
+@pytest.mark.parametrize(
+    ("response", "is_confirmed"),
+    [(resource(), True), (resource(OTHER_TAG), False), (resource(name="another"), False), (resource(id="../a"), False)],
+)
+def test_the_response_to_a_create_must_not_describe_another_resource(response, is_confirmed):
+    assert confirms_create(context_of(creating("VPC", NOT_SENT)), response) == is_confirmed
+
+
+@pytest.mark.parametrize(
+    ("policy", "rows", "state"),
+    [
+        ("never", [resource()], ResourceState.NOT_OURS),
+        ("if-unowned", [resource()], ResourceState.ADOPTABLE),
+        ("if-unowned", [resource(OTHER_TAG)], ResourceState.NOT_OURS),
+        ("if-unowned", [resource(OTHER_TAG), resource(id="second-id")], ResourceState.AMBIGUOUS),
+        ("always", [resource(OTHER_TAG)], ResourceState.ADOPTABLE),
+        ("always", [resource(state="Deleting")], ResourceState.DELETING),
+    ],
+)
+def test_a_resource_is_adopted_by_name_only_with_a_policy_and_if_the_name_is_unique(policy, rows, state):
+    ctx = context_of(creating("VPC", {"adoption-policy": policy}))
+    assert resolve_name_conflicts(ctx, rows).state is state
+
+
+@pytest.mark.parametrize(
+    ("kind", "annotations", "live", "counts_as_created"),
+    [
+        ("VPC", {"adoption-policy": "always"}, resource(OTHER_TAG), False),
+        ("VPC", {"created-id": "shop-id another-uid"}, resource(OTHER_TAG), True),
+        ("VPC", RESTORE, resource(OTHER_TAG), True),
+        ("VPC", RESTORE | {"resource-id": "shop-id"}, resource(OTHER_TAG), False),
+        ("VPC", RESTORE, resource(), False),
+        ("VPC", LOST_RESPONSE | {"resource-id": "shop-id"}, resource(), True),
+        ("VPC", NOT_SENT | {"resource-id": "shop-id"}, resource(), False),
+        ("BlockStorage", LOST_RESPONSE | {"resource-id": "shop-id"}, resource(), False),
+        ("DBaaSDatabase", LOST_RESPONSE, resource(), False),
+    ],
+)
+def test_an_adopted_resource_is_deleted_with_its_object_only_if_the_operator_made_it(
+    kind, annotations, live, counts_as_created
+):
+    assert bool(creation_tag(context_of(creating(kind, annotations)), live)) == counts_as_created
+
+
+@pytest.mark.parametrize(("server_origin", "expected"), [("Created", OWN_TAG), ("Adopted", "")])
+def test_a_restored_database_counts_as_created_only_in_a_created_server(server_origin, expected):
+    ctx = context_of(creating("DBaaSDatabase", RESTORE), obj("DBaaS", origin=server_origin))
+    assert creation_tag(ctx, resource()) == expected
+
+
+def test_a_restore_creates_no_empty_volume():
+    assert refuse_empty_restore(context_of(creating("BlockStorage", RESTORE)))
+    assert not refuse_empty_restore(context_of(creating("BlockStorage", NOT_SENT)))
+
+
+# A Namespace that may adopt nothing
+
+
+def may_use(subject, live, *others, state=ResourceState.READY, **changes):
+    ctx = replace(context_of(subject, obj("Project"), *others), adoptable_projects=frozenset(), **changes)
+    found = restrict_to_scope(ctx, Observation(state, live))
+    assert found.live or live.id not in repr(found), "the refusal reveals the ID"
+    return found.live is not None
+
+
+def test_only_the_status_or_the_tag_of_the_own_uid_proves_a_tagged_resource():
+    assert may_use(obj("VPC", name="shop"), resource(OTHER_TAG))
+    assert may_use(creating("VPC", LOST_RESPONSE), resource(OWN_TAG))
+    forged = LOST_RESPONSE | {"created-id": "shop-id shop-uid", "owner-tag": f"{OTHER_TAG} shop-uid"}
+    assert not may_use(creating("VPC", forged), resource(OTHER_TAG))
+
+
+def test_an_annotation_claims_only_an_untagged_resource_that_is_new_and_has_no_data():
+    claim = LOST_RESPONSE | {"created-id": "shop-id shop-uid"}
+    assert may_use(creating("VPC", claim), resource())
+    assert not may_use(creating("VPC", NOT_SENT), resource())
+    assert not may_use(creating("VPC", claim), resource(age=9000))
+    assert not may_use(creating("VPC", claim), resource(age=None))
+    assert not may_use(creating("VPC", claim), resource(name="another"))
+    assert not may_use(creating("VPC", claim), resource(), path=path("VPC", project="another-id"))
+    assert not may_use(creating("BlockStorage", claim), resource())
+
+
+@pytest.mark.parametrize(
+    ("mark", "server_namespace", "began", "state", "is_allowed"),
+    [
+        (LOST_RESPONSE, "default", 610, ResourceState.ADOPTABLE, True),
+        (NOT_SENT, "default", 610, ResourceState.ADOPTABLE, False),
+        (LOST_RESPONSE, "default", 10, ResourceState.ADOPTABLE, False),
+        (LOST_RESPONSE, "team", 610, ResourceState.ADOPTABLE, False),
+        (LOST_RESPONSE, "team", 610, ResourceState.READY, True),
+        (LOST_RESPONSE, "team", 10, ResourceState.READY, False),
+    ],
+)
+def test_an_annotation_cannot_claim_an_older_database_or_that_of_another_team(
+    mark, server_namespace, began, state, is_allowed
+):
+    database = refer(creating("DBaaSDatabase", mark, began), "dbaasReference", "dbaas", server_namespace)
+    assert may_use(database, resource(), obj("DBaaS", namespace=server_namespace), state=state) == is_allowed
+
+
+@pytest.mark.parametrize(
+    ("old_namespace", "old_id", "is_allowed"),
+    [("default", "shop-id", True), ("default", "another-id", False), ("team", "shop-id", False)],
+)
+def test_a_rename_needs_no_grant_only_within_the_namespace(old_namespace, old_id, is_allowed):
+    old = wrap_object(CATALOG["VPC"], obj("VPC", namespace=old_namespace, resourceID=old_id))
+    assert may_use(creating("VPC", NOT_SENT), resource(OTHER_TAG), move=Move(old, consented=True)) == is_allowed
+
+
+# Other objects
+
+
+@pytest.mark.parametrize(
+    ("old", "scope", "consents"),
+    [
+        (obj("KMS", namespace="team"), "any", False),
+        (obj("KMS", {"moved-to": "default/shop"}, namespace="team"), "any", True),
+        (obj("KMS", {"moved-to": "shop"}, namespace="team"), "any", False),
+        (deleted("KMS", namespace="team"), "namespace", True),
+        (deleted("KMS", namespace="team"), "none", False),
+        (deleted("KMS", PROTECTED, namespace="team"), "namespace", False),
+    ],
+)
+async def test_a_move_to_another_namespace_needs_the_consent_of_the_old_object(old, scope, consents):
+    new = context_of(creating("KMS", {"moved-from": "team/kms"}))
+    kube = PreparedKube([old, namespace(annotations={"allow-adoption-in": "*"})])
+    move = await read_move(new.kind, new.parent, EngineSettings(adoption=scope), kube, DEADLINE)
+    assert move.offered_id == ("kms-id" if consents else "")
+
+
+@pytest.mark.parametrize("failing_read", [2, 3], ids=["protection", "grant"])
+async def test_a_failed_read_is_no_consent_to_a_move(failing_read):
+    new = context_of(creating("KMS", {"moved-from": "team/kms"}))
+    kube = PreparedKube([deleted("KMS", namespace="team")])
+    kube.failing_read = failing_read
+    assert await read_move(new.kind, new.parent, EngineSettings(adoption="namespace"), kube, DEADLINE) == KUBE_DOWN
+
+
+@pytest.mark.parametrize(
+    ("new_namespace", "recorded_id", "followed"),
+    [("default", "", "new"), ("team", "new-id", "new"), ("team", "old-id", "old")],
+)
+async def test_a_reference_follows_a_move_to_another_namespace_only_to_its_recorded_resource(
+    new_namespace, recorded_id, followed
+):
+    gone = OtherObject(CATALOG["VPC"], "default", "old", None)
+    new = obj("VPC", {"moved-from": "default/old"}, name="new", namespace=new_namespace)
+    new["metadata"]["labels"][MOVE_LABEL] = move_digest(gone.key)
+    assert (await follow_rename(gone, {recorded_id}, PreparedKube([new]), DEADLINE)).name == followed
+
+
+@pytest.mark.parametrize(
+    ("status", "grant", "is_rival"),
+    [
+        ({"resourceID": "shop-id"}, "", True),
+        ({"resourceID": ""}, "*", False),
+        ({"resourceID": "", "phase": ""}, "*", True),
+        ({"resourceID": "", "phase": ""}, "", False),
+    ],
+)
+async def test_an_annotation_in_another_namespace_blocks_a_resource_only_if_it_is_credible(status, grant, is_rival):
+    ctx = replace(context_of(obj("VPC", name="shop")), settings=EngineSettings(adoption="namespace"))
+    other = obj("VPC", {"created-id": "shop-id vpc-uid"}, namespace="team", **status)
+    kube = PreparedKube([other, namespace("team", {"allow-adoption-in": grant})])
+    assert bool(await check_no_rival(ctx, resource(), kube, DEADLINE)) == is_rival
