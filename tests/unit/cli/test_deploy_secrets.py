@@ -120,6 +120,23 @@ def test_the_files_that_a_kustomization_names_for_a_secret_are_found():
     assert list(find_secrets(as_bytes(files), templates=False)) == ["app/add.yaml", "app/ca", "token.txt"]
 
 
+@pytest.mark.parametrize(
+    ("kustomization", "name", "content"),
+    [
+        ("secretGenerator: [{env: login}]", "login", "A=made-up"),
+        ("secretGenerator: [{envs: [login]}]", "login", "lastmodified=today"),
+        ("configMapGenerator: [{envs: [app.env]}]", "app.env", "PASSWORD=made-up"),
+        ("configMapGenerator: [{envs: [.env]}]", ".env", "A=made-up"),
+        ("patches: [{target: {kind: Secret}, path: add.yaml}]", "add.yaml", "stringData: {a: made-up}"),
+        ("resources: []", "app.env", "A=made-up"),
+        ("resources: []", "cut-off.txt", PEM[:80]),
+    ],
+)
+def test_a_file_that_resembles_a_harmless_one_is_found(kustomization, name, content):
+    files = {"kustomization.yaml": kustomization, name: content}
+    assert list(find_secrets(as_bytes(files), templates=False)) == [name]
+
+
 def test_braces_in_a_plain_manifest_are_part_of_the_password():
     assert find_secrets(as_bytes({"a.yaml": f"{SECRET_HEAD}stringData: {{a: '{{{{ b }}}}'}}"}), templates=False)
 

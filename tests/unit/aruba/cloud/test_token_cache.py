@@ -293,3 +293,17 @@ def test_a_credential_does_not_show_its_secret():
     assert "canary" not in f"{credential} {credential!r} {credential.cache_key}"
     assert credential.cache_key == Credential("id-1", "canary").cache_key
     assert len({Credential(*pair).cache_key for pair in [("a", "bc"), ("ab", "c"), ("a", "b"), ("", "abc")]}) == 4
+
+
+class CorrectedCredentials(CredentialsByTenant):
+    def report_rejected(self, tenant, credential):
+        self.pairs[tenant] = ("id-2", "secret-2")
+
+
+@pytest.mark.parametrize(("status", "last_client"), [(401, "id-2"), (403, "id-2"), (400, "id-1")])
+async def test_a_key_that_is_refused_or_lacks_a_permission_is_read_again(status, last_client):
+    harness = CloudHarness(lambda request: Reply(status, {"title": "Refused"}))
+    harness.keycloak.clients["id-2"] = "secret-2"
+    harness.cloud = harness.new_client(CorrectedCredentials({"t": ("id-1", "secret-1")}))
+    await harness.send(UPDATE)
+    assert harness.keycloak.client_by_token[harness.api.requests[-1].bearer_token] == last_client

@@ -1,4 +1,4 @@
-"""Runs the steps of one pass of a deletion against prepared objects and cloud resources.
+"""Runs the steps of one pass, such as a deletion, against prepared objects and cloud resources.
 
 By default, an object has the name of its kind in lower case, and refers to the parents and the source with such names.
 Its UID is `<name>-uid`, and the ID of its resource is `<name>-id`.
@@ -10,6 +10,7 @@ from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.claimants import CandidateCache
 from hooks.aruba.engine.observe.deletion import observe_deletion
+from hooks.aruba.engine.observe.dependents import Dependents
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import build_context
@@ -141,6 +142,12 @@ def context_of(subject, *others, **live_state):
     return build_context(CATALOG[subject["kind"]], CATALOG, call, EngineSettings(), NOW, LiveState(**live_state))
 
 
+def assessment_of(subject, *others, state=ResourceState.GONE, live=None, **live_state):
+    """Returns the state of a pass whose lookup has had this result, and that has found no difference."""
+    ctx = context_of(subject, *others, **live_state)
+    return assess(ctx, Observation(state, live), Diff(), (Dependents(), None), {})
+
+
 class PreparedKube(KubePort):
     """Serves fixed objects and records the writes. The read with the number `failing_read` fails."""
 
@@ -190,7 +197,8 @@ class PreparedKube(KubePort):
 
     async def patch_metadata(self, target, annotations, labels, deadline):
         self.writes.append(("annotate", target.uid, annotations))
-        return self.patch_failures.get(target.uid) or self.write_failure or Patched({"metadata": {}})
+        stored = next((raw for raw in self._objects if raw["metadata"].get("uid") == target.uid), {})
+        return self.patch_failures.get(target.uid) or self.write_failure or Patched(stored)
 
     async def set_finalizers(self, target, finalizers, deadline):
         self.writes.append(("set finalizers", target.uid, finalizers))
@@ -230,6 +238,9 @@ class PreparedCloud:
         visible = self.contents if proof else self.contents | self.cached
         found = visible.get(uri)
         return found if isinstance(found, Failure) else Reading(found, NOW)
+
+    async def reserve(self, tenant, deadline):
+        assert tenant == TENANT, "the request uses other credentials"
 
     async def account(self, tenant, deadline):
         assert tenant == TENANT, "the request uses other credentials"

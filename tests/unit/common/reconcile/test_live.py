@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from hooks.common.kube_types.results import KubeFailure, Stale
-from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_metadata
+from hooks.common.reconcile.fencing import SchemaChanged, check_fresh, patch_if_fresh, patch_metadata
 from hooks.common.webhook_api.requests import Parent  # Metacontroller's name for the object of a webhook call
 from tests.support.types import Object
 
@@ -119,3 +119,12 @@ async def test_a_call_is_fresh_only_if_the_same_version_of_the_same_object_is_re
 async def test_an_object_without_a_version_is_not_patched():
     parent = Parent.model_validate(with_change("metadata", resourceVersion=None))
     assert isinstance(await patch_metadata(FakeKube(), "vpcs", parent, None, {"a": "b"}, {}), Stale)
+
+
+async def test_a_forged_call_is_not_patched_when_the_conditional_patch_does_not_apply():
+    class UnequalKube(FakeKube):
+        async def patch_if_equal(self, *_arguments):
+            return None
+
+    forged = Parent.model_validate(with_change("spec", tenant="t-200"))
+    assert isinstance(await patch_if_fresh(UnequalKube(), "vpcs", forged, None, {"a": "b"}, {}), Stale)

@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.aruba.engine.act.create import create
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED, end_resize, resize
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.step import Step
@@ -12,7 +13,7 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.rebuild import built_values, format_values, next_built_values
 from hooks.aruba.engine.read.metadata import MetadataPatch
 from hooks.aruba.engine.read.status import Origin
-from hooks.aruba.model.annotations import PROTECTION, RESIZING
+from hooks.aruba.model.annotations import PROTECTION, REQUESTED, RESIZING
 from hooks.aruba.model.ports import Ports
 from hooks.common.kube_types.results import Stale
 from tests.unit.aruba.engine.builders import DEADLINE, FrozenClock, ref, time_ago
@@ -191,6 +192,15 @@ def test_the_newest_record_says_what_the_server_was_built_from(status, volume_id
 def test_the_record_follows_a_rename_but_neither_an_edit_nor_an_unknown_id(edit, other, recorded):
     server = EditedServer(edit, other)
     assert f"bootVolumeReference {recorded}" in format_values(next_built_values(server.ctx, server.live))
+
+
+async def test_a_create_records_its_values_first_and_inherits_no_owner_tag():
+    server = EditedServer({}, resourceID="", resize=RECORD | {"tags": ["from-console", tag("another")]})
+    await server.replace(create)
+    _, _, annotations = server.kube.writes[0]
+    assert annotations[REQUESTED] == f"{';'.join(BUILT_FROM)} cloudserver-uid"
+    [request] = server.cloud.writes
+    assert set(request.body["metadata"]["tags"]) == {"from-console", tag("cloudserver")}
 
 
 # What prevents the deletion

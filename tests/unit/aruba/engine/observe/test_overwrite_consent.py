@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.aruba.engine.act.create import create
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.observe.overwrite_consent import (
     NO_CONSENT,
@@ -15,10 +16,12 @@ from tests.unit.aruba.engine.builders import DEADLINE, FrozenClock, time_ago
 from tests.unit.aruba.engine.deletions import (
     CLOUD_DOWN,
     INCOMPLETE,
+    KUBE_DOWN,
     ORPHANED,
     PROTECTED,
     PreparedCloud,
     PreparedKube,
+    assessment_of,
     context_of,
     namespace,
     obj,
@@ -87,6 +90,26 @@ def test_a_request_is_repeated_only_if_the_cloud_has_refused_it():
     assert refusal(database(BY_UID | USED)) == MAY_HAVE_RUN
     assert refusal(database(BY_UID), {"create-pending": f"{time_ago(600)} undo-uid"}) == MAY_HAVE_RUN
     assert refusal(database(BY_NAME | USED), {"create-pending": f"none {time_ago(600)} undo-uid"}) is None
+
+
+@pytest.mark.parametrize(
+    ("live_target", "failure", "is_sent"),
+    [
+        pytest.param(obj("BlockStorage", BY_UID), None, True, id="unchanged"),
+        pytest.param(obj("BlockStorage", BY_UID), KUBE_DOWN, False, id="not recorded"),
+        pytest.param(obj("BlockStorage"), None, False, id="withdrawn"),
+        pytest.param(obj("BlockStorage", BY_UID, resourceID="another-id"), None, False, id="another volume"),
+    ],
+)
+async def test_the_request_is_sent_only_after_the_use_of_a_live_consent_is_recorded(live_target, failure, is_sent):
+    restore = obj("VolumeRestore", {"create-pending": "none undo-uid"}, name="undo", resourceID="")
+    refer(restore, "volumeReference", "blockstorage")
+    assessment = assessment_of(restore, obj("Project"), obj("Backup"), obj("BlockStorage", BY_UID))
+    kube = PreparedKube([restore, live_target])
+    kube.patch_failures["blockstorage-uid"] = failure
+    cloud = PreparedCloud({f"{path(kind)}/{kind.lower()}-id": row(kind.lower()) for kind in ("Backup", "BlockStorage")})
+    await create(assessment, Ports(cloud, kube, FrozenClock()), DEADLINE)
+    assert bool(cloud.writes) == is_sent
 
 
 # The other databases of the server

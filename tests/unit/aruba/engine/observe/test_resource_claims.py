@@ -10,10 +10,22 @@ import pytest
 from hooks.aruba.engine.observe.adoption import refuse_empty_restore, resolve_name_conflicts
 from hooks.aruba.engine.observe.adoption_scope import restrict_to_scope
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, confirms_create, creation_tag, ownership_of
+from hooks.aruba.engine.observe.ownership import (
+    Ownership,
+    check_no_rival,
+    confirms_create,
+    creation_tag,
+    has_reappeared,
+    is_from_lost_request,
+    is_recreated_by_restore,
+    ownership_of,
+    owns,
+)
 from hooks.aruba.engine.read.moves import Move, follow_rename, read_move
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.tenancy import NOT_PERMITTED
+from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
 from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, time_ago
 from tests.unit.aruba.engine.deletions import (
@@ -66,6 +78,11 @@ def resource(*tags, name="shop", age=600, **metadata):
         (obj("VPC", name="shop"), resource(OTHER_TAG), Ownership.OTHERS),
         (obj("VPC", name="shop"), resource(OWN_TAG, id="copy-id"), Ownership.UNPROVEN),
         (obj("VPC", name="shop", origin="Adopted"), resource(OTHER_TAG), Ownership.OURS),
+        (
+            obj("DBaaSDatabase", LOST_RESPONSE, name="shop", resourceID="shop~0123456789ab"),
+            resource(),
+            Ownership.UNPROVEN,
+        ),
         (creating("DBaaSDatabase", NOT_SENT), resource(), Ownership.OTHERS),
         (obj("DBaaSDatabase", LOST_RESPONSE, name="shop", resourceID="shop"), resource(), Ownership.OURS),
         (obj("DBaaSDatabase", LOST_RESPONSE, name="shop", resourceID="shop"), resource(age=5), Ownership.UNPROVEN),
@@ -123,6 +140,64 @@ def test_an_adopted_resource_is_deleted_with_its_object_only_if_the_operator_mad
 def test_a_restored_database_counts_as_created_only_in_a_created_server(server_origin, expected):
     ctx = context_of(creating("DBaaSDatabase", RESTORE), obj("DBaaS", origin=server_origin))
     assert creation_tag(ctx, resource()) == expected
+
+
+def test_a_database_from_the_console_does_not_count_as_created_in_a_created_server():
+    ctx = context_of(creating("DBaaSDatabase", NOT_SENT | {"adoption-policy": "always"}), obj("DBaaS"))
+    assert creation_tag(ctx, resource()) == ""
+
+
+@pytest.mark.parametrize(
+    ("mark", "live", "fits"),
+    [
+        (LOST_RESPONSE, resource(), True),
+        (LOST_RESPONSE, resource(name="another"), False),
+        (LOST_RESPONSE, resource(age=9000), False),
+        (LOST_RESPONSE, resource(age=5), False),
+        ({"create-pending": f"none {time_ago(600)} shop-uid"}, resource(), False),
+    ],
+)
+def test_a_database_fits_a_lost_request_only_by_name_and_time(mark, live, fits):
+    assert is_from_lost_request(context_of(creating("DBaaSDatabase", mark)), live) == fits
+
+
+@pytest.mark.parametrize(
+    ("live", "phase", "is_restored"),
+    [
+        (resource(age=7100), "Active", True),
+        (resource(age=7100), "Creating", False),
+        (resource(age=7100, name="another"), "Active", False),
+        (resource(age=9000), "Active", False),
+        (resource(age=5), "Active", False),
+    ],
+)
+def test_a_restore_explains_only_a_database_that_was_created_during_it(live, phase, is_restored):
+    overwritten = {"overwritten-at": f"{time_ago(7200)} shop-uid"}
+    ctx = context_of(obj("DBaaSDatabase", overwritten, name="shop", resourceID="shop", origin="Adopted", phase=phase))
+    assert is_recreated_by_restore(ctx, live) == is_restored
+    assert creation_tag(ctx, live) == "", "an adopted database remains adopted"
+
+
+@pytest.mark.parametrize(
+    ("mark", "live", "is_back"),
+    [
+        (NOT_SENT, resource(OWN_TAG), True),
+        (NOT_SENT, resource(OTHER_TAG), False),
+        (LOST_RESPONSE, resource(OWN_TAG), False),
+    ],
+)
+def test_a_lost_resource_is_taken_back_unless_it_has_another_owner_or_may_have_a_successor(mark, live, is_back):
+    subject = creating("VPC", mark)
+    subject["status"]["lostResourceID"] = "shop-id"
+    assert has_reappeared(context_of(subject), live) == is_back
+
+
+@pytest.mark.parametrize(("source", "is_own"), [("blockstorage-id", True), ("another-id", False)])
+def test_a_copy_of_another_volume_is_neither_confirmed_nor_claimed(source, is_own):
+    snapshot = creating("Snapshot", LOST_RESPONSE | {"created-id": "shop-id shop-uid"})
+    live = resource(properties={"volume": {"uri": f"/{source}"}})
+    assert confirms_create(context_of(snapshot, obj("BlockStorage")), live) == is_own
+    assert may_use(snapshot, live, obj("BlockStorage")) == is_own
 
 
 def test_a_restore_creates_no_empty_volume():
@@ -185,7 +260,45 @@ def test_a_rename_needs_no_grant_only_within_the_namespace(old_namespace, old_id
     assert may_use(creating("VPC", NOT_SENT), resource(OTHER_TAG), move=Move(old, consented=True)) == is_allowed
 
 
+def test_the_ids_of_foreign_namesakes_are_not_revealed():
+    ctx = replace(context_of(obj("VPC", name="shop")), adoptable_projects=frozenset())
+    namesakes = {"candidates": ("shop-id", "foreign-id"), "name_conflicts": (resource(id="foreign-id"),)}
+    assert "foreign-id" not in repr(restrict_to_scope(ctx, Observation(ResourceState.READY, resource(), **namesakes)))
+
+
+def test_a_database_is_not_used_through_a_reference_without_permission():
+    database = creating("DBaaSDatabase", LOST_RESPONSE)
+    del database["status"]["dbaasID"]
+    refused = Violation("ReferenceMustBeGranted", "no grant", NOT_PERMITTED)
+    assert may_use(database, resource(), obj("DBaaS"))
+    assert not may_use(database, resource(), obj("DBaaS"), violations=(refused,))
+
+
 # Other objects
+
+
+@pytest.mark.parametrize(
+    ("annotations", "live", "is_owner"),
+    [
+        ({}, resource(tag("vpc")), True),
+        ({"owner-tag": f"{OTHER_TAG} vpc-uid"}, resource(OTHER_TAG), True),
+        ({"handed-over": "default/shop vpc-uid"}, resource(tag("vpc")), False),
+        ({"created-id": "shop-id vpc-uid"}, resource(), True),
+        ({"created-id": "shop-id vpc-uid"}, resource(OTHER_TAG), False),
+        ({"resource-id": "shop-id"}, resource(), False),
+        ({"resource-id": "shop-id", "resource-path": f"{path('VPC')} vpc-uid"}, resource(), True),
+    ],
+)
+def test_an_object_that_has_lost_its_status_still_owns_its_resource(annotations, live, is_owner):
+    assert owns(wrap_object(CATALOG["VPC"], obj("VPC", annotations, resourceID="")), live) == is_owner
+
+
+@pytest.mark.parametrize("failing_read", [1, 2], ids=["objects", "grant"])
+async def test_a_failed_read_does_not_mean_that_a_resource_has_no_other_owner(failing_read):
+    ctx = replace(context_of(obj("VPC", name="shop")), settings=EngineSettings(adoption="namespace"))
+    kube = PreparedKube([obj("VPC", {"created-id": "shop-id vpc-uid"}, namespace="team", resourceID="", phase="")])
+    kube.failing_read = failing_read
+    assert await check_no_rival(ctx, resource(), kube, DEADLINE) == KUBE_DOWN
 
 
 @pytest.mark.parametrize(
