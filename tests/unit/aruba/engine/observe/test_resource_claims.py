@@ -24,6 +24,7 @@ from hooks.aruba.engine.observe.ownership import (
 from hooks.aruba.engine.read.moves import Move, follow_rename, read_move
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings
+from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.engine.read.tenancy import NOT_PERMITTED
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.moves import MOVE_LABEL, move_digest
@@ -90,6 +91,20 @@ def resource(*tags, name="shop", age=600, **metadata):
 )
 def test_a_resource_is_ours_only_by_its_recorded_id_or_if_it_fits_the_last_request(subject, live, ownership):
     assert ownership_of(context_of(subject), live) is ownership
+
+
+@pytest.mark.parametrize(
+    ("subject", "ownership"),
+    [
+        (deleted("VPC"), Ownership.UNPROVEN),
+        (deleted("VPC", {"delete-policy": "delete"}), Ownership.OURS),
+        (deleted("VPC", {"resource-id": "vpc-id"}), Ownership.OURS),
+        (obj("VPC"), Ownership.OURS),
+    ],
+)
+def test_a_person_must_confirm_the_deletion_of_an_untagged_resource_of_unproven_origin(subject, ownership):
+    ctx = replace(context_of(subject), origin=Origin.UNPROVEN)
+    assert ownership_of(ctx, row("vpc")) is ownership
 
 
 @pytest.mark.parametrize(
