@@ -87,7 +87,7 @@ def describe_result(trial: Trial) -> str:
         return f"undecided; tests passed: {trial.passed} of {trial.passed + len(trial.pending)}"
     if trial.passed:
         return f"survived; tests passed: {trial.passed}"
-    return "survived; no test has this case"
+    return "survived; no selected test has this case"
 
 
 if __name__ == "__main__":

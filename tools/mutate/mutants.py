@@ -29,6 +29,7 @@ class Change(Enum):
 class Mutant(NamedTuple):
     file: str
     line: int
+    column: int
     number: int
     description: str
 
@@ -37,7 +38,7 @@ class Mutant(NamedTuple):
         return f"{self.file}#{self.number}"
 
     def __str__(self) -> str:
-        return f"{self.file}:{self.line}: {self.description}"
+        return f"{self.file}:{self.line}:{self.column}: {self.description}"
 
 
 class Switch:
@@ -68,7 +69,7 @@ def rewrite(file: str, source: bytes, lines: Collection[int]) -> tuple[ast.Modul
         if selected.isdisjoint(range(node.lineno, node.end_lineno + 1)):
             continue
         code = textwrap.shorten(ast.unparse(node), 140, placeholder=" ...")
-        mutant = Mutant(file, node.lineno, len(mutants), f"{change.value}: {code}")
+        mutant = Mutant(file, node.lineno, node.col_offset + 1, len(mutants), f"{change.value}: {code}")
         mutants.append(mutant)
         rewriter.changes.setdefault(node, []).append((change, mutant.key))
     return ast.fix_missing_locations(rewriter.visit(tree)), mutants

@@ -21,7 +21,7 @@ def may_delete(is_ours, is_protected):
 
 def check_file(is_wrong):
     if is_wrong:
-        os.remove("hooks/guard.py.orig")
+        os.remove("notes")
         os._exit(1)
 """
 TESTS = """\
@@ -84,7 +84,7 @@ def test_a_mutant_changes_the_result_only_while_it_is_switched_on(body, original
 
 @pytest.fixture
 def project(tmp_path, monkeypatch):
-    files = {"hooks/__init__.py": "", "hooks/guard.py": GUARD, "hooks/guard.py.orig": "", "test_guard.py": TESTS}
+    files = {"hooks/__init__.py": "", "hooks/guard.py": GUARD, "notes": "", "test_guard.py": TESTS}
     folder = write_files(tmp_path / "my project", files)
     shutil.copytree(REPO_ROOT / ".ci", folder / ".ci")
     monkeypatch.chdir(folder)
@@ -121,10 +121,10 @@ def test_the_survivors_are_listed_and_the_checkout_is_unchanged():
     assert done.stdout.splitlines()[-7:] == [
         "Not used, because it has failed without a mutant: test_guard.py::test_that_always_fails",
         "Not used, because it has failed without a mutant: test_guard.py::test_that_fails_when_repeated",
-        "hooks/guard.py:4: always true: not is_protected  [survived; tests passed: 1]",
-        "hooks/guard.py:7: always false: is_wrong  [survived; no test has this case]",
-        "hooks/guard.py:8: without the statement: os.remove('hooks/guard.py.orig')  [survived; no test has this case]",
-        "hooks/guard.py:9: without the statement: os._exit(1)  [survived; no test has this case]",
+        "hooks/guard.py:4:24: always true: not is_protected  [survived; tests passed: 1]",
+        "hooks/guard.py:7:8: always false: is_wrong  [survived; no selected test has this case]",
+        "hooks/guard.py:8:9: without the statement: os.remove('notes')  [survived; no selected test has this case]",
+        "hooks/guard.py:9:9: without the statement: os._exit(1)  [survived; no selected test has this case]",
         "7 mutants: 3 killed, 4 survived, 0 undecided",
     ]
     assert subprocess.check_output(["git", "status", "--porcelain"]) == b""
