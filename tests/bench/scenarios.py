@@ -17,6 +17,7 @@ from tests.bench.lookups import lookups
 from tests.bench.neighbours import neighbours
 from tests.bench.plans import plan_checkout
 from tests.bench.platform import platform
+from tests.bench.random_calls import random_calls
 from tests.bench.realistic import realistic_stack
 from tests.bench.rendering import kustomizing, rendering
 from tests.bench.rest import at_rest
@@ -54,6 +55,7 @@ SCENARIOS = {
     "hostile": Scenario(hostile),
     "components": Scenario(many_components, (500,)),
     "neighbours": Scenario(neighbours),
+    "random_calls": Scenario(random_calls),
     "rendering": Scenario(rendering),
     "kustomize": Scenario(kustomizing),
     "lookups": Scenario(lookups),

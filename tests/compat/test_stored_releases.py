@@ -18,7 +18,7 @@ from tests.support.component.app import deployment
 from tests.support.component.helm_releases import release_secret
 from tests.support.component.runs import hook_job, wave_patch
 from tests.support.component.user import User, config_map, secret
-from tests.support.releases import BEFORE_RELEASE_SECRETS, extract_release
+from tests.support.releases import BEFORE_RELEASE_SECRETS, LATEST_RELEASE, extract_release
 
 pytestmark = [pytest.mark.sweep, pytest.mark.real_time]
 
@@ -284,6 +284,40 @@ async def test_the_confirmation_of_another_key_outlasts_the_upgrade(release, che
     """All Components share the key, so this scenario needs a cluster of its own."""
     scenario = partial(blocked, block=block_by_other_key, confirms_first=confirms_first, can_keep=True)
     await run_scenarios({"app": scenario}, release, checkout, tmp_path)
+
+
+async def with_stored_seeds(app: App, template: str) -> Steps:
+    """The seeds no longer follow from the positions of their calls."""
+    await app.install({"db": db("word")})
+    await app.install({"renamed": template})
+    before = await app.passwords()
+    yield Stage.UPGRADED
+    await expect_no_write(app, "Ready")
+    await app.install({"renamed": template + "  more: text\n"})
+    assert before.items() < (await app.passwords()).items()
+
+
+async def block_by_edit(app: App, template: str) -> str:
+    await app.install({"db": db("word", "old")})
+    await app.deploy({"db": template})
+    return await app.until_asked("new-passwords")
+
+
+async def test_the_passwords_and_the_questions_of_the_latest_release_stay_valid(checkout, home, tmp_path_factory):
+    root = extract_release(LATEST_RELEASE, tmp_path_factory.mktemp("latest"), ".", ":!tests")
+    token = '{{ define "hex" }}{{ range until 64 }}{{ randInt 0 16 | printf "%x" }}{{ end }}{{ end }}\n'
+    tokens = token + db("word", first='include "hex" .', second='include "hex" .')
+    scenarios = {
+        "resting": partial(with_stored_seeds, template=ALL_FUNCTIONS),
+        "tokens": partial(with_stored_seeds, template=tokens),
+        "confirmed": confirmed_and_in_pre_hook,
+        "returned": after_rollback,
+    }
+    edits = {"longer": db("old", word="randAlphaNum 30"), "other": db("old", word="uuidv4"), "user": db("word", "new")}
+    for name, template in edits.items():
+        block = partial(block_by_edit, template=template)
+        scenarios[name] = partial(blocked, block=block, confirms_first=False, can_keep=name == "user")
+    await run_scenarios(scenarios, Tree(root, home), checkout, tmp_path_factory.mktemp("cluster"))
 
 
 async def expect_doctor_is_right(app: App, is_safe: bool) -> None:

@@ -2,45 +2,32 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
-from base64 import b64decode
+from base64 import b64decode, b64encode
 
 import pytest
 import yaml
 
+from hooks.component.render.generated import keeping
 from tests.support.component.app import AppUser, confirm_as_advised
-from tests.support.component.user import config_map
+from tests.support.component.password_charts import (
+    EDITS,
+    QUESTIONS,
+    WORD,
+    json_list,
+    keys,
+    looked_up,
+    loop,
+    numbered_secrets,
+    parallel_lists,
+    secret_with,
+    services,
+    text,
+    yaml_list,
+)
+from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart
-
-WORD = "randAlpha 9"
-
-
-def secret_with(*lines: str, name: str = "db") -> str:
-    return f"---\napiVersion: v1\nkind: Secret\nmetadata: {{name: {name}}}\n" + "\n".join(lines) + "\n"
-
-
-def keys(*names: str, value: str = WORD, name: str = "db") -> str:
-    """A Secret with a call of its own for each key."""
-    return secret_with("stringData:", *(f"  {key}: {{{{ {value} | quote }}}}" for key in names), name=name)
-
-
-def loop(*names: str, value: str = WORD) -> str:
-    items = " ".join(f'"{name}"' for name in names)
-    return secret_with(
-        "stringData:", f"{{{{- range list {items} }}}}", f"  {{{{ . }}}}: {{{{ {value} | quote }}}}", "{{- end }}"
-    )
-
-
-def looked_up(*names: str, value: str = WORD) -> str:
-    """Each user keeps the password that a lookup finds, so only a new user calls the random function."""
-    found = '{{ $data := (lookup "v1" "Secret" "default" "db").data | default dict }}'
-    entry = "  {{ . }}: {{ if hasKey $data . }}{{ get $data . }}{{ else }}{{ " + value + " | b64enc }}{{ end }}"
-    items = " ".join(f'"{name}"' for name in names)
-    return secret_with(found, "data:", f"{{{{- range list {items} }}}}", entry, "{{- end }}")
-
-
-def text(*lines: str) -> str:
-    return secret_with("stringData:", "  word: |", *(f"    {line}" for line in lines))
 
 
 async def data(user: AppUser, name: str = "db") -> dict[str, str]:
@@ -55,30 +42,6 @@ async def upgrade(user: AppUser, old: dict | str, new: dict | str) -> tuple[dict
     await user.restart_hooks()
     await user.install_files(new, as_revision=2)
     return before, await data(user)
-
-
-HASHED, KEY = f"{WORD} | sha256sum", 'genPrivateKey "ecdsa"'
-CERTIFICATE_KEY = '(genSelfSignedCert "db" nil nil 9).Key'
-IN_TPL = [
-    secret_with("stringData:", f'  word: {{{{ tpl "{{{{/* {n} */}}}}{{{{ {WORD} }}}}" . | quote }}}}') for n in (1, 2)
-]
-EDITS = {
-    "new call above": (keys("word"), keys("other", "word")),
-    "removed call above": (keys("other", "word"), keys("word")),
-    "new entry of a loop": (loop("word"), loop("other", "word")),
-    "removed entry of a loop": (loop("other", "word"), loop("word")),
-    "reordered loop": (loop("other", "word"), loop("word", "other")),
-    "reordered loop of hashes": (loop("other", "word", value=HASHED), loop("word", "other", value=HASHED)),
-    "new call above a short value": (keys("word", value="randAlpha 5"), keys("other", "word", value="randAlpha 5")),
-    "changed text of tpl": tuple(IN_TPL),
-    **{
-        f"renamed file with {title}": (chart(a=keys("word", value=value)), chart(b=keys("word", value=value)))
-        for title, value in {"a password": WORD, "a key": KEY, "a certificate": CERTIFICATE_KEY}.items()
-    },
-    "new user beside a lookup": (looked_up("word"), looked_up("word", "other")),
-    "new user beside a transformed lookup": (looked_up("word", value=HASHED), looked_up("word", "other", value=HASHED)),
-    "lookup is dropped": (looked_up("word"), keys("other", "word")),
-}
 
 
 @pytest.mark.parametrize("edit", EDITS)
@@ -142,29 +105,6 @@ async def test_a_revert_brings_back_the_password_of_a_removed_user(user) -> None
     assert before.items() < (await data(user)).items()
 
 
-def secret_for_each_user(name: str) -> dict:
-    template = "{{- range .Values.users }}\n" + keys("password", name="{{ . }} ") + "{{- end }}"
-    return chart(db=template) | {"values.yaml": f"users: [{name}]"}
-
-
-def built_from_many_calls(*names: str) -> str:
-    helper = '{{- define "hex" }}{{ range until 20 }}{{ randInt 0 16 | printf "%x" }}{{ end }}{{ end }}\n'
-    return helper + keys(*names, value='include "hex" .')
-
-
-QUESTIONS = {
-    "longer password": (keys("word"), keys("word", value="randAlpha 10"), "the arguments of its random function"),
-    "replaced user of a loop": (loop("other", "word"), loop("other", "guest"), "drop the generated value of word in"),
-    "replaced only user of a loop": (loop("word"), loop("guest"), "generate a new one for guest in Secret db"),
-    "replaced only Secret of a loop": (secret_for_each_user("db"), secret_for_each_user("guest"), "drop the generated"),
-    "shifted helper with many calls": (
-        built_from_many_calls("word"),
-        built_from_many_calls("a", "word"),
-        "another value",
-    ),
-}
-
-
 @pytest.mark.parametrize("edit", QUESTIONS)
 async def test_an_ambiguous_upgrade_asks_and_then_reuses_no_value(user, edit) -> None:
     *templates, cause = QUESTIONS[edit]
@@ -226,34 +166,9 @@ async def test_a_lost_release_changes_no_value_whose_call_has_moved(user) -> Non
     assert await user.events(reason="ReleaseLost")
 
 
-def users_of(names: str) -> str:
-    return "(list " + " ".join(f'"{name}"' for name in names.split()) + ")"
-
-
-def numbered_secrets(names: str) -> str:
-    secret = secret_with("stringData: {username: {{ $user }}, password: {{ randAlpha 9 }} }", name="db-{{ $i }} ")
-    return f"{{{{ range $i, $user := {users_of(names)} }}}}\n---\n{secret}\n{{{{ end }}}}"
-
-
-def parallel_lists(names: str) -> str:
-    passwords = (
-        f"{{{{ range $i, $_ := {users_of(names)} }}}}{{{{ if $i }}}},{{{{ end }}}}{{{{ randAlpha 9 }}}}{{{{ end }}}}"
-    )
-    return secret_with("stringData:", f"  client-users: {names.replace(' ', ',')}", f"  client-passwords: {passwords}")
-
-
-def json_list(names: str) -> str:
-    build = f'{{{{ $all := list }}}}{{{{ range {users_of(names)} }}}}{{{{ $all = append $all (dict "name" . "password" (randAlpha 9)) }}}}'  # noqa: E501 - one template
-    return secret_with(f"{build}{{{{ end }}}}", "stringData:", "  users.json: {{ toJson $all | quote }}")
-
-
-def yaml_list(names: str) -> str:
-    return text(f"{{{{- range {users_of(names)} }}}}", "- name: {{ . }}", "  password: {{ randAlpha 9 }}", "{{- end }}")
-
-
 async def passwords_by_user(user: AppUser) -> dict[str, str]:
     found = {}
-    for name in (secret["metadata"]["name"] for secret in await user.list_secrets()):
+    for name in (live["metadata"]["name"] for live in await user.list_secrets()):
         values = await data(user, name) if name.startswith("db") else {}
         if "username" in values:
             found[values["username"]] = values["password"]
@@ -294,3 +209,81 @@ async def test_a_value_from_a_shared_helper_follows_a_key_in_another_spelling(us
 
     before, after = await upgrade(user, files("session-key"), files("SESSION_KEY"))
     assert after == {"other": before["other"], "SESSION_KEY": before["session-key"]}
+
+
+@pytest.mark.quick
+async def test_a_service_does_not_get_the_password_of_another_one_with_the_same_user(user) -> None:
+    await user.install_files(services("db"))
+    before = await data(user)
+    await user.deploy_files(services("dashboard"))
+    message = await user.until_status("Error", "would drop the generated value of password in Secret db")
+    assert await data(user) == before
+    await confirm_as_advised(user, message)
+    await user.until_gone("Secret", "db")
+    await user.deploy_files(services("db", "dashboard"))
+    await user.until_live("Secret", "db", bool)
+    assert await data(user) == before != await data(user, "dashboard")
+
+
+@pytest.mark.quick
+async def test_a_wrong_match_stops_the_upgrade(user, monkeypatch) -> None:
+    await user.install_files(services("db", "cache"))
+    before = await data(user)
+    monkeypatch.setattr(
+        keeping, "match_calls", lambda layout, *_: dict(zip(layout.new, reversed(layout.new), strict=True))
+    )
+    await user.deploy_files(services("db", "cache"), values={"n": 2})
+    await user.until_status("Error", "would give the generated value of")
+    assert await data(user) == before
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("has_moved", [True, False])
+async def test_a_password_that_is_lost_together_with_the_release_returns_or_needs_a_confirmation(
+    user, has_moved
+) -> None:
+    _, before = await upgrade(user, keys("word"), keys("other", "word") if has_moved else keys("word", "other"))
+    for name in ("component-release-app", "db"):
+        await user.delete("Secret", name)
+    await user.annotate("Component", "app", {"example.com/note": "starts a pass"})
+    if has_moved:
+        message = await user.until_status("Error", "component-release-app is missing or damaged")
+        assert await user.get("Secret", "db") is None
+        await confirm_as_advised(user, message)
+    await user.until_live("Secret", "db", bool)
+    assert has_moved or await data(user) == before
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("is_generated_first", [True, False])
+async def test_an_upgrade_that_drops_a_lookup_asks_about_the_password_that_it_has_kept(
+    user, is_generated_first
+) -> None:
+    if not is_generated_first:
+        await user.apply(secret("db", word="set by hand"))
+    await user.install_files(chart(db=looked_up("word")), requeueInterval="5s")
+    await user.patch("Secret", "db", {"data": {"word": b64encode(b"set by hand").decode()}})
+    await asyncio.sleep(8)
+    await user.deploy_files(chart(db=keys("word")))
+    await user.until_status("Error", "would generate another value for word in Secret default/db")
+    assert await data(user) == {"word": "set by hand"}
+
+
+@pytest.mark.quick
+async def test_supplying_a_password_and_reverting_that_needs_no_confirmation(user) -> None:
+    files = chart(db=keys("word", value=f".Values.word | default ({WORD})"))
+    words = []
+    for revision, supplied in enumerate(("", "supplied", ""), 1):
+        await user.install_files(files, as_revision=revision, values={"word": supplied})
+        words.append((await data(user))["word"])
+    assert words == [words[0], "supplied", words[0]]
+
+
+@pytest.mark.quick
+async def test_a_confirmation_does_not_cover_the_next_change(user) -> None:
+    await user.install(keys("word"))
+    await user.deploy(keys("word", value="randAlpha 10"))
+    await confirm_as_advised(user, await user.until_status("Error"))
+    await user.until_status("Ready")
+    await user.set_manifests(keys("word", value="randAlpha 11"))
+    await user.until_status("Error", "the arguments of its random function")

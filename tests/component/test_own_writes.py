@@ -10,7 +10,9 @@ from base64 import b64decode, b64encode
 import pytest
 import yaml
 
+from hooks.component.controllers.desired.own_writes import OwnView
 from tests.support.component.app import AppUser, deployment
+from tests.support.component.user import secret as secret_with
 from tests.support.rendering import chart
 
 OFTEN = {"requeueInterval": "5s", "reapplyInterval": "20s"}
@@ -177,3 +179,45 @@ async def test_the_right_to_write_secrets_cannot_fake_what_a_lookup_finds_of_ano
     await user.patch("Secret", "component-release-app", {"data": {"values": b64encode(zlib.compress(forged)).decode()}})
     await settle(user)
     assert (await user.live("ConfigMap", "db"))["data"] == {"count": "2"}
+
+
+async def install_with_legacy_password(user: AppUser, otherwise: str) -> None:
+    """The chart keeps its own password, or else takes that of the Secret `legacy`."""
+    legacy = '{{- $legacy := lookup "v1" "Secret" "default" "legacy" }}\n'
+    value = "{{ with or $old $legacy }}{{ .data.word }}{{ else }}{{ " + otherwise + " }}{{ end }}"
+    await user.apply(secret_with("legacy", word="of the database"))
+    await user.install_files(chart(db=f"{legacy}{FIND_SECRET}{SECRET}data:\n  word: {value}\n"), requeueInterval="5s")
+
+
+@pytest.mark.parametrize(
+    ("otherwise", "new_legacy"),
+    [
+        pytest.param("randAlphaNum 16 | b64enc", None, marks=pytest.mark.quick),
+        ('b64enc "changeme"', None),
+        ('fail "no password"', None),
+        ("randAlphaNum 16 | b64enc", "of another database"),
+    ],
+)
+async def test_a_chart_keeps_its_password_when_another_lookup_changes(user, otherwise, new_legacy) -> None:
+    await install_with_legacy_password(user, otherwise)
+    await (user.apply(secret_with("legacy", word=new_legacy)) if new_legacy else user.delete("Secret", "legacy"))
+    await settle(user)
+    assert await word(user) == "of the database"
+
+
+@pytest.mark.quick
+async def test_the_final_check_notices_a_password_that_changes_because_its_secret_is_hidden(user, monkeypatch) -> None:
+    monkeypatch.setattr(OwnView, "hidden_data", lambda _: {})
+    await install_with_legacy_password(user, 'b64enc "changeme"')
+    await user.delete("Secret", "legacy")
+    await user.until_status("Error", "the chart would replace the value of word in Secret db")
+    assert await word(user) == "of the database"
+
+
+@pytest.mark.quick
+async def test_another_lookup_that_changes_does_not_run_a_faulty_branch_for_upgrades(user) -> None:
+    host = 'stringData: {host: {{ lookup "v1" "Secret" "default" "host" | dig "metadata" "name" "none" }} }\n'
+    await user.install_files(chart(db=ENCODED_AGAIN + host), requeueInterval="5s")
+    await user.apply(secret_with("host", word="any"))
+    await user.until_live("Secret", "db", lambda live: b64decode(live["data"]["host"]) == b"host")
+    assert await word(user) == "first"

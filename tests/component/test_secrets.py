@@ -8,12 +8,14 @@ from base64 import b64encode
 from threading import current_thread
 
 import pytest
+import yaml
 from starlette.responses import JSONResponse
 
 from hooks.component.controllers import reconcile
 from hooks.component.model.redaction import Redactor  # replaces the secrets of a pass with "(hidden)" in texts
 from hooks.component.render.pool import WorkerPool
 from tests.support.component import scenarios_secrets as scenarios
+from tests.support.component.app import deployment
 from tests.support.component.faults import refuse
 from tests.support.component.monitoring import enable_notifications, events
 from tests.support.component.remote import KUBECONFIG_REF, kubeconfig
@@ -115,7 +117,7 @@ async def test_a_failing_deletion_hides_secrets_in_the_status_and_the_log(cluste
 
 
 async def test_a_bug_shows_no_secret_in_the_log(cluster, user, monkeypatch) -> None:
-    monkeypatch.setattr(reconcile, "render_desired", lambda *_: int(PASSWORD))  # its ValueError quotes the password
+    monkeypatch.setattr(reconcile, "render_or_ask", lambda *_: int(PASSWORD))  # its ValueError quotes the password
     await user.apply(secret("values", values=f"a: {PASSWORD}"))
     await user.deploy(config_map("a"), valuesFrom=VALUES_FROM)
     await asyncio.sleep(5)
@@ -132,3 +134,10 @@ async def test_a_pass_without_changes_parses_no_secret_for_the_redactor(cluster,
     await asyncio.sleep(20)
     assert cluster.requests
     assert not read
+
+
+@pytest.mark.quick
+async def test_a_secret_that_resembles_the_name_of_an_object_does_not_hide_that_name(user) -> None:
+    image = yaml.safe_dump(secret("settings", image="registry.example/default/controller"))
+    await user.deploy(image, deployment("content-cache"))
+    await user.until_status("Processing", "Deployment default/content-cache")

@@ -10,9 +10,11 @@ import pytest
 
 from hooks.__main__ import main
 from tests.support.component.git_team import Files, child, folder, git_team
+from tests.support.component.password_charts import HASHED, KEY, keys, secret_with
 from tests.support.component.rollbacks import claim
 from tests.support.component.upgrades import PVC, workload
-from tests.support.component.user import config_map
+from tests.support.component.user import config_map, secret
+from tests.support.rendering import chart, in_folder
 
 COMMITS = 8
 MISTAKES = (
@@ -88,3 +90,55 @@ async def test_check_and_plan_agree_with_the_operator(tmp_path, prune, seed):
             assert not asks or volumes <= set((await team.uids()).values())
             if history[-1].is_broken or number == COMMITS - 1:
                 assert await asyncio.to_thread(main, ["check", str(team.checkout)]) == history[-1].is_broken
+
+
+LOOKUPS = (
+    '{{ with or (lookup "v1" "Secret" "default" "kept") (lookup "v1" "Secret" "default" "legacy") }}'
+    "{{ .data.word }}{{ else }}{{ randAlpha 9 | b64enc }}{{ end }}"
+)
+SECRETS = {
+    "plain": keys("word", name="plain"),
+    "hashed": keys("word", value=HASHED, name="hashed"),
+    "key": keys("word", value=KEY, name="key"),
+    "authority": keys("word", value='(genCA "ca" 365).Key', name="authority"),
+    "kept": secret_with("data:", f"  word: {LOOKUPS}", name="kept"),
+}
+
+
+def charts_with(owners: dict[str, str]) -> Files:
+    """Returns a repository with a Component and a chart for each owner of the Secrets."""
+    names = sorted({"one", "two", *owners.values()})
+    files = folder("apps", *(child(name, requeueInterval="20s") for name in names))
+    for name in names:
+        templates = {held: SECRETS[held] for held, owner in owners.items() if owner == name}
+        files |= in_folder(name, chart(base=config_map(name), **templates))
+    return files
+
+
+@pytest.mark.sample(2)
+@pytest.mark.parametrize("seed", range(12))
+async def test_no_move_and_no_changed_lookup_changes_a_generated_value(tmp_path, seed):
+    """Nobody confirms anything. A commit after which a Component asks is reverted."""
+    random = Random(seed)  # noqa: S311 - no secret
+    owners = {name: random.choice(("one", "two")) for name in SECRETS}
+    async with git_team(tmp_path, charts_with({}), prune="confirm-data") as team:
+
+        async def read_values():
+            return {name: (await team.user.live("Secret", name))["data"] for name in SECRETS}
+
+        await team.user.apply(secret("legacy", word="of the database"))
+        await team.merge(charts_with(owners))
+        values = await read_values()
+        for number in range(5):
+            await team.user.apply(secret("legacy", word=f"other {number}"))
+            if random.random() < 0.5:
+                await team.user.delete("Secret", "legacy")
+            moved = owners | {random.choice(sorted(SECRETS)): random.choice(("one", "two", f"new-{number}"))}
+            await team.merge(charts_with(moved))
+            assert await read_values() == values
+            if "Error" not in (await team.states()).values():
+                owners = moved
+                continue
+            await team.merge(charts_with(owners))
+            assert await read_values() == values
+            assert "Error" not in (await team.states()).values()

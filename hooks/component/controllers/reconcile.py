@@ -37,12 +37,13 @@ from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.dependencies import LiveDependencies, Subscribe, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs, load_secrets
+from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
-from hooks.component.controllers.desired.state import render_desired
+from hooks.component.controllers.desired.state import render_desired, render_or_ask
 from hooks.component.controllers.handover import check_handed_over
 from hooks.component.controllers.parents import explain_dropped, wait_for_parent, wake_parent_after_handover
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.release import ask_about_values, roll_out
 from hooks.component.controllers.repair import repair_running_version
 from hooks.component.controllers.restore import needs_restore, restore_status, with_former_cluster
 from hooks.component.controllers.rollback.history import record_revision, trim_history
@@ -316,16 +317,21 @@ async def _render_and_apply(
     component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Outcome:
     """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure."""
-    desired = await render_desired(component, inputs, release, target, ports, deadline)
+    desired = await render_or_ask(component, inputs, release, target, ports, deadline)
     if isinstance(desired, Desired):
         result = await roll_out(component, desired, release, target, ports, deadline)
         result = await record_revision(component, desired, inputs, result, ports, deadline)
         if desired.operation.parentRollback and component.parent_is_rolled_back:
             result = result.without_advice(*MANIFEST_EDITS)
+    elif isinstance(desired, Question):
+        result = await ask_about_values(component, desired, target, ports, deadline)
     else:
         result = _not_started(desired)
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
     result = result._replace(handled_rollback=component.annotations.get(ROLLBACK, ""))
+    has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
+    if isinstance(desired, Question) and has_received:  # a rollback would prune what the question is about
+        return result
     return await remediate(component, result, ports, deadline)
 
 

@@ -11,6 +11,7 @@ from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.chart_tests import handle_test_request
 from hooks.component.controllers.config_users import wake_config_users
+from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.handover import OfferReader
 from hooks.component.controllers.ports import Ports
@@ -81,6 +82,20 @@ async def roll_out(
     drift_keys = frozenset(key for key, dependent in desired.objects.items() if dependent.corrects_drift)
     outcome = outcome._replace(follows_config=any(dependent.restarts for dependent in desired.objects.values()))
     return outcome._replace(location=target.location, corrects_drift=drift_keys, fingerprint=desired.seed_fingerprint)
+
+
+async def ask_about_values(
+    component: Component, question: Question, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Takes over what other Components offer, and then asks. An offer would end long before anybody answers."""
+    if operation := component.status.operation:
+        offers = OfferReader(component, ports, deadline)
+        rollout = Rollout(target.client, ports.kube, deadline, operation.version, read_offers=offers.read)
+        plan = await rollout.take_offers(component, question.objects)
+        await offers.wake_givers()
+        if not plan.done:
+            return rollout_outcome(plan)._replace(location=target.location)
+    return _as_not_started(fault_result(question.fault))
 
 
 def _as_not_started(outcome: Outcome) -> Outcome:

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
 from hooks.component.controllers.desired.notes import may_store_notes
+from hooks.component.controllers.desired.own_objects import looks_up_own_secret
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
@@ -126,6 +127,9 @@ class ReleaseWriter:
         # Many revisions change nothing that is rendered, and are not worth a write.
         is_same = old is not None and (old.uid, old.operation) == (component.uid, lasting)
         follows_positions = desired.rendered.generated.follows_positions
+        # Learning this about an operation that is already stored is not worth a write either.
+        is_unknown = operation.rollback or (old and is_same and old.looks_up_secrets is None)
+        looks_up_secrets = None if is_unknown else looks_up_own_secret(desired.rendered, component)
         record = ReleaseRecord(
             uid=component.uid,
             cluster=cluster,
@@ -137,6 +141,7 @@ class ReleaseWriter:
             operation=lasting,
             follows_positions=old.follows_positions if old and operation.rollback else follows_positions,
             withholds_notes=bool(desired.rendered.notes) and not may_store_notes(component, desired),
+            looks_up_secrets=looks_up_secrets,
         )
         return record.pack()
 

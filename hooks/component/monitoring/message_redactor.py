@@ -42,6 +42,8 @@ class MessageRedactor:
         redactor.allow((component.namespace, component.name, status.cluster or ""))
         records = (*status.inventory, *component.hooks)
         redactor.allow(name for item in records for name in (item.api_version, item.kind, item.namespace, item.name))
+        redactor.allow(f" {item.key} " for item in records)
+        redactor.allow([f" Component {component.namespace}/{component.name} "])
         if redactor.size <= MAX_INLINE_CHARS:
             return redactor.redact_message(text)
         key = redactor.cache_key(text)

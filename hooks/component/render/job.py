@@ -93,6 +93,10 @@ class RenderJob(NamedTuple):
     """The stored calls of random functions, as `plain_table` returns them."""
     found_values: tuple[tuple[str, str], ...] = ()
     """Values of live objects that are to replace results, each after the position of its call."""
+    time_limit: float = 0.0
+    """The seconds that the worker has. The pool sets them."""
+    ends_at: float | None = None
+    """When the pass stops waiting for this job, on the event loop's clock."""
 
 
 def health_check_job(checks: Checks, component_namespace: str) -> RenderJob:
@@ -170,6 +174,11 @@ class RenderContext:
         if error:
             raise BadInput(error)
         return value
+
+    def has_found_data(self) -> bool:
+        """Whether a lookup has found a Secret or a ConfigMap."""
+        lookups = (query for query in self.queries if query[0] in ("object", "list"))
+        return any(query[2] in ("Secret", "ConfigMap") and self._answers[query][0] for query in lookups)
 
     def expire_at(self, time: float) -> None:
         self.expires = min(time, self.expires or time)

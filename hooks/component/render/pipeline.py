@@ -7,7 +7,7 @@ import marshal
 import posixpath
 import re
 from collections.abc import Callable, Mapping, Sequence
-from functools import partial
+from functools import cache, partial
 from hashlib import sha256
 from typing import Any
 
@@ -22,9 +22,10 @@ from hooks.component.render.files import apply_ignore_file, files_below
 from hooks.component.render.flux_substitution import substitute_as_flux
 from hooks.component.render.framing import MAX_REPLY_BYTES
 from hooks.component.render.generated.calls import read_table
-from hooks.component.render.generated.keeping import MAX_CALLS, Kept, Render, describe_values, keep_values
-from hooks.component.render.generated.matching import words_of
+from hooks.component.render.generated.fields import words_of
+from hooks.component.render.generated.keeping import MAX_CALLS, Kept, Render, Templates, describe_values, keep_values
 from hooks.component.render.generated.seeds import Drawn, Seeds
+from hooks.component.render.generated.trials import TrialBudget
 from hooks.component.render.helm.charts import chart_files, find_pending_apis, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
@@ -39,17 +40,20 @@ _LITERAL_LIST = re.compile(rb'\b(?:list|tuple)((?: +"[^"\n]*")+)')
 _USES_TIME = re.compile(rb"\b(now|tpl)\b")
 
 
-def run_job(request: bytes, engine: HelmEngine, ask_server: AskServer | None = None) -> bytes:
+def run_job(
+    request: bytes, engine: HelmEngine, ask_server: AskServer | None = None, clock: Callable[[], float] = lambda: 0.0
+) -> bytes:
     """Returns the objects or the fault as JSON, with the queries that the result depends on."""
     job = RenderJob(*marshal.loads(request))  # noqa: S302 - the server wrote it
     context = RenderContext(job.answers, ask_server)
+    budget = TrialBudget(clock, job.time_limit)
 
     def reply(**result: Any) -> bytes:
         inputs = {"questions": list(context.queries), "expires": context.expires, "secrets": context.secrets}
         return json.dumps(result | inputs).encode()
 
     try:
-        objects = _render_objects(job, context, engine) if job.checks is None else _evaluate_checks(job.checks)
+        objects = _render_objects(job, context, engine, budget) if job.checks is None else _evaluate_checks(job.checks)
         details: dict[str, Any] = {"blank": context.blank, "unavailable": context.unavailable}
         details |= {"inputs": context.inputs, "crds": context.crds, "generated": context.generated}
         details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
@@ -73,7 +77,9 @@ def _evaluate_checks(checks: Checks) -> list[dict[str, Any]]:
     return evaluate(checks)
 
 
-def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) -> list[dict[str, Any]]:
+def _render_objects(
+    job: RenderJob, context: RenderContext, engine: HelmEngine, budget: TrialBudget
+) -> list[dict[str, Any]]:
     def decrypt(files: Mapping[str, bytes]) -> dict[str, bytes]:
         return dict(files) if job.keys is None else sops.decrypt(files, job.keys, context.secrets)
 
@@ -87,7 +93,9 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
             objects = render_chart(job, used_files, values, context, engine)
         else:
             objects = _render_folder(job, values, context, engine, load)
-        return _apply_post_build(objects, job, is_chart, context)
+        objects = _apply_post_build(objects, job, is_chart, context)
+        budget.note_render()
+        return objects
 
     def render_first(job: RenderJob) -> Kept:
         seeds = Seeds(stored)
@@ -115,7 +123,14 @@ def _render_objects(job: RenderJob, context: RenderContext, engine: HelmEngine) 
             kept = render_first(final_job)
     if 0 < len(kept.seeds.drawn) <= MAX_CALLS:
         words = _value_words(values, job.variables, used_files)
-        kept = keep_values(kept, partial(render, final_job), stored, dict(job.found_values), words)
+        templates = Templates(
+            partial(render, final_job),
+            budget.allows_trial,
+            words,
+            input_words=cache(partial(_input_words, job, words, used_files)),
+            has_found_data=context.has_found_data(),
+        )
+        kept = keep_values(kept, templates, stored, dict(job.found_values))
     objects, drawn = _with_renewed_triggers(kept, partial(render, final_job), final_job.renewal)
     context.generated = describe_values(kept, stored, drawn)
     check_objects_decrypted(objects, decrypts=job.keys is not None)
@@ -142,6 +157,11 @@ def _value_words(values: object, variables: Mapping[str, str], files: Mapping[st
     without_comments = (re.sub(rb"#.*", b"", text).decode(errors="replace") for text in defaults)
     lists = (found.decode(errors="replace") for text in files.values() for found in _LITERAL_LIST.findall(text))
     return words_of(" ".join((json.dumps([values, variables]), *without_comments, *lists)))
+
+
+def _input_words(job: RenderJob, value_words: set[str], files: Mapping[str, bytes]) -> set[str]:
+    texts = (content.decode(errors="replace") for content in files.values())
+    return value_words | words_of(" ".join((job.name, job.namespace, *texts)))
 
 
 def _with_renewed_triggers(kept: Kept, render: Render, renewal: int) -> tuple[list[dict[str, Any]], dict[str, Drawn]]:

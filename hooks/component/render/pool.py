@@ -41,6 +41,10 @@ AnswerQuery = Callable[[Query], Awaitable[Answer | None]]
 """Answers a worker's query, or returns None to end the job. A cancelled call must not lose its answer."""
 
 
+class SlowRenderError(Exception):
+    """The pass has run out of time, and has spent it on its own templates and not on waiting for a worker."""
+
+
 class Worker(Protocol):
     @property
     def running(self) -> bool: ...
@@ -97,8 +101,23 @@ class WorkerPool:
         """Returns the result. It is invalid if one of its queries was not answered.
 
         Raises `NamespaceBusyError` instead of waiting behind slow jobs of the same Namespace: waiting passes would
-        occupy all of Metacontroller's workers.
+        occupy all of Metacontroller's workers. At `job.ends_at`, raises `SlowRenderError` or else `TimeoutError`.
         """
+        clock = asyncio.get_running_loop().time
+        began = clock()
+        starts: list[float] = []
+        try:
+            async with asyncio.timeout_at(job.ends_at):
+                job = job._replace(time_limit=self._seconds)
+                return await self._run_in_turn(job, answer_query, lambda: starts.append(clock()))
+        except TimeoutError:
+            if starts and clock() - starts[-1] >= starts[-1] - began:
+                raise SlowRenderError from None
+            raise
+
+    async def _run_in_turn(
+        self, job: RenderJob, answer_query: AnswerQuery | None, on_start: Callable[[], None]
+    ) -> RenderResult:
         count = len(self.workers)
         while True:
             limit = count - 1 if job.component_namespace in self._penalized else count
@@ -106,6 +125,7 @@ class WorkerPool:
                 borrowed = slot.ordinal == count > 1
                 if borrowed and job.component_namespace in self._penalized:  # it was found slow while this job waited
                     continue
+                on_start()
                 if (result := await self._run_in_worker(job, slot, answer_query, borrowed)) is not None:
                     return result
                 self._penalized[job.component_namespace] = None

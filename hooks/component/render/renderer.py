@@ -12,7 +12,7 @@ from typing import NamedTuple
 from cachetools import LRUCache
 
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.render.generated.calls import Review, plain_table
+from hooks.component.render.generated.calls import plain_table
 from hooks.component.render.job import RESOURCES, UNAVAILABLE, Answer, Query, RenderJob, api_group_of
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 from hooks.component.render.process import RenderResult
@@ -42,12 +42,12 @@ class _CacheEntry(NamedTuple):
     """The stored calls of random functions that the job had."""
 
     def result_for(self, job: RenderJob) -> RenderResult | None:
-        """The result also holds once its own table is stored, and then has nothing left to check."""
+        """The result also holds once its own table is stored."""
         generated = self.result.generated
         if job.calls == self.calls:
             return self.result
-        if not self.result.fault and not generated.review.lost_by_helm and job.calls == plain_table(generated.calls):
-            return self.result._replace(generated=generated._replace(review=Review()))
+        if not self.result.fault and not generated.lost_by_helm and job.calls == plain_table(generated.calls):
+            return self.result
         return None
 
     def is_valid_for(self, version: tuple[object, ...], now: float) -> bool:

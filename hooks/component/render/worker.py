@@ -6,6 +6,7 @@ import os
 import sys
 from pathlib import Path
 
+from hooks.common.clock import SystemClock
 from hooks.component.render import sandbox
 from hooks.component.render.framing import LENGTH_PREFIX, encode_frame
 from hooks.component.render.helm.gateway import Gateway
@@ -28,7 +29,7 @@ def main() -> None:
         sandbox.renew_cpu_limit()
         os.ftruncate(sys.stderr.fileno(), 0)  # what earlier jobs left there must not reach another Component
         Path(TRACE_FILE).unlink(missing_ok=True)
-        _send(run_job(request, engine, _ask_server))
+        _send(run_job(request, engine, _ask_server, SystemClock().monotonic))
 
 
 def _ask_server(query: Query) -> Answer | None:

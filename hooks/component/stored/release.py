@@ -59,6 +59,8 @@ class ReleaseRecord(BaseModel):
     """An operator that does not know this Secret would generate the same values."""
     withholds_notes: bool = False
     """The chart has notes, but the Secret's readers must not see them."""
+    looks_up_secrets: bool | None = None
+    """The templates look up one of their own Secrets, and so may keep its values. None means that this is unknown."""
 
     def pack(self) -> bytes:
         return self.model_dump_json(exclude_defaults=True).encode()

@@ -8,7 +8,6 @@ from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.protection import Verdict
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import OperationStage
-from hooks.component.render.generated.matching import Matches
 from tests.properties.driver.planted import PlantedFault, always, wrong_result
 
 STILL_WANTED = "deleted .*, which is still wanted"
@@ -20,12 +19,6 @@ def _without_moved(found: Any, *_: Any) -> Any:
 
 def _propagation_from_finalizer(_result: Any, _self: Any, component: Any, *_: Any) -> Propagation:
     return Propagation.ORPHAN if "orphan" in component.foreign_finalizers else Propagation.DELETE
-
-
-def _paired_by_position(matches: Matches, _stored: Any, functions: Any, *_: Any) -> Matches:
-    free = [position for position in matches.lost if position in functions and position not in matches.pairs]
-    pairs = {**matches.pairs, **{position: position for position in free}}
-    return Matches(pairs, [position for position in matches.lost if position not in free])
 
 
 def _with_operation_from_start(outcome: Any, *_: Any) -> Any:
@@ -134,14 +127,14 @@ TRANSITION_FAULTS = {
 }
 RELEASE_FAULTS = {
     "an edit of a template may change passwords": PlantedFault(
-        "component.controllers.desired.passwords:PasswordGuard.protect",
+        "component.controllers.desired.passwords:ValueKeeper.keep_or_ask",
         wrong_result(lambda _result, _guard, desired, *_: desired),
         seed=56,
         finding="the password of .* has changed",
     ),
-    "a new call continues the one that had its position": PlantedFault(
-        "component.render.generated.matching:match_calls",
-        wrong_result(_paired_by_position),
+    "any stored value may pass to a new call": PlantedFault(
+        "component.render.generated.layout:Layout.continuity",
+        always(True),
         seed=1,
         finding="has got the password of",
     ),

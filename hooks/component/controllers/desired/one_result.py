@@ -4,18 +4,21 @@ Folders of templates, and charts that SAP's operator has installed, are written 
 So is a chart that copies a value from one of its objects into another, which would not work with Helm.
 """
 
-from collections.abc import Awaitable, Callable, Iterator, Mapping
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.component.controllers.desired.own_objects import can_find, lookups_of, possible_keys
 from hooks.component.controllers.desired.own_writes import HIDDEN_KINDS, OwnView
 from hooks.component.engine.decide.operation import current_operation, last_operation
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.gitops_annotations import CREATE_ONLY
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.names import HOOK
 from hooks.component.model.resources import WORKLOAD_KINDS
 from hooks.component.model.status import ComponentStatus, Key
 from hooks.component.render.generated.fields import field_texts
+from hooks.component.render.generated.lines import find_changed_data
 from hooks.component.render.process import RenderResult
 from hooks.component.stored.own_writes import OwnWrites
 from hooks.component.stored.release import pack_json
@@ -29,10 +32,17 @@ RenderInView = Callable[[OwnView | None], Awaitable[RenderResult]]
 """Without a view, it is an additional render whose lookups see the objects as they are."""
 
 
+class OneResult(NamedTuple):
+    rendered: RenderResult
+    own_writes: OwnWrites = OwnWrites()
+    """What must be stored before the render is applied."""
+    unhidden: Sequence[Raw] = ()
+    """See `Desired.unhidden`."""
+
+
 async def render_one_result(
     component: Component, status: ComponentStatus, stored: OwnWrites, render: RenderInView
-) -> tuple[RenderResult, OwnWrites]:
-    """Returns the render, and what must be stored before it is applied."""
+) -> OneResult:
     last = last_operation(status)
     writes = stored.by_key if last and last.revision == stored.operation else {}
     # Only a render tells whether a new version of the Component begins a new operation, which sees the earlier writes.
@@ -44,17 +54,51 @@ async def render_one_result(
         continued = await render(continued_view)
         if not continued.fault and _revision(status, continued) == stored.operation:
             view, rendered = continued_view, continued
+    view, rendered = await _reveal_endangered(component, view, rendered, render)
     if rendered.fault or rendered.crds is None or status.releaseService or not lookups_of(rendered):
-        return rendered, OwnWrites()
+        return OneResult(rendered)
     in_render = {key for manifest in rendered.objects for key in possible_keys(manifest, component)}
     dropped = {item.key for item in component.status.inventory} - in_render
     by_key = view.next_writes(_looked_up(component, rendered, rendered), dropped)
     result = OwnWrites(_revision(status, rendered), by_key)
     if not by_key or len(pack_json(result.plain())) > MAX_STORED_BYTES:
         result = OwnWrites()
-    if hidden := view.hidden_writes():
-        rendered = _with_copies(component, rendered, await render(None), hidden)
-    return rendered, result
+    if not (hidden := view.hidden_writes()):
+        return OneResult(rendered, result)
+    current = await render(None)
+    return OneResult(_with_copies(component, rendered, current, hidden), result, current.objects)
+
+
+async def _reveal_endangered(
+    component: Component, view: OwnView, rendered: RenderResult, render: RenderInView
+) -> tuple[OwnView, RenderResult]:
+    """Shows the chart those of its own objects whose data it would change only because it cannot see them.
+
+    That happens when another lookup gets a new answer, for example after a legacy Secret was deleted.
+    """
+    written = view.hidden_data()
+    changed = _find_changed_data(component, rendered, written)
+    if not changed:
+        return view, rendered
+    wider_view = view.without({key for key, _ in changed})
+    wider = await render(wider_view)
+    if _find_changed_data(component, wider, written) < changed:
+        return wider_view, wider
+    return view, rendered
+
+
+def _find_changed_data(
+    component: Component, rendered: RenderResult, written: Mapping[Key, Raw]
+) -> set[tuple[Key, str]]:
+    """Returns the written fields that the render changes. A failed render changes all of them."""
+    objects = rendered.objects if written and not rendered.fault else []
+    manifests = {key: manifest for manifest in objects for key in possible_keys(manifest, component)}
+    changed = set()
+    for key, obj in written.items():
+        manifest = manifests.get(key, {"metadata": {}})
+        if not CREATE_ONLY.items() <= annotations_of(manifest).items():
+            changed |= {(key, path) for path in find_changed_data(field_texts(obj), field_texts(manifest))}
+    return changed
 
 
 def _revision(status: ComponentStatus, rendered: RenderResult) -> int:

@@ -138,6 +138,13 @@ def lookups_of(rendered: RenderResult) -> list[tuple[str, ...]]:
     return [query for query in rendered.queries if query[0] in ("object", "list")]
 
 
+def looks_up_own_secret(rendered: RenderResult, component: Component) -> bool:
+    lookups = lookups_of(rendered)
+    secrets = (manifest for manifest in rendered.objects if manifest.get("kind") == "Secret")
+    keys = (key for secret in secrets for key in possible_keys(secret, component) if key.namespace)
+    return any(can_find(lookup, key) for key in keys for lookup in lookups)
+
+
 def can_find(lookup: tuple[str, ...], key: Key) -> bool:
     query_type, api_version, kind, namespace, name, _ = lookup
     in_scope = not namespace or key.namespace in (namespace, "")

@@ -45,6 +45,22 @@ class OwnView:
         """Returns the shown and the live object, for each existing object of which the render has missed a write."""
         return {key: (self._shown[key], live) for key, live in self._live.items() if live and self._shown[key] != live}
 
+    def hidden_data(self) -> dict[Key, Raw]:
+        """Returns the Secrets and ConfigMaps of which the render has missed a write, with only the written data."""
+        hidden = {}
+        for key, (_, live) in self.hidden_writes().items():
+            written = self._writes[key].written
+            data = {
+                name: text for name, text in dict_at(live, "data").items() if text in written.get(("data", name), ())
+            }
+            if key[:2] in DATA_KINDS:
+                hidden[key] = {"kind": key.kind, "data": data}
+        return hidden
+
+    def without(self, keys: Collection[Key]) -> "OwnView":
+        """Returns a new view, which shows these objects as they are."""
+        return OwnView({key: write for key, write in self._writes.items() if key not in keys})
+
     def next_writes(self, looked_up: Mapping[Key, Raw], dropped: Collection[Key]) -> dict[Key, OwnWrite]:
         """`looked_up` has the manifests that the lookups can find. `dropped` are the objects that the render lacks."""
         writes = {}

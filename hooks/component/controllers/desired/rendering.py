@@ -52,8 +52,9 @@ from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
 from hooks.component.model.status import ComponentStatus, Key, Operation, OperationStage, Phase, Takeover
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, is_inside, read_values_files, select_path
-from hooks.component.render.generated.calls import Review, plain_table
+from hooks.component.render.generated.calls import plain_table
 from hooks.component.render.job import RenderJob
+from hooks.component.render.pool import SlowRenderError
 from hooks.component.render.process import RenderResult
 from hooks.component.sources.registry import find_source_type
 from hooks.component.sources.secrets import ReferencedData
@@ -93,6 +94,8 @@ class Desired(NamedTuple):
     """The chart's tests, if the spec or a request asks for them."""
     data_hooks: tuple[Dependent, ...] = ()
     """If generated values must be checked: the Helm hooks that are Secrets or ConfigMaps, running or not."""
+    unhidden: Sequence[Raw] = ()
+    """The manifests that the chart renders if its lookups see its own writes. Empty if no write is hidden."""
 
     @property
     def running_hooks(self) -> dict[Key, Dependent]:
@@ -123,7 +126,7 @@ async def render_and_validate(
         return await render_beside_own_objects(component, status, owner, partial(render, view), render_live)
 
     stored_writes = request.release.private.own_writes
-    rendered, own_writes = await render_one_result(component, status, stored_writes, render_in_view)
+    rendered, own_writes, unhidden = await render_one_result(component, status, stored_writes, render_in_view)
     if rendered.fault:
         return invalid(Message(rendered.fault, rendered.advice))
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)
@@ -158,8 +161,9 @@ async def render_and_validate(
         stays_in_namespace=_stays_in_namespace(
             component, (*validated[0], *own_writes.by_key), parts.hooks, defaults.namespace
         ),
+        unhidden=unhidden,
     )
-    return await _with_other_hooks(component, desired, parts, defaults, target, deadline)
+    return await _with_other_hooks(component, desired, request.release, parts, defaults, target, deadline)
 
 
 def _stays_in_namespace(component: Component, keys: Iterable[Key], hooks: Sequence[Raw], default: str) -> bool:
@@ -172,6 +176,7 @@ def _stays_in_namespace(component: Component, keys: Iterable[Key], hooks: Sequen
 async def _with_other_hooks(
     component: Component,
     desired: Desired,
+    release: Release,
     parts: SplitManifests,
     defaults: DependentDefaults,
     target: TargetCluster,
@@ -180,8 +185,9 @@ async def _with_other_hooks(
     """Adds the tests and `data_hooks`. An invalid one is left out, because it matters only when it must run."""
     assert component.spec is not None, "the caller has checked the spec"
     has_tests = wants_tests(component.raw) and not component.spec.skipHooks
-    is_checked = desired.rendered.generated.placed and desired.operation.stage is not OperationStage.DONE
-    is_checked = is_checked or desired.rendered.generated.review != Review()
+    has_new_calls = desired.private.calls != release.private.calls
+    is_running = desired.operation.stage is not OperationStage.DONE
+    is_checked = desired.rendered.generated.placed and (is_running or has_new_calls)
     holders = [hook for hook in parts.hooks if hook["kind"] in ("Secret", "ConfigMap")] if is_checked else []
     if not (has_tests or holders):
         return desired
@@ -292,13 +298,20 @@ async def _render_source(
         access = target, ports, deadline, request.read_seed, component.redactor
         crds = {item.key for item in component.status.inventory if item.chartCrd}
         resolver = QueryResolver(raw, source.files, *access, owner, release, read_missing, view, is_hidden, crds)
-        async with asyncio.timeout(deadline.remaining(ports.clock.monotonic())):
-            result = checked(await ports.steps.render(cache_key, job, resolver.answer))
+        ends_at = asyncio.get_running_loop().time() + deadline.remaining(ports.clock.monotonic())
+        async with asyncio.timeout_at(ends_at + 0.1):  # the pool stops first, because it knows the cause
+            result = checked(await ports.steps.render(cache_key, job._replace(ends_at=ends_at), resolver.answer))
     except BadInput as fault:
         return RenderResult([], str(fault))
     except NamespaceBusyError:
         message = "the render workers for this Namespace are busy with slow templates of other Components"
         raise RequestFailed(KubeFailure(message, RETRY_DELAY / 2)) from None
+    except SlowRenderError:
+        message = (
+            "this Component's templates and their lookups took longer than one reconciliation may take. "
+            "If that continues, give the operator's Pods more CPU"
+        )
+        raise RequestFailed(KubeFailure(message)) from None
     except TimeoutError:
         raise RequestFailed(KubeFailure("the render workers are busy with other Components")) from None
     component.redactor.learn(result.objects)

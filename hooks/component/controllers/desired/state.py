@@ -9,8 +9,9 @@ from types import MappingProxyType
 from hooks.common.deadline import Deadline
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.completeness import check_complete
+from hooks.component.controllers.desired.existing_values import read_existing_values
 from hooks.component.controllers.desired.inputs import Inputs
-from hooks.component.controllers.desired.passwords import PasswordGuard
+from hooks.component.controllers.desired.passwords import Question, ValueKeeper
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.rendering import Desired, RenderRequest, render_and_validate
 from hooks.component.controllers.handover import read_predecessor
@@ -26,6 +27,7 @@ from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import Operation
 from hooks.component.render.files import files_below, resolve_path
+from hooks.component.render.generated.check import Reason, Stored
 from hooks.component.render.process import RenderResult
 from hooks.component.stored.release import PrivateState
 
@@ -34,6 +36,14 @@ async def render_desired(
     component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Desired | Fault:
     """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords."""
+    result = await render_or_ask(component, inputs, release, target, ports, deadline)
+    return result.fault if isinstance(result, Question) else result
+
+
+async def render_or_ask(
+    component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Desired | Question | Fault:
+    """Works like `render_desired`, but tells a question about passwords from other faults."""
     renders = _Renders(component, inputs, release, target, ports, deadline)
     desired = await renders.render_operation()
     if isinstance(desired, Desired):
@@ -44,9 +54,8 @@ async def render_desired(
         return desired._replace(advice=(*desired.advice, *renders.seed.advice.advice))
     if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
         return fault
-    if desired.rendered.generated.placed:
-        desired = await renders.guard_values(desired)
-    return desired._replace(seed_fingerprint=renders.seed.fingerprint) if isinstance(desired, Desired) else desired
+    result = await renders.check_values(desired)
+    return result._replace(seed_fingerprint=renders.seed.fingerprint) if isinstance(result, Desired) else result
 
 
 class _Renders:
@@ -161,26 +170,34 @@ class _Renders:
         self.seed = self._new_seed()
         return await self._render(self._continued)
 
-    async def guard_values(self, desired: Desired) -> Desired | Fault:
-        """A plan without the key cannot know the values that are not stored, and would see a change in each."""
-        component, seed = self._component, self.seed
-        if not (self._ports.has_random_key() or self._release.private.calls):
+    async def check_values(self, desired: Desired) -> Desired | Question:
+        component, release = self._component, self._release
+        if not (desired.rendered.generated.placed or desired.unhidden):
             return desired
-        status, has_table = component.status, self._release.record is not None
-        # SAP's operator has generated new values in each of its passes.
-        follows_sap = bool(status.releaseService and not status.keyFingerprint)
-        had_no_values = has_table and not (status.keyFingerprint or self._release.private.calls)
-        guard = PasswordGuard(
-            component,
-            await read_owner(component, self._ports.kube, self._deadline),
-            self._target.client,
-            self._deadline,
-            has_release=has_table,
-            has_table=has_table and bool(self._release.private.calls),
-            skips_written=had_no_values or seed.is_replaced_by_backup,
-            may_replace=seed.is_new_key or follows_sap,
+        if not (self._ports.has_random_key() or release.private.calls):
+            return desired  # a plan without the key cannot know the values, and would see a change in each
+        client = self._target.client
+        existing = await read_existing_values(component, desired, release, client, self._ports, self._deadline)
+        if existing is None:
+            return desired
+        record = release.record
+        stored = Stored(
+            release.private.calls,
+            has_generated=record is None or bool(component.status.keyFingerprint or release.private.calls),
+            has_looked_up=record is None or record.looks_up_secrets is not False,
+            waiver=self._find_waiver(),
         )
-        return await guard.protect(desired, partial(self._render, self._continued))
+        is_release_lost = component.status.release is not None and record is None
+        keeper = ValueKeeper(component, stored, existing, is_release_lost)
+        return await keeper.keep_or_ask(desired, partial(self._render, self._continued))
+
+    def _find_waiver(self) -> Reason | None:
+        status = self._component.status
+        if self.seed.is_replaced_by_backup:
+            return Reason.BACKUP
+        if self.seed.is_new_key:
+            return Reason.NEW_KEY
+        return Reason.NEVER_STABLE if status.releaseService and not status.keyFingerprint else None
 
 
 def uses_seed(rendered: RenderResult) -> bool:

@@ -23,7 +23,7 @@ from hooks.component.engine.decide.reverts import plan_paused_deletion, with_rev
 from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.shared_crds import is_shared_with
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
-from hooks.component.engine.decide.waves import plan_waves
+from hooks.component.engine.decide.waves import plan_taking_offers, plan_waves
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
@@ -107,6 +107,11 @@ class Rollout(NamedTuple):
             return plan._replace(steps=()) if dry else plan
 
         return await self._converge(component, component.status.inventory, dependents, planner)
+
+    async def take_offers(self, component: Component, dependents: Mapping[Key, Dependent]) -> Plan:
+        """Becomes the owner of the dependents that another Component offers. It applies no manifest."""
+        managed = {key: dependent for key, dependent in dependents.items() if not dependent.unmanaged}
+        return await self._converge(component, component.status.inventory, managed, plan_taking_offers)
 
     async def create_missing(self, component: Component, dependents: Mapping[Key, Dependent]) -> Plan:
         """Creates those of these recorded dependents that do not exist. It changes no other object."""

@@ -63,6 +63,19 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     return pruner.plan_pruning()._replace(waves_ready=True)
 
 
+def plan_taking_offers(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
+    """Returns the steps that only take over the offered objects, so that their giver does not prune them."""
+    if awaited := _await_offers(inventory, snapshot):
+        return awaited
+    records = {item.key: item for item in inventory}
+    unrecorded = snapshot.offers.givers.keys() - {item.key for item in inventory if item.is_needed}
+    if unrecorded:
+        updated = update_records(inventory, snapshot)
+        records |= {key: updated[key] for key in sorted(unrecorded)}
+        return Plan(tuple(records.values()), must_store=True)
+    return Plan(tuple(inventory), steps=tuple(_take_offered(records, snapshot)))
+
+
 def _prune_meanwhile(unfinished: Plan, snapshot: Snapshot, stops_for_hooks: bool) -> Plan:
     """Adds the deletions that need not wait for the waves, if the plan only waits."""
     only_waits = unfinished.waits and not (unfinished.steps or unfinished.faults or unfinished.must_store)

@@ -6,4 +6,7 @@ stored seeds on to the calls with the same places. `keeping` runs these steps. T
 else again, so a password stays while the URL around it changes.
 
 A seed follows the field in which its result lands, because the files and the positions of the calls change.
+
+All of this only proposes values. `check` compares the proposal with the stored and the live values, and alone decides
+whether it may be applied.
 """

@@ -1,15 +1,20 @@
 """The stored calls of random functions, and what a render reports about them. The server and the worker share these."""
 
 import hmac
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 OWN, OTHER = "\x01", "\x02"
 """In the line of a place: the call's own result, and the result of another call."""
+MAX_LINE_PART = 80
+"""How many characters of a line are kept on each side of a result."""
 KEY_FUNCTION = "genPrivateKey"
 CERT_FUNCTIONS = tuple(f"gen{kind}{key}" for kind in ("CA", "SelfSignedCert", "SignedCert") for key in ("", "WithKey"))
 SALTED_FUNCTIONS = ("bcrypt", "htpasswd", "encryptAES")
 """Only their salt is random. Their result must follow their arguments, and another salt loses nothing."""
+
+Field = tuple[str, str, str, str]
+"""The kind, Namespace and name of an object, and a path in it."""
 
 
 class Place(NamedTuple):
@@ -29,11 +34,24 @@ class Place(NamedTuple):
     """A digest of the user's name, if a field next to this one has it, as `username` does for `password`."""
 
     @property
-    def field(self) -> tuple[str, str, str, str]:
+    def field(self) -> Field:
         return self.kind, self.namespace, self.name, self.path
 
+    @property
+    def holder(self) -> tuple[str, str, str]:
+        return self.kind, self.namespace, self.name
+
+    @property
+    def key(self) -> str:
+        return self.path.rpartition("/")[2]
+
+    @property
+    def label(self) -> str:
+        """The text before the value, such as `password=`."""
+        return self.line.partition(OWN)[0]
+
     def __str__(self) -> str:
-        return f"{self.path.rpartition('/')[2]} in {self.kind} {self.name}"
+        return f"{self.key} in {self.kind} {self.name}"
 
 
 class Call(NamedTuple):
@@ -57,37 +75,24 @@ CallTable = Mapping[str, Call]
 NO_CALLS: CallTable = {}
 
 
-class Unverified(NamedTuple):
-    """A place for which the table cannot tell whether the live object has this value there."""
-
-    call: str
-    function: str
-    place: Place
-    may_keep: bool
-    """The live value may replace the call's result, because no stored call has generated it for another user."""
-
-
-class Review(NamedTuple):
-    """What the server must check before it may apply a render with a new table."""
-
-    unverified: tuple[Unverified, ...] = ()
-    changed: tuple[Place, ...] = ()
-    """They keep their seed, but the function has other arguments."""
-    replaced: tuple[tuple[Place, Place], ...] = ()
-    """An old place is gone, and a similar one is new. It may be another user, or the same one under a new name."""
-    lost_by_helm: tuple[str, ...] = ()
-    """The keys of Secrets in which Helm had generated a value, and which no longer exist."""
-
-
 class GeneratedValues(NamedTuple):
     """What a render knows about its random values."""
 
     calls: CallTable = NO_CALLS
     placed: tuple[str, ...] = ()
     """The calls that fill their places in this render."""
-    review: Review = Review()
+    imprecise: tuple[str, ...] = ()
+    """The calls that were not told apart from others. They have the places of their whole group."""
+    value_words: tuple[str, ...] = ()
+    """The words in the names of the places that the values have too."""
+    lost_by_helm: tuple[str, ...] = ()
+    """The keys of Secrets in which Helm had generated a value, and which no longer exist."""
     follows_positions: bool = True
     """Each value is the one that an operator without the table would derive from the position of its call."""
+
+
+def fields_of(places: Iterable[Place]) -> set[Field]:
+    return {place.field for place in places}
 
 
 def is_text_function(function: str) -> bool:
@@ -134,11 +139,6 @@ def plain_table(table: CallTable) -> dict[str, Any]:
 
 def read_generated(plain: Any) -> GeneratedValues:
     """Reads this part of a worker's reply."""
-    calls, placed, (unverified, changed, replaced, lost), follows_positions = plain
-    review = Review(
-        tuple(Unverified(str(call), str(name), _read_place(at), bool(flag)) for call, name, at, flag in unverified),
-        tuple(map(_read_place, changed)),
-        tuple((_read_place(old), _read_place(new)) for old, new in replaced),
-        tuple(map(str, lost)),
-    )
-    return GeneratedValues(read_table(calls), tuple(map(str, placed)), review, bool(follows_positions))
+    calls, *lists, follows_positions = plain
+    placed, imprecise, words, lost = (tuple(map(str, texts)) for texts in lists)
+    return GeneratedValues(read_table(calls), placed, imprecise, words, lost, bool(follows_positions))

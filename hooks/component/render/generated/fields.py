@@ -1,6 +1,7 @@
 """Flattens an object into texts by path, so that two versions of it can be compared field by field."""
 
 import json
+import re
 from base64 import b64decode
 from collections import Counter
 from collections.abc import Iterator
@@ -11,6 +12,9 @@ from hooks.common.kube_types.objects import Raw, dict_at
 
 _ITEM_NAMES = ("name", "username", "user", "key")
 """The members that identify an item of a list, so that its path does not depend on the order."""
+_WORD = re.compile(r"[A-Za-z0-9]+")
+GENERATED_SUFFIX = re.compile(r"-[bcdfghkmt2456789]{10}$")
+"""The hash that kustomize appends to the name of a generated Secret or ConfigMap."""
 MAX_JSON_LENGTH = 32 * 2**10
 """A longer JSON text, such as a dashboard, counts as one field."""
 
@@ -20,6 +24,16 @@ def field_texts(obj: Raw) -> dict[str, str]:
     if obj.get("kind") == "Secret":
         obj = obj | {"data": _secret_data(obj), "stringData": {}}
     return dict(_walk(obj, ""))
+
+
+def holder_name(obj: Raw) -> tuple[str, str, str]:
+    """Returns the kind, Namespace and name of a manifest, as a `Place` has them."""
+    meta = dict_at(obj, "metadata")
+    return str(obj.get("kind")), str(meta.get("namespace") or ""), GENERATED_SUFFIX.sub("", str(meta.get("name")))
+
+
+def words_of(text: str) -> set[str]:
+    return set(_WORD.findall(text.lower()))
 
 
 def _secret_data(secret: Raw) -> dict[str, str]:

@@ -1,7 +1,7 @@
 """Renders so that each generated value stays at its place, and returns the next table of calls."""
 
-from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
@@ -10,16 +10,15 @@ from hooks.component.render.generated.calls import (
     SALTED_FUNCTIONS,
     Call,
     CallTable,
+    Field,
     GeneratedValues,
     Place,
-    Review,
-    Unverified,
-    is_secret_function,
     is_text_function,
 )
-from hooks.component.render.generated.fields import field_texts
-from hooks.component.render.generated.matching import Matches, find_replaced, match_calls
-from hooks.component.render.generated.places import MIN_SEARCHED_LENGTH, Located, Trial, locate
+from hooks.component.render.generated.fields import field_texts, words_of
+from hooks.component.render.generated.layout import Layout, name_words
+from hooks.component.render.generated.matching import match_calls
+from hooks.component.render.generated.places import MANY_CALLS, MIN_SEARCHED_LENGTH, Located, Search, Trial, locate
 from hooks.component.render.generated.seeds import Drawn, Seeds
 
 MAX_CALLS = 2000
@@ -30,22 +29,46 @@ Render = Callable[[Seeds], list[Raw]]
 """Renders with these seeds, which record the calls."""
 
 
+class Templates(NamedTuple):
+    """The source of one job, with its values."""
+
+    render: Render
+    has_time_for_trial: Callable[[], bool]
+    value_words: set[str]
+    input_words: Callable[[], set[str]]
+    """Returns the words of the files too. Few jobs need them."""
+    has_found_data: bool
+    """A lookup has found a Secret or a ConfigMap, which may contain the results of earlier renders."""
+
+
+class Matches(NamedTuple):
+    pairs: Mapping[str, str]
+    """The position of the stored call that each call continues."""
+    lost: frozenset[str]
+    """The stored calls whose fields the manifests had last time, and no longer have."""
+
+
 class Kept(NamedTuple):
     objects: list[Raw]
     seeds: Seeds
     """Those of the render that has made `objects`."""
     located: Located | None = None
-    matches: Matches = Matches({}, ())
+    matches: Matches = Matches({}, frozenset())
+    value_words: frozenset[str] = frozenset()
 
 
-def keep_values(first: Kept, render: Render, stored: CallTable, found: Mapping[str, str], words: set[str]) -> Kept:
+def keep_values(first: Kept, templates: Templates, stored: CallTable, found: Mapping[str, str]) -> Kept:
     """Returns the render in which each call has the seed of its places.
 
     `first` was rendered with the stored seeds by position, which are usually the right ones. `found` has the live
-    values that the server wants to keep, by the position of their call. `words` are those of the values.
+    values that the server wants to keep, by the position of their call.
     """
-    located, functions = _locate(first, render)
-    matches = match_calls(stored, functions, located, words)
+    render = templates.render
+    located, functions = _locate(first, templates, stored)
+    layout = Layout(stored, located.places, located.texts, templates.value_words)
+    pairs = match_calls(layout, functions, located.imprecise)
+    unmatched = layout.active.keys() - pairs.values()
+    matches = Matches(pairs, frozenset(position for position in unmatched if not layout.is_resting(stored[position])))
     assigned = _assign(stored, matches, located, first.seeds.drawn)
     reserved = {call.seed for call in stored.values()}
     kept = _render_unless_same(first, Seeds(assigned, reserved, found), render)
@@ -56,7 +79,7 @@ def keep_values(first: Kept, render: Render, stored: CallTable, found: Mapping[s
     if any(drawn.value and drawn.function == "randAscii" for drawn in kept.seeds.drawn.values()):
         without_values = {position: call._replace(value="") for position, call in assigned.items()}
         _check_same_structure(kept.objects, render(Seeds(without_values, reserved)))
-    return kept._replace(located=located, matches=matches)
+    return kept._replace(located=located, matches=matches, value_words=frozenset(templates.value_words))
 
 
 def _render_unless_same(earlier: Kept, seeds: Seeds, render: Render) -> Kept:
@@ -66,26 +89,64 @@ def _render_unless_same(earlier: Kept, seeds: Seeds, render: Render) -> Kept:
     return Kept(earlier.objects, seeds)
 
 
-def _locate(real: Kept, render: Render) -> tuple[Located, dict[str, str]]:
-    """Returns the places and each call's function. If the templates refuse other seeds, the real ones are used."""
+def _locate(real: Kept, templates: Templates, stored: CallTable) -> tuple[Located, dict[str, str]]:
+    """Returns the places and each call's function.
 
-    def as_trial(objects: list[Raw], seeds: Seeds) -> Trial:
-        return Trial(objects, {position: drawn.texts for position, drawn in seeds.drawn.items()})
+    They are read from the real render if the templates refuse other seeds, or if trials would take too long. An
+    installation with many calls needs no trial, because it has no values to keep yet.
+    """
+    is_installation = not (stored or templates.has_found_data)
+    skips_trials = (is_installation and len(real.seeds.drawn) > MANY_CALLS) or not templates.has_time_for_trial()
+    if not skips_trials or (templates.has_found_data and _has_new_copy(real, templates, stored)):
+        with suppress(BadInput):
+            return _locate_by_trials(real, templates)
+    located = _estimate(real, templates)
+    without_results = dict.fromkeys(located.texts, "")
+    return located._replace(texts=without_results), _functions(real.seeds)
 
+
+def _locate_by_trials(real: Kept, templates: Templates) -> tuple[Located, dict[str, str]]:
     def render_trial(flipped: frozenset[str]) -> Trial:
         seeds = Seeds({}, throw_away=flipped)
-        return as_trial(render(seeds), seeds)
+        return _as_trial(templates.render(seeds), seeds)
 
-    def refuse(_flipped: frozenset[str]) -> Trial:
-        raise BadInput("the templates refuse other seeds")
+    def words_of_real_render() -> set[str]:
+        return words_of(" ".join(text for obj in real.objects for text in field_texts(obj).values()))
 
     seeds = Seeds({}, throw_away=frozenset())
-    try:
-        located = locate(as_trial(render(seeds), seeds), render_trial)
-    except BadInput:
-        seeds, located = real.seeds, locate(as_trial(real.objects, real.seeds), refuse)
-        located = located._replace(texts=dict.fromkeys(located.texts, ""))  # they would show the calls' own results
-    return located, {position: drawn.function for position, drawn in seeds.drawn.items()}
+    first = _as_trial(templates.render(seeds), seeds)
+    return locate(first, Search(render_trial, templates.has_time_for_trial, words_of_real_render)), _functions(seeds)
+
+
+def _estimate(real: Kept, templates: Templates) -> Located:
+    return locate(_as_trial(real.objects, real.seeds), _without_trials(templates.input_words))
+
+
+def _without_trials(input_words: Callable[[], set[str]]) -> Search:
+    return Search(lambda _: Trial([], {}), lambda: False, input_words)
+
+
+def _has_new_copy(real: Kept, templates: Templates, stored: CallTable) -> bool:
+    """Whether a new field has the value of an old one. Only a trial shows if the templates mean to copy it.
+
+    The call for a new user may have the position, and so the seed, of a call whose value a lookup keeps by now.
+    """
+    located = _estimate(real, templates)
+    old_fields = {place.field for call in stored.values() for place in call.places}
+    new_fields = {place.field for places in located.places.values() for place in places} - old_fields
+
+    def words_in(fields: set[Field]) -> set[str]:
+        return words_of(" ".join(located.texts.get(field, "") for field in fields))
+
+    return bool((words_in(old_fields) & words_in(new_fields)) - templates.input_words())
+
+
+def _as_trial(objects: list[Raw], seeds: Seeds) -> Trial:
+    return Trial(objects, {position: drawn.texts for position, drawn in seeds.drawn.items()})
+
+
+def _functions(seeds: Seeds) -> dict[str, str]:
+    return {position: drawn.function for position, drawn in seeds.drawn.items()}
 
 
 def _assign(stored: CallTable, matches: Matches, located: Located, drawn: Mapping[str, Drawn]) -> dict[str, Call]:
@@ -119,58 +180,26 @@ def _check_same_structure(objects: list[Raw], generated: list[Raw]) -> None:
 
 
 def describe_values(kept: Kept, stored: CallTable, drawn: Mapping[str, Drawn]) -> GeneratedValues:
-    """Returns the next table, and what must be checked. `drawn` also has the calls of a renewal."""
+    """Returns the next table. `drawn` also has the calls of a renewal."""
     if len(drawn) > MAX_CALLS or not (drawn or stored):
         return GeneratedValues(stored)
     # Without calls, lookups may fill the fields of the stored ones.
-    located = kept.located or locate(Trial(kept.objects, {}), lambda _: Trial(kept.objects, {}))
+    located = kept.located or locate(Trial(kept.objects, {}), _without_trials(set))
     pairs, lost = kept.matches
     calls = {position: one.as_call(located.places.get(position, ())) for position, one in drawn.items()}
     placed = {position: call for position, call in calls.items() if call.places}
-    new = {position: call for position, call in placed.items() if position not in pairs}
-    changed = (
-        call.places[0]
-        for position, call in placed.items()
-        if position in pairs and position not in located.imprecise and _has_changed(stored[pairs[position]], call)
-    )
-    first_values = {at: call for at, call in new.items() if not call.value and at not in located.imprecise}
-    review = Review(
-        tuple(_find_unverified(placed, stored, kept.matches, located)),
-        tuple(changed),
-        tuple(find_replaced(stored, kept.matches, first_values)),
-        tuple(sorted({one.lost_source for position, one in drawn.items() if one.lost_source and position in placed})),
-    )
+    lost_by_helm = {one.lost_source for position, one in drawn.items() if one.lost_source and position in placed}
+    words = name_words({place for call in placed.values() for place in call.places})
     is_moved = any(one.is_moved for at, one in drawn.items() if at in placed and one.function not in SALTED_FUNCTIONS)
     others = _keep_unmatched(stored, set(pairs.values()), set(lost), calls, located)
-    return GeneratedValues(calls | others, tuple(placed), review, follows_positions=not is_moved)
-
-
-def _has_changed(old: Call, new: Call) -> bool:
-    """A value that has just been read from the live object is no change: that object has it already."""
-    is_found = bool(new.value) and new.value != old.value
-    return old.result != new.result and is_secret_function(new.function) and not is_found
-
-
-def _find_unverified(placed: CallTable, stored: CallTable, matches: Matches, located: Located) -> Iterator[Unverified]:
-    """Yields the places at which the live object may have a value that neither this call nor `find_replaced` covers."""
-    holders: dict[tuple[object, str], set[str]] = defaultdict(set)
-    for position, call in stored.items():
-        for place in () if call.is_retired else call.places:
-            holders[place.field, place.line].add(position)
-    generated_fields, continued = {field for field, _ in holders}, set(matches.pairs.values())
-    for position, call in placed.items():
-        old = stored[matches.pairs[position]] if position in matches.pairs else None
-        is_precise = position not in located.imprecise
-        is_known = is_precise and old is not None and not old.is_retired
-        for place in call.places:
-            earlier = holders.get((place.field, place.line), set())
-            # An earlier value has moved to another place, or its user is gone.
-            others = (at for at in earlier if at not in continued)
-            is_covered = all(at in matches.lost and stored[at].function == call.function for at in others)
-            has_stayed = is_known and matches.pairs[position] in earlier
-            if not (has_stayed or (is_precise and is_covered and (is_known or earlier))):
-                may_keep = is_precise and not is_known and place.field not in generated_fields
-                yield Unverified(position, call.function, place, may_keep)
+    return GeneratedValues(
+        calls | others,
+        tuple(placed),
+        imprecise=tuple(sorted(located.imprecise & placed.keys())),
+        value_words=tuple(sorted(words & kept.value_words)),
+        lost_by_helm=tuple(sorted(lost_by_helm)),
+        follows_positions=not is_moved,
+    )
 
 
 def _keep_unmatched(

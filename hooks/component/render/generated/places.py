@@ -3,30 +3,33 @@
 It renders with throw-away seeds, because with the real ones a value from a `lookup` would look like a result. Most
 results can then be searched for. The others are transformed or unused: their seeds are changed, first all together, and
 then half by half as long as that changes a line. So no list of transformations is needed.
+
+If there is no time for that, or the templates refuse other seeds, any word in a Secret that no input has may be one of
+these results.
 """
 
 import json
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from hashlib import sha256
 from typing import NamedTuple
 
-from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.objects import Raw
 from hooks.component.render.fault import BadInput
-from hooks.component.render.generated.calls import OTHER, OWN, Place, site_of
-from hooks.component.render.generated.fields import field_texts
+from hooks.component.render.generated.calls import MAX_LINE_PART, OTHER, OWN, Field, Place, site_of
+from hooks.component.render.generated.fields import GENERATED_SUFFIX, field_texts, holder_name, words_of
 
 MIN_SEARCHED_LENGTH = 8
 """A shorter result could stand in a text by chance."""
 MAX_CALLS_IN_A_VALUE = 16
 """A helper that is called more often builds its values character by character. Its calls are not told apart."""
 MAX_RENDERS = 16
-MAX_LINE_PART = 80
-"""How many characters of a line are kept on each side of a result."""
+MANY_CALLS = 100
+"""Each call costs about two milliseconds in each render. With more calls than this, the search saves renders."""
+MIN_GUESSED_LENGTH = 5
 _VALUE_CHARACTERS = re.compile(r"[A-Za-z0-9+/_-]*")
-_GENERATED_SUFFIX = re.compile(r"-[bcdfghkmt2456789]{10}$")
-"""The hash that kustomize appends to the name of a generated Secret or ConfigMap."""
 _TRIGGER = re.compile(r"^/spec/.*(annotations|podAnnotations|template/metadata/labels)/")
 _PASSWORD_WORD = re.compile(r"(passwords?|pass|secrets?|tokens?)(?=$|/value$)", re.IGNORECASE)
 _USER_WORD = re.compile(r"(user[-_]?names?|users?|logins?|ids?)(?=$|/value$)", re.IGNORECASE)
@@ -41,8 +44,16 @@ class Trial(NamedTuple):
     """The texts that each call has returned, by its position."""
 
 
-RenderTrial = Callable[[frozenset[str]], Trial]
-"""Renders with throw-away seeds. The given calls get other ones than in the first trial."""
+class Search(NamedTuple):
+    """The means to find the results that are not in the manifests as they were returned."""
+
+    render: Callable[[frozenset[str]], Trial]
+    """Renders with throw-away seeds. The given calls get other ones than in the first trial."""
+    may_render: Callable[[], bool]
+    known_words: Callable[[], set[str]]
+    """Returns words that are no results of the trial, such as those of the files and the values."""
+
+
 _Line = tuple[int, str, int]
 """The index of an object, a path in it, and the number of a line."""
 _Span = tuple[int, int]
@@ -53,12 +64,12 @@ class Located(NamedTuple):
     """For each call. A call has none if its result is unused, or only restarts Pods or runs a Job."""
     imprecise: frozenset[str]
     """The calls that were not told apart from others. They have the places of their whole group."""
-    texts: Mapping[tuple[str, str, str, str], str]
+    texts: Mapping[Field, str]
     """The text of each field. Real values in them come from the inputs or from lookups."""
 
 
-def locate(trial: Trial, render: RenderTrial) -> Located:
-    """Returns the places of the calls in a first trial. `render` makes further ones."""
+def locate(trial: Trial, search: Search) -> Located:
+    """Returns the places of the calls in a first trial."""
     objects = [_lasting_fields(obj) for obj in trial.objects]
     spans: dict[_Line, dict[str, _Span]] = defaultdict(dict)
     for call, line, span in _search(objects, trial.results):
@@ -66,10 +77,14 @@ def locate(trial: Trial, render: RenderTrial) -> Located:
     verbatim = frozenset(call for found in spans.values() for call in found)
     imprecise: set[str] = set()
     hidden = [call for call in trial.results if call not in verbatim]
-    try:
-        groups = list(_bisect(hidden, objects, render))
-    except BadInput:  # the templates refuse other values, so any line of a Secret may have one of these results
-        groups = [(hidden, {line: span for line, span in _secret_lines(trial.objects, objects) if line not in spans})]
+    groups = None
+    if not hidden or search.may_render():
+        max_renders = MAX_RENDERS if len(trial.results) <= MANY_CALLS else 1
+        with suppress(BadInput):
+            groups = list(_bisect(hidden, objects, search, max_renders))
+    if groups is None:
+        guessed = _guess_lines(trial, objects, search.known_words())
+        groups = [(hidden, {line: span for line, span in guessed if line not in spans})]
         imprecise.update(hidden)
     for group, changed in groups:
         imprecise.update(group if len(group) > 1 else ())
@@ -80,9 +95,19 @@ def locate(trial: Trial, render: RenderTrial) -> Located:
     for (index, path, number), found in sorted(spans.items()):
         lines = objects[index][path].split("\n")
         block = _describe_block(lines, number, {at for at in range(len(lines)) if (index, path, at) in spans})
-        for call in found:
-            user = _find_user(objects[index], path, sorted(set(found.values())), found[call])
-            places[call][Place(*names[index], path, _mask(lines[number], found, call), block, user)] = None
+        distinct = sorted(set(found.values()))
+        by_span = {
+            span: Place(
+                *names[index],
+                path,
+                _mask(lines[number], distinct, span),
+                block,
+                _find_user(objects[index], path, distinct, span),
+            )
+            for span in distinct
+        }
+        for call, span in found.items():
+            places[call][by_span[span]] = None
     texts = {(*name, path): text for name, obj in zip(names, objects, strict=True) for path, text in obj.items()}
     return Located({call: tuple(found) for call, found in places.items()}, frozenset(imprecise), texts)
 
@@ -93,7 +118,7 @@ def _lasting_fields(obj: Raw) -> dict[str, str]:
         return {}
     runs_once = obj.get("kind") in ("Job", "Pod")
     return {
-        path: _GENERATED_SUFFIX.sub("", text) if path.lower().endswith("name") else text
+        path: GENERATED_SUFFIX.sub("", text) if path.lower().endswith("name") else text
         for path, text in field_texts(obj).items()
         if not (_TRIGGER.match(path) or (runs_once and path.startswith("/metadata/")))
     }
@@ -113,14 +138,22 @@ def _search(
                         yield call, (index, path, number), (start, start + len(part))
 
 
-def _secret_lines(manifests: Sequence[Raw], objects: Sequence[Mapping[str, str]]) -> Iterator[tuple[_Line, _Span]]:
-    for index in (index for index, manifest in enumerate(manifests) if manifest.get("kind") == "Secret"):
-        for path, text in (field for field in objects[index].items() if field[0].startswith("/data/")):
-            yield from (((index, path, at), (0, len(line))) for at, line in enumerate(text.split("\n")) if line)
+def _guess_lines(
+    trial: Trial, objects: Sequence[Mapping[str, str]], known_words: set[str]
+) -> Iterator[tuple[_Line, _Span]]:
+    """Yields the lines of Secrets with words that are neither known nor part of a key or certificate."""
+    known = known_words.union(*(words_of(text) for texts in trial.results.values() for text in texts if "\n" in text))
+    secrets = (index for index, manifest in enumerate(trial.objects) if manifest.get("kind") == "Secret")
+    fields = ((index, path) for index in secrets for path in objects[index] if path.startswith("/data/"))
+    for index, path in fields:
+        for number, line in enumerate(objects[index][path].split("\n")):
+            values = (found for found in _VALUE_CHARACTERS.finditer(line) if len(found[0]) >= MIN_GUESSED_LENGTH)
+            if unknown := [found for found in values if not words_of(found[0]) <= known]:
+                yield (index, path, number), (unknown[0].start(), unknown[-1].end())
 
 
 def _bisect(
-    hidden: Sequence[str], objects: Sequence[Mapping[str, str]], render: RenderTrial
+    hidden: Sequence[str], objects: Sequence[Mapping[str, str]], search: Search, max_renders: int
 ) -> Iterator[tuple[Sequence[str], dict[_Line, _Span]]]:
     """Yields groups of calls with the lines that they change. A group has one call unless that would take too long."""
     sizes = Counter(map(site_of, hidden))
@@ -128,19 +161,27 @@ def _bisect(
     for call in hidden:
         units[site_of(call) if sizes[site_of(call)] > MAX_CALLS_IN_A_VALUE else call].append(call)
     groups = [list(units.values())] if units else []
-    for group in groups:
+    unexplained: dict[_Line, _Span] = {}
+    for number, group in enumerate(groups):
+        if number and not search.may_render():
+            remaining = [call for left in groups[number:] for unit in left for call in unit]
+            yield remaining, unexplained
+            return
         calls = [call for unit in group for call in unit]
-        changed = _find_changed_lines(objects, render, calls)
-        if changed and len(group) > 1 and len(groups) + 2 <= MAX_RENDERS:
+        changed = _find_changed_lines(objects, search, calls)
+        if number == 0:
+            unexplained = changed
+        if changed and len(group) > 1 and len(groups) + 2 <= max_renders:
             groups += group[: len(group) // 2], group[len(group) // 2 :]
         elif changed:
             yield calls, changed
+            unexplained = {line: span for line, span in unexplained.items() if line not in changed}
 
 
 def _find_changed_lines(
-    objects: Sequence[Mapping[str, str]], render: RenderTrial, calls: Sequence[str]
+    objects: Sequence[Mapping[str, str]], search: Search, calls: Sequence[str]
 ) -> dict[_Line, _Span]:
-    others = [_lasting_fields(obj) for obj in render(frozenset(calls)).objects]
+    others = [_lasting_fields(obj) for obj in search.render(frozenset(calls)).objects]
     if len(others) != len(objects):
         raise BadInput("the number of objects depends on a random value")
     changed = {}
@@ -166,20 +207,19 @@ def _common_length(text: str, other: str) -> int:
     return next(differing, min(len(text), len(other)))
 
 
-def _mask(line: str, spans: Mapping[str, _Span], call: str) -> str:
+def _mask(line: str, spans: Iterable[_Span], own: _Span) -> str:
     marks = list(line)
-    for other, (start, end) in (*spans.items(), (call, spans[call])):
-        marks[start:end] = (OWN if other == call else OTHER) * (end - start)
+    for start, end in (*spans, own):
+        marks[start:end] = (OWN if (start, end) == own else OTHER) * (end - start)
     before, _, after = re.sub(f"([{OWN}{OTHER}])\\1+", r"\1", "".join(marks)).strip().partition(OWN)
     return f"{before[-MAX_LINE_PART:]}{OWN}{after[:MAX_LINE_PART]}"
 
 
 def _object_name(obj: Raw, index: int, spans: Mapping[_Line, Mapping[str, _Span]]) -> tuple[str, str, str]:
-    meta = dict_at(obj, "metadata")
-    name = _GENERATED_SUFFIX.sub("", str(meta.get("name")))
+    kind, namespace, name = holder_name(obj)
     if generated := spans.get((index, "/metadata/name", 0)):
-        name = _mask(name, generated, min(generated)).replace(OWN, "*").replace(OTHER, "*")
-    return str(obj.get("kind")), str(meta.get("namespace") or ""), name
+        name = _mask(name, generated.values(), generated[min(generated)]).replace(OWN, "*").replace(OTHER, "*")
+    return kind, namespace, name
 
 
 def _find_user(fields: Mapping[str, str], path: str, spans: Sequence[_Span], span: _Span) -> str:

@@ -13,7 +13,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.desired.lookups import api_resources
 from hooks.component.render import pipeline, renderer
 from hooks.component.render.job import RenderJob
-from hooks.component.render.pool import FAILURE_TTL, WorkerPool
+from hooks.component.render.pool import FAILURE_TTL, SlowRenderError, WorkerPool
 from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerStopped
 from hooks.component.render.renderer import Renderer
 from tests.support.rendering import InProcessWorker, build_render_job, config_map_template, render_error
@@ -150,3 +150,11 @@ def test_a_render_error_names_five_faults_and_counts_the_rest():
     message = render_error({f"{number}.yaml": "5" for number in range(8)})
     assert message.count("; ") == 5  # five faults, and the count of the rest
     assert message.endswith("; and 3 more")
+
+
+async def test_the_end_of_a_pass_blames_other_components_only_if_the_job_has_waited_for_them():
+    pool = WorkerPool([ScriptedWorker()])
+    slow = build_render_job({}, name="endless")._replace(ends_at=5)
+    waiting = [slow._replace(component_namespace=str(end), ends_at=end) for end in (4, 6)]
+    errors = await asyncio.gather(*map(pool.run, (slow, *waiting)), return_exceptions=True)
+    assert list(map(type, errors)) == [SlowRenderError, TimeoutError, TimeoutError]

@@ -137,7 +137,13 @@ async def test_the_record_has_what_a_restore_needs_to_render_the_same_manifests(
     owner = component(status=fields)._replace(former_cluster="c0")
     await stores.store(login(), owner=owner, generated=GeneratedValues(follows_positions=False))
     assert (await stores.load()).record == release_record(
-        revision=5, service="Helm", fingerprint="a.b", created=EARLIER, former_cluster="c0", follows_positions=False
+        looks_up_secrets=False,
+        revision=5,
+        service="Helm",
+        fingerprint="a.b",
+        created=EARLIER,
+        former_cluster="c0",
+        follows_positions=False,
     )
 
 

@@ -1,0 +1,258 @@
+"""The single rules of the final check of generated values, on tables and texts that no render has made."""
+
+import pytest
+
+from hooks.component.render.generated.calls import OTHER, OWN, Call, GeneratedValues, Place, result_digest
+from hooks.component.render.generated.check import Effect, Holder, Reason, Stored, find_changes
+from hooks.component.render.generated.layout import Continuity, Layout
+from hooks.component.render.generated.lines import find_changed_data, find_lost_values, has_result
+from hooks.component.render.generated.matching import match_calls
+from hooks.component.render.generated.trials import TrialBudget
+
+
+def at(key="word", name="db", line=OWN, kind="Secret", **more):
+    return Place(kind, "", name, f"/data/{key}", line, **more)
+
+
+def call(text, *places, function="randAlpha", **more):
+    """Returns a call with this result. Calls with the same result have the same seed."""
+    seed = text.encode()
+    return Call(function, seed.hex(), "", result_digest(seed, text), places or (at(),))._replace(**more)
+
+
+def pem(kind, text):
+    return f"-----BEGIN {kind}-----\n{text}\n-----END {kind}-----\n"
+
+
+def holder(proposed, live, stored=None, looked_up=None, name="db", kind="Secret", **facts):
+    """Each version is the text of the key `word`."""
+    versions = (text and {"/data/word": text} for text in (proposed, live, stored, looked_up))
+    return Holder((kind, "", name), *versions, **facts)
+
+
+def changes(stored, new, *holders, imprecise=(), **facts):
+    """The calls of `stored` and `new` are those of one loop, unless they are given by their position."""
+    stored, new = (
+        calls if isinstance(calls, dict) else {f"loop.{number}": one for number, one in enumerate(calls, 1)}
+        for calls in (stored, new)
+    )
+    texts = {place.field: "" for one in new.values() for place in one.places}
+    texts |= {(*one.name, path): text for one in holders for path, text in one.proposed.items()}
+    return find_changes(Stored(stored, **facts), GeneratedValues(new, tuple(new), imprecise), texts, holders)
+
+
+def verdicts(*arguments, **facts):
+    return {change.reason or change.effect for change in changes(*arguments, **facts)}
+
+
+ANN, BOB = at(line=f"ann={OWN}"), at(line=f"bob={OWN}")
+
+
+@pytest.mark.parametrize(
+    ("stored", "new", "effect"),
+    [
+        ([call("a")], [call("a", result="other")], Effect.OTHER_ARGUMENTS),
+        ([call("a")], [call("a", result="other", value="live")], None),
+        ([call("a", value="live")], [call("a", result="other")], Effect.OTHER_ARGUMENTS),
+        ([call("a", value="live")], [call("a", at("other"), value="live")], Effect.MOVED),
+        ([call("a")], [call("b", at("other"), value="live")], None),
+        ([call("a", function="randInt")], [call("b", function="randInt")], None),
+        ([call("a", function="bcrypt")], [call("b", function="bcrypt")], None),
+        ({"one.1": call("a")}, {"two.1": call("b", at("other"))}, None),
+        ({"one.1": call("a")}, {"two.1": call("b", at(name="other"))}, Effect.REPLACED),
+        ([call("a")], [call("b", at("other"))], Effect.REPLACED),
+        ([call("a")], [call("b", at("other"), function="uuidv4")], None),
+        ([call("a", is_retired=True)], [call("b")], Effect.DISPLACED),
+        ([call("a", is_retired=True), call("b")], [call("b")], None),
+        ([call("a", at(block="ann")), call("b", at(block="bob"))], [call("b", at(block="ann"))], Effect.DISPLACED),
+        ([call("a", ANN), call("b", BOB)], [call("b", ANN._replace(block="moved"))], Effect.DISPLACED),
+        ([call("a", ANN), call("b", BOB)], [call("b", BOB._replace(block="moved"))], None),
+    ],
+)
+def test_the_calls_show_a_change_even_if_no_object_can_be_read(stored, new, effect):
+    assert verdicts(stored, new) == {effect} - {None}
+
+
+@pytest.mark.parametrize(
+    ("versions", "asks"),
+    [
+        (holder("new", "kept", looked_up="kept"), True),
+        (holder("new", None, "kept", looked_up="kept"), True),
+        (holder("new", "kept", looked_up="new"), False),
+        (holder("kept", "kept", looked_up="kept"), False),
+        (holder("new", None, looked_up="kept"), False),
+        (holder("new", "kept", looked_up="kept", is_applied=False), False),
+    ],
+)
+def test_a_value_that_the_chart_would_keep_by_its_lookup_must_stay(versions, asks):
+    assert verdicts([], [], versions) == ({Effect.NOT_LOOKED_UP} if asks else set())
+
+
+@pytest.mark.parametrize(
+    ("versions", "has_looked_up", "asks"),
+    [
+        (holder("generated", "by hand", "by hand"), True, True),
+        (holder("generated", "supplied", "supplied"), False, False),
+        (holder("generated", "drift", "generated"), True, False),
+        (holder("generated", "drift"), True, False),
+        (holder("new checksum", "old checksum", "old checksum"), True, False),
+    ],
+)
+def test_a_stored_result_does_not_replace_what_a_lookup_may_have_kept(versions, has_looked_up, asks):
+    calls = [call("generated")]
+    assert bool(changes(calls, calls, versions, has_looked_up=has_looked_up)) == asks
+
+
+def test_a_deleted_object_needs_a_confirmation_only_if_nothing_vouches_for_its_new_value():
+    new, lost = [call("new")], holder("new", None, is_lost=True)
+    assert verdicts([], new, lost) == {Effect.UNKNOWN}
+    assert verdicts([], new, lost, waiver=Reason.NEW_KEY) == {Reason.NEW_KEY}
+    assert verdicts([], new, holder("new", None)) == set()
+    assert verdicts([call("a", at("other"), is_retired=True)], new, lost) == set()
+
+
+def test_an_existing_value_is_kept_only_if_it_cannot_be_that_of_another_call():
+    new, other, existing = [call("new")], [call("a", at("other"), is_retired=True)], holder("new", "old")
+
+    def keepable(*arguments, **facts):
+        return [(change.call, change.keepable) for change in changes(*arguments, **facts)]
+
+    assert keepable([], new, existing) == [("loop.1", "old")]
+    assert keepable(other, new, existing._replace(is_written=False)) == [("loop.1", "old")]
+    assert keepable(other, new, existing) == [("loop.1", "")]
+    assert keepable([], new, existing, imprecise=("loop.1",)) == [("loop.1", "")]
+    assert keepable([], new, holder("new", "one\ntwo")) == [("loop.1", "")]
+
+
+def test_a_known_value_may_replace_a_text_that_was_neither_generated_nor_looked_up():
+    first, existing = at(name="first"), holder("known", "old", "old")
+    stored, new = [call("known", first)], [call("known", first, at())]
+    assert verdicts(stored, new, existing, has_looked_up=False) == {Reason.SUPPLIED}
+    assert verdicts(stored, new, existing) == {Effect.OVERWRITTEN}
+    assert verdicts([*stored, call("old", ANN)], new, existing, has_looked_up=False) == {Effect.OVERWRITTEN}
+    in_config_map = [call("known", first, at(kind="ConfigMap"))]
+    assert verdicts(stored, in_config_map, holder("known", "old", kind="ConfigMap")) == {Reason.SUPPLIED}
+
+
+def test_the_texts_decide_where_the_calls_cannot():
+    equal_lines = [call("a"), call("b")]
+    assert verdicts(equal_lines, equal_lines, holder("b\na", "a\nb")) == {Effect.OVERWRITTEN}
+    assert verdicts(equal_lines, [call("a")], holder("a", "a\nb")) == {Effect.OVERWRITTEN}
+    assert verdicts([call("a")], equal_lines, holder("a\nb", "a")) == set()
+    assert verdicts([call("a", is_retired=True)], [call("a")], holder("a", "other")) == {Effect.OVERWRITTEN}
+    assert verdicts([], [call("a", function="bcrypt")], holder("a", "other")) == {Reason.SALT}
+
+
+@pytest.mark.parametrize(("remaining", "moves"), [("supplied", True), ("token", False)])
+def test_a_token_that_leaves_one_object_and_appears_in_another_has_moved(remaining, moves):
+    stored, new = [call("a", at(), at(name="both"))], [call("a", at(name="new"), at(name="both"))]
+    holders = holder(remaining, "token", "token"), holder("token", None, name="new")
+    assert verdicts(stored, new, *holders, imprecise=("loop.1",)) == ({Effect.MOVED} if moves else set())
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "position", "continuity"),
+    [
+        (at(user="ann"), at(), "loop.2", Continuity.SAME_FIELD),
+        (at(), at(user="ann"), "loop.2", Continuity.SAME_FIELD),
+        (at(user="ann"), at(user="bob"), "loop.2", None),
+        (at(user="ann"), at(user="bob"), "other.1", Continuity.SAME_FIELD),
+        (at(name="db-1", user="ann"), at(name="db-2", user="ann"), "loop.2", Continuity.SAME_USER),
+        (at("0/word", user="ann"), at("1/word", user="ann"), "other.1", Continuity.SAME_USER),
+        (at("0/word", user="ann"), at("1/word", user="bob"), "other.1", None),
+        (at("word1", user="ann"), at("word2", user="ann"), "loop.2", None),
+        (at(name="db-1", user="ann"), at(name="db-2", user="ann"), "other.1", None),
+        (at(name="db-1"), at(name="db-2"), "loop.1", None),
+        (at(user="admin"), at(name="cache", user="admin"), "loop.1", None),
+        (at("api-key"), at("API_KEY"), "loop.2", Continuity.RESPELLED_KEY),
+    ],
+)
+def test_a_value_of_a_loop_passes_only_to_the_same_user(old, new, position, continuity):
+    layout = Layout({"loop.1": call("a", old), "loop.9": call("b", at("last"))}, {position: [new]}, {}, ())
+    assert layout.continuity("loop.1", position) is continuity
+
+
+def test_a_holder_counts_as_renamed_only_if_the_template_has_given_it_the_new_name():
+    def continuity(new, position="one.1", texts=(), is_retired=False):
+        stored = {"one.1": call("a", is_retired=is_retired)}
+        return Layout(stored, {position: [new]}, dict(texts), {"guest", "word"}).continuity("one.1", position)
+
+    assert continuity(at(name="login")) is Continuity.RENAMED_HOLDER
+    assert continuity(at(name="guest")) is None
+    assert continuity(at("token")) is None
+    assert continuity(at(name="login"), position="two.1") is None
+    assert continuity(at(name="login"), texts={at().field: "supplied"}) is None
+    assert continuity(at(name="login"), is_retired=True) is None
+
+
+@pytest.mark.parametrize(
+    ("old", "text", "is_resting"),
+    [(ANN, "ann=supplied\nbob=b", True), (ANN, "bob=b", False), (BOB, "bob=b", False), (at(), "bob=b", False)],
+)
+def test_a_call_rests_if_something_else_fills_its_line(old, text, is_resting):
+    assert Layout({}, {"loop.1": [BOB]}, {BOB.field: text}, ()).is_resting(call("a", old)) == is_resting
+
+
+@pytest.mark.parametrize(
+    ("positions", "lines"),
+    [
+        (("loop.1", "loop.2"), (f"bob={OWN}@pool", f"ann={OWN}@pool")),
+        (("a.1", "b.1"), (f"x bob={OWN}", f"x ann={OWN}")),
+    ],
+)
+def test_the_matcher_follows_a_label_when_the_rest_of_the_line_changes(positions, lines):
+    first, second = positions
+    new = {first: [at(line=lines[0])], second: [at(line=lines[1])]}
+    layout = Layout({first: call("a", ANN), second: call("b", BOB)}, new, {}, ())
+    assert match_calls(layout, dict.fromkeys(positions, "randAlpha"), ()) == {first: second, second: first}
+
+
+def test_the_matcher_gives_a_stored_call_to_only_one_call():
+    new = {"loop.1": [ANN], "loop.2": [BOB]}
+    layout = Layout({"loop.1": call("a", BOB)}, new, {}, ())
+    assert match_calls(layout, dict.fromkeys(new, "randAlpha"), {"loop.1"}) == {"loop.2": "loop.1"}
+
+
+@pytest.mark.parametrize(
+    ("line", "old", "new", "lost"),
+    [
+        (f"a={OWN};", "a=old;\na=other;", "a=proposed;\na=other;", ["old"]),
+        (f"a={OWN};", "a=proposed;\na=old;", "a=proposed;\na=other;", []),
+        (f"a={OWN}", "ann\na=proposed\nbob\na=b", "bob\na=b\nann\na=proposed", []),
+        (f"a={OWN}@pool", "a=old@db", "a=proposed@pool", ["old"]),
+        (f"a={OWN}@pool", "a=proposed@db", "a=proposed@pool", []),
+        (f"b={OWN}", "a=existing something", "b=proposed", ["existing"]),
+        (f"b={OWN}", "a=existing", "a=existing\nb=proposed", []),
+        (f"{OTHER}:{OWN}", "user:old", "user:proposed", ["old"]),
+        (f"{'.' * 80}{OWN}{'.' * 80}", f"a{'.' * 80}o!d{'.' * 80}z", f"a{'.' * 80}proposed{'.' * 80}z", ["o!d"]),
+    ],
+)
+def test_a_lost_value_is_read_from_its_line(line, old, new, lost):
+    assert find_lost_values(call("proposed"), at(line=line), old, new) == lost
+
+
+@pytest.mark.parametrize("function", ["genCA", "genPrivateKey"])
+def test_a_certificate_may_be_renewed_but_its_key_must_stay(function):
+    key, generating = pem("EC PRIVATE KEY", "old"), call("a", function=function)
+    old, renewed = (key + pem("CERTIFICATE", text) for text in ("old", "new"))
+    assert find_lost_values(generating, at(), old, renewed) == []
+    assert find_lost_values(generating, at(), old, old.replace("old", "new")) == [key]
+    before = {"/data/pem": old, "/data/dropped": "a", "/data/empty": "", "/type": "a"}
+    assert find_changed_data(before, {"/data/pem": renewed, "/data/empty": "a"}) == {"/data/dropped"}
+
+
+@pytest.mark.parametrize(("start", "result"), [("ann=", "a!"), ("bob=", "generated"), ("", pem("PRIVATE KEY", "a"))])
+def test_a_result_is_recognised_by_its_digest(start, result):
+    assert has_result(call(result), ANN, start + result)
+    assert not has_result(call("other"), ANN, start + result)
+
+
+def test_a_trial_begins_only_if_one_more_render_fits_after_it():
+    now = 100
+    budget = TrialBudget(lambda: now, limit=10)
+    allowed = []
+    for seconds in (2, 1, 1, 2):
+        now += seconds
+        budget.note_render()
+        allowed.append(budget.allows_trial())
+    assert allowed == [True, True, True, False]
