@@ -1,6 +1,7 @@
 """What is sent to Vault, and which responses withdraw a key. tests/process/vault uses a real OpenBao."""
 
 import json
+import ssl
 from dataclasses import replace
 from datetime import timedelta
 from io import BytesIO
@@ -216,3 +217,19 @@ def test_a_refused_login_is_repeated_rarely_until_the_secret_id_is_replaced(vaul
     vault.configure(role_secret="rotated")
     vault.responses[LOGIN] = lease("first-token")
     assert vault.look_up().outcome is LookupOutcome.OK
+
+
+def test_the_certificate_of_vault_is_verified_by_the_operators_own_rules(monkeypatch):
+    scripted = ScriptedVault()
+    contexts = []
+
+    def send(adapter, request, **options):
+        contexts.append(adapter.poolmanager.connection_pool_kw.get("ssl_context"))
+        return scripted.send(request, **options)
+
+    monkeypatch.setattr(HTTPAdapter, "send", send)
+    scripted.look_up()
+    assert contexts[0].verify_mode is ssl.CERT_REQUIRED
+    assert contexts[0].check_hostname
+    assert not contexts[0].hostname_checks_common_name
+    assert contexts[0].get_ca_certs() == []

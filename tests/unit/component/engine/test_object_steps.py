@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 
 from hooks.component.engine.decide.managed_fields import RELEASE_NAME
+from hooks.component.engine.decide.object_steps import may_recreate
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, may_delete
 from hooks.component.engine.decide.shared_crds import user_annotations
 from hooks.component.engine.decide.steps import RelatedState, WriteAction
@@ -257,3 +258,22 @@ def test_a_component_registers_as_a_user_of_the_crd_of_another_component():
     [step] = plan_object(live(CRD, owner=OTHER), {"is_chart_crd": True}).steps
     assert step.metadata_patch == {"annotations": registration}
     assert actions(plan_object(live(CRD, "a", registration, owner=OTHER), {"is_chart_crd": True})) == []
+
+
+@pytest.mark.parametrize("owner", [OURS, OTHER])
+def test_carried_fields_are_handed_over_only_on_an_own_stateful_set(owner):
+    obj = live("StatefulSet", "a", CURRENT, owner=owner, managedFields=[{"manager": "kubectl"}])
+    plan = plan_object(obj, item={"carried": {"replicas": 3}})
+    assert bool(plan.steps) == (owner is OURS)
+
+
+@pytest.mark.parametrize(
+    ("job", "verdict"),
+    [
+        (live("Job", spec=TTL), Verdict.NO),
+        (live("Job", "a", {PURGE_ORDER: "0"}, spec=TTL), Verdict.YES),
+    ],
+)
+def test_a_time_to_live_overrides_the_policy_orphan_only_with_a_purge_order(job, verdict):
+    dependent = snapshot((), [job]).dependents[Key.of(job)]
+    assert may_recreate(dependent, record(job, deletePolicy="Orphan"), job, OURS, policies()) is verdict

@@ -4,11 +4,15 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.common.times import format_time
+from hooks.component.controllers.parents import wait_for_parent
 from hooks.component.engine.decide.parents import MAX_PARENT_WAIT, must_wait_for_parent
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.decide.unchanged_children import prune_beside_children
-from hooks.component.model.names import DIGEST
-from tests.unit.component.engine.deletions import deleted_names, live, record, snapshot
+from hooks.component.model.names import DIGEST, DROPPED
+from tests.unit.component.engine.deletions import NOW, component, deleted_names, live, record, snapshot
+from tests.unit.component.engine.prepared_cluster import DEADLINE
+from tests.unit.component.stores.prepared_stores import PreparedStores, operation, status
 
 SOURCE = {"sourceRef": {"blueprint": {"name": "files"}}}
 CHILD = live("Component", "child", {DIGEST: "old spec"}, spec=SOURCE)
@@ -50,6 +54,24 @@ def parent(digest="old spec", phase="Ready", spec=None, **changes):
 )
 def test_a_child_waits_while_its_parent_may_change_it_with_the_same_commit(obj, waited, must_wait):
     assert must_wait_for_parent(CHILD, obj, "commit", waited, TIMEOUT) == must_wait
+
+
+@pytest.mark.parametrize(
+    ("changes", "labels", "must_wait"),
+    [
+        ({}, {}, True),
+        (status(operation=operation(processingDigest="earlier")), {}, True),
+        (status(operation=operation(processingDigest="inputs")), {}, False),
+        ({"lastAppliedDigest": "commit"}, {}, False),
+        ({}, {DROPPED: "true"}, False),
+    ],
+)
+async def test_a_child_waits_for_its_new_spec_only_before_it_begins_to_apply_new_files(changes, labels, must_wait):
+    new_files = {"lastAttemptedDigest": "commit", "processingDigest": "inputs", "revisedAt": format_time(NOW)}
+    annotations = CHILD["metadata"]["annotations"]
+    child = component(spec=SOURCE, status=new_files | changes, name="child", labels=labels, annotations=annotations)
+    assert bool(await wait_for_parent(child, PreparedStores(parent("new spec")), DEADLINE)) == must_wait
+    assert await wait_for_parent(child, PreparedStores(parent()), DEADLINE) is None
 
 
 BROKEN_EARLIER = live("Component", status={"sinceReady": {"source": "earlier"}})

@@ -9,7 +9,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.component.model.faults import Fault, FaultCause
 from hooks.component.model.names import SOURCE_USERS
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.sources.flux import GROUP
+from hooks.component.sources.flux import GROUP, FluxSource
 from hooks.component.sources.resolve import SourceResolver
 from hooks.component.sources.source import FetchedSource
 from hooks.component.sources.untrusted_http import ANY_URL
@@ -101,6 +101,14 @@ async def test_a_refusal_also_ends_the_use_of_the_last_version_and_hides_whether
 )
 async def test_the_status_of_a_source_cannot_name_the_artifact_of_another_namespace(path, result):
     assert isinstance(await resolve(OWN_REF, repository("home", path)), result)
+
+
+@pytest.mark.parametrize("name", ["..%5C..%5Caway%5Cfiles%5Ca.tgz", "..%252F..%252Faway%252Ffiles%252Fa.tgz", "..;"])
+def test_a_file_name_that_a_server_may_read_as_a_parent_folder_is_not_in_the_own_folder(name):
+    source = FluxSource("home", "files", "GitRepository")
+    folder = f"{SERVER}/gitrepository/home/files/"
+    assert source.own_folder(f"{folder}a.tgz") == folder
+    assert source.own_folder(folder + name) is None
 
 
 async def test_an_artifact_in_the_own_folder_of_an_unlisted_server_is_refused():

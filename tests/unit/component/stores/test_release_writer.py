@@ -271,3 +271,16 @@ async def test_both_versions_are_stored_if_the_status_already_has_the_new_operat
     stored = await stores.store(new, owner=owner, during=upgrade)
     assert await stores.read_manifests(stored.applied) == [old]
     assert await stores.read_manifests(stored.target) == [new]
+
+
+@pytest.mark.parametrize(("name", "is_own"), [("login", True), ("another", False)])
+async def test_the_release_records_whether_a_lookup_may_have_kept_a_password(name, is_own):
+    stores = PreparedStores(release_secret(looks_up_secrets=not is_own))
+    await stores.store(login(), queries=[("object", "v1", "Secret", "home", name, "")])
+    assert (await stores.load()).record.looks_up_secrets is is_own
+
+
+async def test_a_rollback_does_not_claim_that_its_manifests_were_rendered_without_lookups():
+    stores = PreparedStores()
+    await stores.store(login(), during=operation(rollback={"to": 1}))
+    assert (await stores.load()).record.looks_up_secrets is None

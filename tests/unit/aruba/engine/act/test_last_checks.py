@@ -8,7 +8,15 @@ from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.moves import Move
 from hooks.aruba.engine.read.other_object import wrap_object
-from hooks.aruba.model.annotations import CREATED_ID, OVERWRITTEN_BY, RESOURCE_ID, RESOURCE_PATH, RESTORED
+from hooks.aruba.model.annotations import (
+    ADOPTING,
+    CREATED_ID,
+    OVERWRITTEN_BY,
+    RESOURCE_ID,
+    RESOURCE_PATH,
+    RESTORED,
+    go_finalizer,
+)
 from hooks.aruba.model.ports import Ports
 from hooks.common.kube_types.results import Stale
 from tests.unit.aruba.engine.builders import CATALOG, DEADLINE, FrozenClock
@@ -98,6 +106,32 @@ async def test_nothing_is_adopted_while_the_other_objects_are_unknown(failing_re
     adoption = Adoption("VPC", ALWAYS)
     adoption.kube.failing_read = failing_read
     assert not await adoption.run()
+
+
+@pytest.mark.parametrize(("rival_name", "withdraws"), [("earlier", True), ("younger", False)])
+async def test_of_two_adopters_neither_adopts_and_exactly_one_withdraws(rival_name, withdraws):
+    rival = obj("VPC", {"adopting": "shop-id {name}-uid"}, name=rival_name, resourceID="")
+    rival["metadata"]["creationTimestamp"] = ""  # as for shop, so that the UIDs decide
+    adoption = Adoption("VPC", ALWAYS | {"adopting": "shop-id shop-uid"}, rival)
+    assert not await adoption.run()
+    assert (("annotate", "shop-uid", {ADOPTING: None}) in adoption.kube.writes) == withdraws
+
+
+@pytest.mark.parametrize(
+    ("name", "resource_id", "annotations", "is_adopted"),
+    [
+        ("shop", "", ALWAYS, False),
+        ("another", "", ALWAYS, True),
+        ("shop", "another-id", ALWAYS, True),
+        ("shop", "", {"resource-id": "shop-id"}, True),
+    ],
+)
+async def test_a_pending_create_of_the_go_operator_blocks_an_adoption_by_name(
+    name, resource_id, annotations, is_adopted
+):
+    rival = obj("VPC", {"resource-name": name}, resourceID=resource_id, conditions={"Creating": "Synchronizing"})
+    rival["metadata"]["finalizers"] = [go_finalizer("vpc")]
+    assert bool(await Adoption("VPC", annotations, rival).run()) == is_adopted
 
 
 def renamed_from(old, *others):

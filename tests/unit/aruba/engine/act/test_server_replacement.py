@@ -401,6 +401,17 @@ async def test_a_protection_that_cannot_be_read_fails_the_detachment(failing_rea
     assert (await server.guarded_diff()).failure == KUBE_DOWN
 
 
+async def test_a_protected_volume_is_found_even_if_the_project_is_unknown():
+    server = without_data_volumes(volume("data", PROTECTED))
+    diff = server.assess().diff
+    without_project = context_of(obj("CloudServer"))
+    guarded = await block_protected_detach(without_project, diff, server.kube, DEADLINE)
+    assert guarded.changes[0].remove == {"logs-id"}
+    server.kube.failing_read = server.kube.reads + 1
+    guarded = await block_protected_detach(without_project, diff, server.kube, DEADLINE)
+    assert guarded.failure == KUBE_DOWN
+
+
 async def test_a_protected_address_is_not_exchanged():
     addresses = obj("ElasticIP", PROTECTED), obj("ElasticIP", name="another")
     live = server_row(**used_by("ElasticIP", "elasticip"))

@@ -21,6 +21,7 @@ from hooks.aruba.engine.observe.ownership import (
     ownership_of,
     owns,
 )
+from hooks.aruba.engine.observe.replacement import shown_values_digest
 from hooks.aruba.engine.read.moves import Move, follow_rename, read_move
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings
@@ -220,6 +221,65 @@ def test_a_restore_creates_no_empty_volume():
     assert not refuse_empty_restore(context_of(creating("BlockStorage", NOT_SENT)))
 
 
+def test_a_replaced_resource_is_not_taken_for_its_successor():
+    subject = creating("SecurityRule", LOST_RESPONSE)
+    subject["status"]["replaces"] = [f"{path('SecurityRule')}/shop-id"]
+    ctx = context_of(subject)
+    assert ownership_of(ctx, resource(OWN_TAG)) is Ownership.OTHERS
+    assert not confirms_create(ctx, resource(OWN_TAG))
+    assert ownership_of(ctx, resource(OWN_TAG, id="new-id")) is Ownership.OURS
+
+
+REFUSED = {"create-pending": f"none {time_ago(600)} shop-uid"}
+
+
+@pytest.mark.parametrize(
+    ("mark", "live", "fits"),
+    [
+        (LOST_RESPONSE, resource(), True),
+        (LOST_RESPONSE, resource(age=None), False),
+        (LOST_RESPONSE, resource(OTHER_TAG), False),
+        (LOST_RESPONSE, resource(id="replaced-id"), False),
+        (LOST_RESPONSE, resource(properties={"protocol": "UDP"}), False),
+        (REFUSED, resource(age=601), True),
+        (REFUSED, resource(age=599), False),
+    ],
+)
+def test_an_untagged_rule_fits_a_lost_request_only_with_its_time_and_values(mark, live, fits):
+    requested = shown_values_digest(context_of(creating("SecurityRule", mark)), resource())
+    subject = creating("SecurityRule", mark | {"requested": f"{requested} shop-uid"})
+    subject["status"]["replaces"] = [f"{path('SecurityRule')}/replaced-id"]
+    assert is_from_lost_request(context_of(subject), live) == fits
+
+
+OF_ANOTHER_DATABASE = {"database": {"name": "another"}, "dbaas": {"uri": "/another-id"}}
+
+
+@pytest.mark.parametrize(
+    ("live", "generation", "ownership"),
+    [
+        (resource(OWN_TAG, name="chosen"), 1, Ownership.OURS),
+        (resource(OWN_TAG, age=9000), 1, Ownership.UNPROVEN),
+        (resource(name="chosen"), 1, Ownership.UNPROVEN),
+        (resource(age=9000), 1, Ownership.OTHERS),
+        (resource(properties=OF_ANOTHER_DATABASE), 1, Ownership.OTHERS),
+        (resource(properties=OF_ANOTHER_DATABASE), 2, Ownership.UNPROVEN),
+    ],
+)
+def test_a_backup_whose_name_the_cloud_chooses_is_ruled_out_only_by_its_age_or_source(live, generation, ownership):
+    subject = creating("DBaaSBackup", LOST_RESPONSE)
+    subject["metadata"] |= {"creationTimestamp": time_ago(700), "generation": generation}
+    ctx = context_of(subject, obj("Project"), obj("DBaaS"), obj("DBaaSDatabase"))
+    assert ownership_of(ctx, live) is ownership
+
+
+@pytest.mark.parametrize(("origin", "ownership"), [("Created", Ownership.OURS), ("", Ownership.UNPROVEN)])
+def test_hidden_tags_spare_the_confirmation_only_if_the_status_records_the_creation(origin, ownership):
+    subject = deleted("VPC", origin=origin, hiddenFields=["tags"])
+    ctx = replace(context_of(subject), origin=Origin.UNPROVEN)
+    assert ownership_of(ctx, row("vpc")) is ownership
+
+
 # A Namespace that may adopt nothing
 
 
@@ -287,6 +347,11 @@ def test_a_database_is_not_used_through_a_reference_without_permission():
     refused = Violation("ReferenceMustBeGranted", "no grant", NOT_PERMITTED)
     assert may_use(database, resource(), obj("DBaaS"))
     assert not may_use(database, resource(), obj("DBaaS"), violations=(refused,))
+
+
+def test_an_annotation_cannot_claim_a_resource_that_gives_access_to_a_server():
+    claim = LOST_RESPONSE | {"created-id": "shop-id shop-uid"}
+    assert not may_use(creating("ScheduledJob", claim), resource())
 
 
 # Other objects

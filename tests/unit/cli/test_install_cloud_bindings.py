@@ -1,0 +1,41 @@
+"""An installation does not give a team the permission for cloud objects back after an administrator has removed it."""
+
+import pytest
+
+from hooks.cli.install.restrictions import ValueChange, find_cloud_accounts
+from hooks.cli.shared.operators import ARUBA, COMPONENT
+from tests.unit.cli.stored_cluster import StoredCluster
+
+OPEN = {"rbac": {"aggregateToEdit": True}}
+STRICT = {"rbac": {"aggregateToEdit": False}}
+WITH_TEAM = {"options": {"defaultServiceAccount": "deployer"}, "rbac": {"namespaces": ["team"]}}
+
+
+def upgrade(before, after):
+    return ValueChange(before, after, is_planned=True, was_installed=True, has_crds=True)
+
+
+ADDED = upgrade(OPEN, STRICT)._replace(was_installed=False, has_crds=False)
+
+
+@pytest.mark.parametrize(
+    ("aruba", "restrict_to", "role", "is_bound"),
+    [
+        pytest.param(upgrade(OPEN, STRICT), [], "admin", True, id="admin-loses-the-kinds"),
+        pytest.param(upgrade(OPEN, STRICT), [], "view", False, id="no-longer-admin"),
+        pytest.param(upgrade(OPEN, OPEN), ["team"], "admin", False, id="not-needed"),
+        pytest.param(upgrade(STRICT, STRICT), ["team"], "admin", False, id="binding-removed"),
+        pytest.param(upgrade(STRICT, STRICT), [], None, False, id="account-removed"),
+        pytest.param(upgrade(STRICT, STRICT), ["team"], None, True, id="account-created-again"),
+        pytest.param(ADDED, [], "admin", False, id="operator-added"),
+        pytest.param(ADDED, ["team"], "admin", True, id="operator-added-for-the-team"),
+    ],
+)
+async def test_a_team_gets_the_cloud_role_only_if_it_had_the_permission_or_is_named(aruba, restrict_to, role, is_bound):
+    cluster = StoredCluster()
+    if role:
+        cluster.respond("/team/serviceaccounts/deployer", 200, {"kind": "ServiceAccount"})
+        cluster.respond("/team/rolebindings/deployer", 200, {"roleRef": {"name": role}})
+    changes = {ARUBA: aruba, COMPONENT: upgrade(WITH_TEAM, WITH_TEAM)}
+    accounts = await find_cloud_accounts(cluster.api, changes, restrict_to)
+    assert (("team", "deployer") in accounts) == is_bound
