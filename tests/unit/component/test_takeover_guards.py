@@ -15,7 +15,6 @@ from hooks.component.controllers.takeover.replaced import Loss
 from hooks.component.engine.act.rollout import NewDependents
 from hooks.component.engine.decide.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model.names import CONFIRM, HOOK
 from hooks.component.model.status import Key, OperationStage
 from hooks.component.render.process import RenderResult
@@ -51,18 +50,19 @@ def from_helm(text="old", **metadata):
 
 
 async def take_over(*manifests, objects=None, owner=None, inputs="inputs", losses=(), failure=None):
-    """Returns the outcome that ends the pass, or None if the pass continues."""
+    """Returns the outcome that ends the pass, or the Component with which it continues."""
     cluster = HelmCluster(*objects or [from_helm()], failures={"try": failure})
-    dependents = {dependent.key: dependent for dependent in valid_dependents(*manifests)}
+    dependents = {dependent.key: dependent for dependent in valid_dependents(*manifests, cluster=SERVED)}
     existing = NewDependents(dependents, cluster.objects, OURS, SERVED)
     rendered = RenderResult(list(manifests), inputs=inputs, crds=())
     rollout = SimpleNamespace(client=cluster, deadline=DEADLINE)
-    result = await check_takeover(owner or component(), UNCHANGED_RELEASE, rendered, existing, rollout, list(losses))
-    return result if isinstance(result, Outcome) else None
+    return await check_takeover(owner or component(), UNCHANGED_RELEASE, rendered, existing, rollout, list(losses))
 
 
-async def test_a_takeover_without_differences_continues():
-    assert await take_over(SAME) is None
+async def test_a_takeover_without_differences_continues_and_does_not_run_an_expired_job_again():
+    job = manifest("Job", "migrate", "batch/v1", spec={"ttlSecondsAfterFinished": 0})
+    continued = await take_over(SAME, job)
+    assert [(item.name, item.phase) for item in continued.status.inventory] == [("migrate", "Completed")]
 
 
 @pytest.mark.parametrize(
@@ -72,10 +72,11 @@ async def test_a_takeover_without_differences_continues():
         ([CHANGED], {"owner": component(record(live("Secret")))}),
         ([SAME, config_map("b")], {}),
         ([SAME, config_map("b", data={"a": "b"})], {"objects": [from_helm(), live("ConfigMap", "b", owner=None)]}),
+        ([merge_values(SAME, {"metadata": {"labels": {"a": "b"}}})], {}),
         ([SAME], {"losses": [LOSS]}),
         ([SAME], {"failure": FORBIDDEN}),
     ],
-    ids=["changed", "added-later", "created", "unmarked", "lost", "refused"],
+    ids=["changed", "added-later", "created", "unmarked", "labelled", "lost", "refused"],
 )
 async def test_each_difference_needs_a_confirmation(manifests, situation):
     assert (await take_over(*manifests, **situation)).takeover_token
@@ -182,3 +183,4 @@ async def test_the_first_operation_for_an_installed_chart_is_an_upgrade(objects,
     app.target = app.target._replace(client=HelmCluster(*objects))
     desired = await app.render(in_folder("charts/shop", FILES))
     assert (desired.operation.type, desired.operation.stage) == expected
+    assert bool(desired.operation.takeover) == ("Upgrade" in expected)

@@ -69,3 +69,19 @@ def test_the_hidden_data_has_only_the_written_values():
     view = after_write(secret(a="old"), a="new")
     view.show(KEY, secret(a="new", b="edit"))
     assert view.hidden_data()[KEY]["data"] == encode(a="new")
+
+
+@pytest.mark.parametrize(
+    ("containers", "is_hidden"),
+    [
+        ([{"image": "new", "imagePullPolicy": "Always", "resources": {"cpu": "500m"}}], True),
+        ([{"image": "edit"}], False),
+        ([{"image": "new"}, {"image": "edit"}], False),
+    ],
+)
+def test_the_defaults_of_the_api_server_do_not_count_as_an_edit(containers, is_hidden):
+    spec = {"containers": [{"image": "new", "args": [], "resources": {"cpu": 0.5}}]}
+    workload = live("Deployment", spec={"containers": containers})
+    key = Key.of(workload)
+    writes = OwnView({}).next_writes({key: manifest("Deployment", "a", "apps/v1", spec=spec)}, ())
+    assert (OwnView(writes).show(key, workload) is None) == is_hidden
