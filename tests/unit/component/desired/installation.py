@@ -36,7 +36,7 @@ def existing_secret(word=EXISTING, owner=None, **metadata):
 
 
 def password_of(desired, key="word"):
-    """Returns a value of the Secret `db` in a render that may be applied."""
+    """Returns a value of the object `db` in a render that may be applied."""
     assert isinstance(desired, Desired), desired
     [secret] = (obj for obj in desired.rendered.objects if obj["metadata"]["name"] == "db")
     return field_texts(secret)[f"/data/{key}"]

@@ -34,6 +34,10 @@ def as_hook(template, events="pre-install,pre-upgrade"):
     return hook + keys("text", value="1", name="other")
 
 
+def as_config_map(template):
+    return template.replace("Secret", "ConfigMap").replace("stringData", "data")
+
+
 def written_by(manager, time):
     return {"creationTimestamp": format_time(NOW), "managedFields": [{"manager": manager, "time": format_time(time)}]}
 
@@ -107,7 +111,7 @@ async def test_a_password_is_kept_although_another_one_must_be_replaced():
 async def test_an_unreadable_object_does_not_count_as_missing(failure):
     app, _ = await installed()
     app.cluster.failures["get ConfigMap"] = failure
-    config_map = keys("token", name="new").replace("Secret", "ConfigMap").replace("stringData", "data")
+    config_map = as_config_map(keys("token", name="new"))
     with pytest.raises(RequestFailed):
         await app.render(GENERATED + config_map)
 
@@ -201,9 +205,9 @@ async def test_a_generated_value_replaces_a_supplied_one_but_not_one_that_a_look
 
 
 async def test_without_the_release_an_existing_value_does_not_count_as_supplied():
-    app, _ = await installed(SUPPLIED)
+    app, _ = await installed(as_config_map(SUPPLIED))
     app.delete_secret(RELEASE_NAME)
-    assert password_of(await app.render(GENERATED)) == EXISTING
+    assert password_of(await app.render(as_config_map(GENERATED))) == EXISTING
 
 
 async def test_a_component_that_has_generated_values_asks_before_it_replaces_a_value_of_unknown_origin():
@@ -315,6 +319,7 @@ async def test_a_component_that_has_applied_its_own_passwords_does_not_inherit_o
     app.metadata = old.metadata
     password = password_of(await app.apply(GENERATED))
     app.cluster.objects = old.cluster.objects | app.cluster.objects
+    app.delete_secret("component-release-renamed")
     assert password_of(await app.render(GENERATED)) == password
 
 
@@ -340,6 +345,19 @@ async def test_the_fingerprint_of_a_backup_does_not_replace_a_password_that_was_
     await app.apply(GENERATED)
     app.annotate(f"restored:{original.status['keyFingerprint']}")
     assert password_of(await app.render(GENERATED)) == EXISTING
+
+
+async def test_a_renamed_chart_without_generated_values_is_not_installed_again():
+    app, _ = await installed(SUPPLIED)
+    rename(app)
+    assert (await app.render(SUPPLIED)).operation.type is OperationType.UPGRADE
+
+
+async def test_values_that_cannot_be_verified_do_not_make_up_for_a_lost_key():
+    app, _ = await installed(namespace="away")
+    await edit_plain_values(app)
+    app.delete_secret(KEY_SECRET, "operator")
+    assert isinstance(await app.render(GENERATED), Fault)
 
 
 # Lookups
