@@ -9,6 +9,7 @@ from base64 import b64decode, b64encode
 import pytest
 import yaml
 
+from hooks.component.model.names import ROLLBACK
 from hooks.component.render.generated import keeping
 from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.password_charts import (
@@ -123,7 +124,7 @@ async def test_an_ambiguous_upgrade_asks_and_then_reuses_no_value(user, edit) ->
 async def test_a_config_map_is_protected_like_a_secret(user) -> None:
     await user.install(config_map("a", text="id={{ randAlpha 9 }}"))
     await user.deploy(config_map("a", text="log=debug id={{ randAlpha 10 }}"))
-    await user.until_status("Error", "would generate another value for text in ConfigMap a")
+    await user.until_status("Error", "would generate another value for text in ConfigMap default/a")
 
 
 async def test_a_chart_that_fails_with_other_random_values_does_not_change_a_hashed_password(user) -> None:
@@ -216,7 +217,7 @@ async def test_a_service_does_not_get_the_password_of_another_one_with_the_same_
     await user.install_files(services("db"))
     before = await data(user)
     await user.deploy_files(services("dashboard"))
-    message = await user.until_status("Error", "would drop the generated value of password in Secret db")
+    message = await user.until_status("Error", "would drop the generated value of password in Secret default/db")
     assert await data(user) == before
     await confirm_as_advised(user, message)
     await user.until_gone("Secret", "db")
@@ -287,3 +288,18 @@ async def test_a_confirmation_does_not_cover_the_next_change(user) -> None:
     await user.until_status("Ready")
     await user.set_manifests(keys("word", value="randAlpha 11"))
     await user.until_status("Error", "the arguments of its random function")
+
+
+async def test_the_revert_of_a_longer_password_needs_no_confirmation_after_a_rollback(user) -> None:
+    history = {"history": 3, "automatic": False}
+    short, long = (keys("admin-password", value=f"randAlpha {length}") + "  user: admin\n" for length in (9, 20))
+    await user.install(short, rollback=history)
+    before = await data(user)
+    await user.set_manifests(long)
+    await confirm_as_advised(user, await user.until_status("Error", "for admin-password in Secret default/db"))
+    await user.until_status("Ready")
+    await user.annotate("Component", "app", {ROLLBACK: "1"})
+    await user.until_status("Pending/RolledBack")
+    await user.set_manifests(short, config_map("more"))
+    await user.until_status("Ready")
+    assert await data(user) == before

@@ -13,9 +13,10 @@ AUTOMATIC_ROLLBACK = {"rollback": {"history": 3, "automatic": True}, "timeout": 
 
 
 async def deploy(user, name, *manifests, **spec):
-    guarded = component(name, **spec)
-    guarded["metadata"]["annotations"] = operator_annotations({"prune": "confirm-data"})
-    await user.apply(blueprint(name, config_map(name), *manifests), guarded)
+    manifest = component(name, **spec)
+    if name == "giver":
+        manifest["metadata"]["annotations"] = operator_annotations({"prune": "confirm-data"})
+    await user.apply(blueprint(name, config_map(name), *manifests), manifest)
 
 
 async def moved_objects(user):
@@ -44,6 +45,7 @@ async def test_a_split_keeps_the_key_until_the_user_confirms(user, earlier):
     await user.until_state("Ready", "taker")
 
 
+@pytest.mark.quick
 async def test_a_revert_of_the_split_ends_the_question_and_keeps_the_key(user):
     await deploy(user, "giver", *MOVED)
     await user.until_state("Ready", "giver")

@@ -210,7 +210,7 @@ async def test_the_final_check_notices_a_password_that_changes_because_its_secre
     monkeypatch.setattr(OwnView, "hidden_data", lambda _: {})
     await install_with_legacy_password(user, 'b64enc "changeme"')
     await user.delete("Secret", "legacy")
-    await user.until_status("Error", "the chart would replace the value of word in Secret db")
+    await user.until_status("Error", "the chart would replace the value of word in Secret default/db")
     assert await word(user) == "of the database"
 
 

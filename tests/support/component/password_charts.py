@@ -70,7 +70,7 @@ def built_from_many_calls(*names: str) -> str:
 QUESTIONS = {
     "longer password": (keys("word"), keys("word", value="randAlpha 10"), "the arguments of its random function"),
     "replaced user of a loop": (loop("other", "word"), loop("other", "guest"), "drop the generated value of word in"),
-    "replaced only user of a loop": (loop("word"), loop("guest"), "generate a new one for guest in Secret db"),
+    "replaced only user of a loop": (loop("word"), loop("guest"), "generate a new one for guest in Secret default/db"),
     "replaced only Secret of a loop": (secret_for_each_user("db"), secret_for_each_user("guest"), "drop the generated"),
     "shifted helper with many calls": (
         built_from_many_calls("word"),

@@ -41,7 +41,7 @@ class ExistingValues(NamedTuple):
     stored: Mapping[HolderName, Texts]
 
     def holders(self, desired: Desired) -> Iterator[Holder]:
-        """Yields the versions of each object that the render changes or drops."""
+        """Yields the versions of each object that the render may change or drop."""
         dependents = find_dependents(desired, self.names)
         looked_up = _texts_by_name(desired.unhidden, {name for name in self.names if name[0] == "Secret"})
         for name, dependent in dependents.items():
@@ -51,7 +51,11 @@ class ExistingValues(NamedTuple):
             is_written = record is not None and not record.is_unwritten
             # Another value under the same digest is a later edit. If the Component has not written it, Helm may have.
             is_current = live is not None and is_written and applied_digest(live) == dependent.digest
-            if dependent.create_only or dependent.unmanaged or is_current:
+            if dependent.create_only or dependent.unmanaged:
+                continue
+            if is_current:
+                texts = field_texts(dependent.body)
+                yield Holder(name, proposed=texts, live=texts)
                 continue
             must_exist = key in desired.objects and key[:2] in DATA_KINDS and dependent.purge_order is None
             has_changed = record is not None and record.is_needed and record.digest != dependent.digest

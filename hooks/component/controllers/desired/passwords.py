@@ -19,6 +19,7 @@ from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.status import Key
+from hooks.component.render.generated.calls import Place
 from hooks.component.render.generated.check import Change, Effect, Stored, find_changes
 from hooks.component.stored.release import release_secret_name
 
@@ -86,12 +87,20 @@ class ValueKeeper(NamedTuple):
     def _describe(self, desired: Desired, losses: Sequence[Change]) -> str:
         """Names each kind of loss, because one confirmation accepts all of them."""
         templates = _CAUSES | ({Effect.OVERWRITTEN: _ANOTHER_VALUE + _LOST_RELEASE} if self.is_release_lost else {})
-        dependents = find_dependents(desired, {change.place.holder for change in losses})
+
+        def describe_place(place: Place) -> str:
+            """A key is shown in full, even if a part of it is a secret value, such as `admin` in `admin-password`."""
+            dependent = find_dependents(desired, [place.holder]).get(place.holder)
+            holder = dependent.key if dependent else f"{place.kind} {place.namespace or desired.namespace}/{place.name}"
+            if place.path == f"/data/{place.key}":
+                self.component.redactor.allow([place.key])
+            return f"{place.key} in {holder}"
+
         causes = []
         for effect, template in templates.items():
             if changes := [change for change in losses if change.effect is effect]:
-                old = _names(str(change.origin) for change in changes)
-                new = _names(_name(change, dependents.get(change.place.holder)) for change in changes)
+                old = _names(describe_place(change.origin) for change in changes if change.origin)
+                new = _names(describe_place(change.place) for change in changes)
                 causes.append(template.format(old=old, new=new, release=release_secret_name(self.component.name)))
         if lost_by_helm := desired.rendered.generated.lost_by_helm:
             causes.append(_LOST_BY_HELM.format(keys=_names(lost_by_helm)))
@@ -112,7 +121,7 @@ class ValueKeeper(NamedTuple):
             if dependent and change.effect is Effect.OVERWRITTEN and (live := self.existing.live.get(dependent.key)):
                 version = f"{live['metadata']['uid']} {version}"
                 versions.add((live["metadata"]["uid"], applied_digest(live) or ""))
-            state[_name(change, dependent)] = version
+            state[_name_in_token(change, dependent)] = version
         state |= dict.fromkeys(lost_by_helm, self.component.uid)
         confirmations = [Confirmation("new-passwords", sorted(state.items()))]
         if versions:
@@ -122,7 +131,7 @@ class ValueKeeper(NamedTuple):
         return confirmations
 
 
-def _name(change: Change, dependent: Dependent | None) -> str:
+def _name_in_token(change: Change, dependent: Dependent | None) -> str:
     """Do not change these names: the confirmations that earlier releases have asked for contain them."""
     if dependent and change.effect is Effect.OVERWRITTEN:
         return f"{change.place.key} in {dependent.key}"

@@ -111,9 +111,11 @@ class PrunePlanner(PlanBuilder):
     def _find_possible_moves(self, verdicts: Mapping[Key, Verdict]) -> set[datetime]:
         """Returns when objects were dropped whose deletion would be an outage if they are only moving."""
         policies = self._snapshot.policies
-        if self._snapshot.deleting or policies.rolls_back or not policies.confirms_pruning:
+        if self._snapshot.deleting or policies.rolls_back:
             return set()
-        doomed = (self._records[key] for key, verdict in verdicts.items() if verdict is Verdict.YES)
+        doomed = [self._records[key] for key, verdict in verdicts.items() if verdict is Verdict.YES]
+        if not policies.confirms_pruning:
+            doomed = [item for item in doomed if item.received and item.key[:2] == SECRET]
         return {item.since for item in doomed if item.since and item.key[:2] not in _REPLACED_IN_EACH_RELEASE}
 
     def _with_offer(self, plan: Plan) -> Plan:

@@ -5,6 +5,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.component import confirms_pruning
 from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DROPPED
 from hooks.component.model.status import Key, Reason
 
@@ -35,6 +36,7 @@ def ready_reason(component: Raw) -> str:
 
 
 def _has_received_data(component: Raw) -> bool:
+    """A Secret counts too, because the revert of a move must bring its password back."""
     records = values_at(component, "status", "inventory", "*")
     received = (Key(*(record.get(name, "") for name in Key._fields)) for record in records if record.get("received"))
-    return any(map(may_hold_data, received))
+    return any(may_hold_data(key) or key[:2] == SECRET for key in received)

@@ -24,6 +24,7 @@ from hooks.component.render.generated.calls import (
     is_secret_function,
     site_of,
 )
+from hooks.component.render.generated.fields import words_of
 from hooks.component.render.generated.layout import Layout, Places, find_interchangeable
 from hooks.component.render.generated.lines import find_changed_data, find_lost_values, has_result
 
@@ -115,7 +116,7 @@ def find_changes(
 ) -> list[Change]:
     """Returns all that a render does to existing values. `texts` has the render's fields in the objects with places."""
     comparison = _Comparison(stored, proposed, texts)
-    changes = [*comparison.compare_calls(), *comparison.find_moved_texts(holders)]
+    changes = [*comparison.compare_calls(holders), *comparison.find_moved_texts(holders)]
     for holder in holders:
         changes += comparison.compare_texts(holder)
         changes += _compare_with_lookup(holder)
@@ -129,6 +130,22 @@ def _compare_with_lookup(holder: Holder) -> Iterator[Change]:
     changed_anyway = find_changed_data(existing, holder.looked_up)
     for path in sorted(find_changed_data(existing, holder.proposed) - changed_anyway):
         yield Change(Effect.NOT_LOOKED_UP, Place(*holder.name, path, OWN))
+
+
+def _is_in_use(call: Call, holders: Sequence[Holder]) -> bool:
+    """Whether the live objects have the call's value already, as after a rollback."""
+    found = []
+    for holder in holders:
+        for place in call.places:
+            if place.holder == holder.name:
+                text = (holder.live or {}).get(place.path, "")
+                found.append(text == holder.proposed.get(place.path) or has_result(call, place, text))
+    return bool(found) and all(found)
+
+
+def _are_similar(key: str, other: str) -> bool:
+    """Whether one key extends the other, as `db-password` extends `password`."""
+    return words_of(key) <= words_of(other) or words_of(other) <= words_of(key)
 
 
 def _interchangeable_in_data(places: Places) -> set[str]:
@@ -161,7 +178,7 @@ class _Comparison:
     def _origin(self, position: str) -> Call | None:
         return self._stored.calls[self._origins[position]] if position in self._origins else None
 
-    def compare_calls(self) -> Iterator[Change]:
+    def compare_calls(self, holders: Sequence[Holder]) -> Iterator[Change]:
         """Yields at most one change for each call."""
         lost = [old for old in self._layout.active if old not in self._successors]
         lost = [old for old in lost if not self._layout.is_resting(self._stored.calls[old])]
@@ -177,7 +194,8 @@ class _Comparison:
             if origin and not self._layout.continuity(self._origins[position], position):
                 yield Change(Effect.MOVED, place, origin.places[0])
             elif origin and origin.result != call.result and position not in self._imprecise:
-                yield Change(Effect.OTHER_ARGUMENTS, place)
+                if not _is_in_use(call, holders):
+                    yield Change(Effect.OTHER_ARGUMENTS, place)
             elif not origin and (similar := self._find_similar(position, lost)):
                 yield Change(Effect.REPLACED, place, similar.places[0])
             elif position in displacing:
@@ -193,8 +211,8 @@ class _Comparison:
         keys = {place.key for place in call.places}
         for old in lost:
             candidate = self._stored.calls[old]
-            has_same_key = any(place.key in keys for place in candidate.places)
-            if candidate.function == call.function and (has_same_key or site_of(old) == site_of(position)):
+            has_similar_key = any(_are_similar(place.key, key) for place in candidate.places for key in keys)
+            if candidate.function == call.function and (has_similar_key or site_of(old) == site_of(position)):
                 return candidate
         return None
 
@@ -272,6 +290,10 @@ class _Comparison:
         origin = self._origin(position)
         if origin and not origin.is_retired and place.field in fields_of(origin.places):
             return not self._was_looked_up_instead(holder, origin, place)
+        is_returning = origin and origin.is_retired and any(old.line == place.line for old in origin.places)
+        is_new_line = place.label not in (holder.live or holder.stored or {}).get(place.path, "")
+        if is_returning and is_new_line:
+            return True
         earlier = self._stored_in_line.get((place.field, place.line), set())
         is_comparable = all(self._stored.calls[old].function == call.function for old in earlier)
         return bool(earlier) and is_comparable and earlier.isdisjoint(self._unclear_stored)

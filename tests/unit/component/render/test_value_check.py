@@ -60,6 +60,8 @@ ANN, BOB = at(line=f"ann={OWN}"), at(line=f"bob={OWN}")
         ([call("a", function="bcrypt")], [call("b", function="bcrypt")], None),
         ({"one.1": call("a")}, {"two.1": call("b", at("other"))}, None),
         ({"one.1": call("a")}, {"two.1": call("b", at(name="other"))}, Effect.REPLACED),
+        ({"one.1": call("a")}, {"two.1": call("b", at("db-word", "other"))}, Effect.REPLACED),
+        ({"one.1": call("a", at("db-word"))}, {"two.1": call("b", at(name="other"))}, Effect.REPLACED),
         ([call("a")], [call("b", at("other"))], Effect.REPLACED),
         ([call("a")], [call("b", at("other"), function="uuidv4")], None),
         ([call("a", is_retired=True)], [call("b")], Effect.DISPLACED),
@@ -132,6 +134,19 @@ def test_a_known_value_may_replace_a_text_that_was_neither_generated_nor_looked_
     assert verdicts([*stored, call("old", ANN)], new, existing, has_looked_up=False) == {Effect.OVERWRITTEN}
     in_config_map = [call("known", first, at(kind="ConfigMap"))]
     assert verdicts(stored, in_config_map, holder("known", "old", kind="ConfigMap")) == {Reason.SUPPLIED}
+
+
+def test_other_arguments_change_nothing_if_all_live_objects_have_the_new_value():
+    new = call("rolledback", at(), at(name="copy"))
+    stored, current = [new._replace(result="longer")], holder("rolledback new", "rolledback old")
+    assert verdicts(stored, [new], current, holder("hash", "hash", name="copy")) == set()
+    assert verdicts(stored, [new], current, holder("hash", "other", name="copy")) == {Effect.OTHER_ARGUMENTS}
+
+
+def test_a_user_may_return_to_a_file_while_another_one_leaves_it():
+    stored, new = [call("password1", ANN), call("password2", BOB, is_retired=True)], [call("password2", BOB)]
+    assert verdicts(stored, new, holder("bob=password2", "ann=password1")) == set()
+    assert verdicts(stored, new, holder("bob=password2", "bob=by-hand")) == {Effect.OVERWRITTEN}
 
 
 def test_the_texts_decide_where_the_calls_cannot():
