@@ -48,9 +48,11 @@ def background_process(command: Sequence[Any], log: Path, **options: Any) -> Ite
 async def run_program(*command: Any, stdin: bytes = b"", **options: Any) -> subprocess.CompletedProcess[str]:
     """Like `subprocess.run`, for asynchronous code. Captures the output, and kills the program on a cancellation."""
     pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+    if not stdin:  # uvloop refuses even an empty write to a program that has ended
+        pipes["stdin"] = subprocess.DEVNULL
     process = await asyncio.create_subprocess_exec(*command, **pipes | options)
     try:
-        stdout, stderr = await process.communicate(stdin)
+        stdout, stderr = await process.communicate(stdin or None)
     finally:
         if process.returncode is None:
             process.kill()

@@ -103,7 +103,8 @@ class ReleaseUser:
 
     async def _block_upgrade(self) -> None:
         """The blocked version has a further user, whose Secret may come to exist only in the stored manifests."""
-        users = self._running.users if self._rng.random() < 0.5 else ("guest", *self._running.users)
+        guest = f"guest{self._running.length}"  # a user who returns with another length would cause a question
+        users = self._running.users if self._rng.random() < 0.5 else (guest, *self._running.users)
         await self._publish(self._running._replace(users=users, block=self._rng.choice(list(BLOCKS))))
         await self._expect_blocked()
 
