@@ -89,7 +89,8 @@ class ReplicaRouter:
         while parts[-1].get("more_body"):
             parts.append(await receive())
         body = b"".join(part.get("body", b"") for part in parts)
-        namespace = json.loads(body)["parent"]["metadata"]["namespace"] if body else ""
+        parent = json.loads(body or "{}").get("parent")  # the call of a DecoratorController has none
+        namespace = parent["metadata"].get("namespace") if parent else ""
 
         async def receive_again() -> Any:
             return parts.pop(0) if parts else await receive()
