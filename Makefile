@@ -106,10 +106,11 @@ exhaustive: e2e-setup ## run all cases of the slow tests; sweep and e2e run only
 all-kinds: $(VENV)/.test ## run the per-kind tests for every kind: make all-kinds [KIND=Snapshot]
 	$(PYTEST) --kind $(or $(KIND),all)
 
+# The workers of mypy halve its time, but fail to start on a busy machine. The second run reports all real errors.
 check: $(VENV)/.test ## lint, and check types, import contracts and generated files
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
-	$(BIN)/mypy
+	$(BIN)/mypy --num-workers auto >/dev/null 2>&1 || $(BIN)/mypy
 	$(BIN)/lint-imports --no-logo
 	$(RUN) -m hooks generate --check
 

@@ -91,6 +91,8 @@ def test_a_placeholder_without_an_example_fails_the_generation():
         example_advice(remedy, COMPONENT)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("package", sorted(path.parent.name for path in REPO_ROOT.glob("hooks/*/__init__.py")))
 def test_no_advice_is_written_outside_of_the_remedies(package):
     paths = sorted(REPO_ROOT.glob(f"hooks/{package}/**/*.py"))

@@ -40,7 +40,7 @@ def _terminal(monkeypatch):
     monkeypatch.setenv("COLUMNS", "120")  # the width at which the commands wrap their output
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_reconcile_repairs_drift_and_runs_no_hook(user, runs) -> None:
     hook = hook_job("migrate", "pre-install,pre-upgrade,post-upgrade")
     files = chart(hook=hook, a=config_map("a"))

@@ -20,7 +20,7 @@ from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_with
 from tests.support.types import Object
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("name", scenarios.SCENARIOS)
 async def test_the_shared_scenario_for_limits_of_the_api_server_succeeds(user, name) -> None:
     await scenarios.SCENARIOS[name](user)

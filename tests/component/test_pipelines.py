@@ -48,7 +48,7 @@ async def test_each_view_shows_the_applied_commit_and_the_attempted_one_if_it_di
         assert f"Revision {bad} is attempted, but not yet applied, by Component default/shop" in tree
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_wait_ends_when_the_children_have_the_commit():
     async with running_pipeline(FILES) as pipeline:
         commit = await pipeline.push({"shop/a.yaml": config_map("a", text="new"), "shop/web.yaml": SLOW})

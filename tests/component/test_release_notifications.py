@@ -27,7 +27,7 @@ BROKEN = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: [a\n"
 COMMIT_STATUS = "core.cs.sap.com/commit_status"
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_release_names_the_commit_and_its_changes_and_the_others_only_set_the_commit_status():
     async with running_pipeline(FILES) as pipeline:
         events = await reasons(pipeline.user, "Component")

@@ -189,7 +189,7 @@ async def test_a_long_retry_after_of_a_cluster_is_shown_at_once_and_delays_no_ed
     await user.until_gone("Component", "app", within=30)
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_temporary_failure_appears_in_the_status_only_if_it_lasts(cluster, user) -> None:
     await user.install(config_map("a"), requeueInterval="5s")
     for _ in range(2):

@@ -41,7 +41,7 @@ async def add_broken_child(pipeline):
 
 
 @pytest.mark.parametrize(
-    "trouble", [pytest.param(suspend, marks=pytest.mark.quick), break_files, break_rollout, add_broken_child]
+    "trouble", [pytest.param(suspend, marks=pytest.mark.core), break_files, break_rollout, add_broken_child]
 )
 async def test_a_sibling_is_removed_beside_a_child_with_an_older_problem(trouble):
     async with running_pipeline(FILES) as pipeline:

@@ -13,6 +13,8 @@ import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).parents[2]
 BACKGROUND = ROOT / "docs" / "background"
 PAGES = {
@@ -72,6 +74,8 @@ def unresolved(path: Path) -> set[str]:
     return missing | rows | set(UNKNOWN_DOCUMENT.findall(text))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_every_citation_leads_to_a_heading() -> None:
     assert {str(path.relative_to(ROOT)): found for path in tracked_files() if (found := unresolved(path))} == {}
 
@@ -99,6 +103,8 @@ def test_the_background_readme_or_testing_md_links_every_page_that_can_be_cited(
         assert f"]({page})" in readme or f"]({page.removeprefix('../../')})" in testing
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_product_cites_no_list_of_cases() -> None:
     """These lists are beside the tests. A comment in the product states the fact."""
     texts = {path: path.read_text() for path in (ROOT / "hooks").rglob("*.py")}

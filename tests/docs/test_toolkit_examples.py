@@ -3,9 +3,12 @@
 import re
 from pathlib import Path
 
+import pytest
+
 PAGE = Path(__file__).parents[2] / "TESTING.md"
 
 
+@pytest.mark.sweep
 async def test_the_examples_pass():
     [code] = re.findall(r"```python\n(.*?)```", PAGE.read_text(), re.DOTALL)
     page_globals = {}

@@ -15,6 +15,8 @@ from tests.manifests.structural import structural_errors
 KINDS = [kind.names.kind for kind in discover()]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_crd_is_valid_and_complete(catalog, crd_of, kind):  # `crd_of` maps the name of a kind to its CRD
     kubernetes_validate.validate(crd_of[kind], kubernetes_validate.latest_version(), strict=True)

@@ -86,6 +86,7 @@ def test_the_bom_has_the_date_of_the_build():
     assert dated["metadata"]["timestamp"] == "2026-01-01T00:00:00+00:00"
 
 
+@pytest.mark.sweep
 def test_the_command_writes_a_bom_for_each_image(tmp_path, capsys):
     output = tmp_path / "deep" / "sbom.json"
     assert sbom.write_sboms(ROOT, output, {}) == 0
@@ -95,6 +96,7 @@ def test_the_command_writes_a_bom_for_each_image(tmp_path, capsys):
     assert "LGPL-2.0-or-later" in output.with_name("sbom-component.json").read_text("utf-8")
 
 
+@pytest.mark.sweep
 def test_the_component_image_names_the_lgpl_part_of_pysequoia():
     parts = {part["name"]: part for part in json.loads(sbom.build_sbom(ROOT, extra="component"))["components"]}
     assert [entry["expression"] for entry in parts["pysequoia"]["licenses"]] == ["Apache-2.0 AND LGPL-2.0-or-later"]

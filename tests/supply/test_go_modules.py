@@ -55,6 +55,7 @@ def test_a_file_without_a_list_of_modules_is_an_error():
         read_modules(REPO_ROOT / "LICENSE")
 
 
+@pytest.mark.sweep
 def test_the_bom_says_which_binary_contains_each_module():
     document = json.loads(build_sbom(REPO_ROOT, extra="component"))
     parts = {part["purl"]: (part["name"], part["version"]) for part in document["components"]}
@@ -67,6 +68,7 @@ def test_the_bom_says_which_binary_contains_each_module():
     assert {"stdlib", HELM} <= dict(in_helm).keys()
 
 
+@pytest.mark.sweep
 def test_without_the_library_of_helm_there_is_no_bom_and_the_audit_fails(monkeypatch, capsys):
     monkeypatch.setattr(go_binaries, "HELM_PACKAGE", "missing")
     with pytest.raises(SbomError, match="is not installed here"):
@@ -76,6 +78,7 @@ def test_without_the_library_of_helm_there_is_no_bom_and_the_audit_fails(monkeyp
     assert "vulnerabilities NOT checked: the library of" in capsys.readouterr().out
 
 
+@pytest.mark.sweep
 def test_the_audit_reports_the_vulnerabilities_of_both_binaries_from_all_pages(capsys):
     with running_osv({MODULE: FOUND, HELM: (200, {"next_page_token": "second"}), "second": FOUND}) as url:
         assert run_strict_audit(url) == 1

@@ -26,6 +26,8 @@ def findings(names: list[str]) -> Iterator[Finding]:
         yield from scan(name, (ROOT / name).read_text("utf-8", errors="replace"))
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_no_file_contains_a_secret():
     names = tracked_files()
     assert {"README.md", "hooks/common/http/__init__.py", "requirements/runtime.txt"} <= set(names)

@@ -49,7 +49,7 @@ async def requested_copies(system: System) -> list[str]:
     return ["/".join((item.get("snapshot") or item["backup"])["uri"].split("/")[-2:]) for item in properties]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 @pytest.mark.parametrize("copy", [SNAPSHOT, BACKUP])
 async def test_the_volume_waits_for_its_copy_and_then_outlives_it(copy) -> None:
     async with running_system() as system:
@@ -142,7 +142,7 @@ async def size_when_ready(system: System) -> int:
 @pytest.mark.parametrize(
     ("copy_kind", "spec", "size"),
     [
-        pytest.param("Backup", {}, 100, marks=pytest.mark.quick),
+        pytest.param("Backup", {}, 100, marks=pytest.mark.core),
         ("Snapshot", {}, 100),
         ("Backup", {"sizeGB": 50}, 100),
         ("Snapshot", {"sizeGB": 120}, 120),

@@ -56,7 +56,7 @@ async def until_reported(system: System, count: int) -> list[str]:
     return (await system.status(*GROUP)).get("unmanagedRules", [])
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_a_group_reports_a_rule_from_the_console_and_stays_ready() -> None:
     async with running_group() as system:
         rule_id = await add_rule_in_console(system)

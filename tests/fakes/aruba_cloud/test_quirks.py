@@ -150,6 +150,7 @@ async def test_the_first_subnet_and_group_may_be_defaults_and_a_boot_volume_dele
     assert response.status_code == 404
 
 
+@pytest.mark.sweep
 def test_the_name_of_every_quirk_occurs_in_the_tests() -> None:
     files = (REPO_ROOT / "tests").rglob("*.py")
     words = {word for file in files for word in re.findall(r"\w+", file.read_text(encoding="utf-8"))}

@@ -52,6 +52,7 @@ def read_ready_file(file: Path) -> dict[str, Any]:
     return dict(json.loads(file.read_text()))
 
 
+@pytest.mark.sweep
 @pytest.mark.real_time
 async def test_the_command_serves_cuts_connections_and_stops(tmp_path: Path) -> None:
     file = tmp_path / "ready.json"
@@ -78,6 +79,7 @@ async def test_the_command_serves_cuts_connections_and_stops(tmp_path: Path) -> 
         assert "Shutting down" in [line["message"] for line in lines]
 
 
+@pytest.mark.sweep
 @pytest.mark.real_time
 async def test_a_missing_timings_file_is_named_in_the_error(tmp_path: Path) -> None:
     async with running_simulator("--timings", str(tmp_path / "none.yaml")) as process:

@@ -52,6 +52,7 @@ def test_every_response_is_declared_or_a_known_difference(shard: int, operations
         _fuzz(operation)
 
 
+@pytest.mark.sweep
 @needs_pinned_files
 def test_all_implemented_operations_are_fuzzed(operations: list[Any]) -> None:
     assert len(operations) == 119  # the operations of FILES below /projects, without EXCLUDED_PATHS

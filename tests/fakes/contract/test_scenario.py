@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 
+import pytest
+
 from tests.fakes.aruba_cloud.harness import CloudClient
 from tests.fakes.contract.exceptions import KNOWN_DIFFERENCES, known_difference
 from tests.fakes.contract.openapi import Violation, find_violations, needs_pinned_files, operations
@@ -17,11 +19,15 @@ def violations(cloud: CloudClient) -> list[Violation]:
     return [violation for response in responses for violation in find_violations(*response)]
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_every_response_is_declared_or_a_known_difference() -> None:
     found = violations(await run_scenario())
     assert [violation for violation in found if known_difference(violation) is None] == []
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @needs_pinned_files
 async def test_every_known_difference_occurs() -> None:
     needed = {known_difference(violation) for violation in violations(await run_scenario())}
@@ -30,6 +36,8 @@ async def test_every_known_difference_occurs() -> None:
     )
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 async def test_the_scenario_covers_many_statuses_and_paths() -> None:
     """Protects against a scenario that no longer covers the API."""
     cloud = await run_scenario()

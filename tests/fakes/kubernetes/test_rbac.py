@@ -14,6 +14,7 @@ async def test_roles_and_bindings_decide_which_requests_are_allowed(client):
     await check_rbac_responses(User(client, LoopClock()))  # compares with the responses of real Kubernetes
 
 
+@pytest.mark.sweep
 @pytest.mark.real_time
 async def test_kubectl_grants_permissions_and_checks_them_with_can_i(tmp_path):
     async with kubectl(tmp_path) as tool:  # the real kubectl, connected to a new fake API

@@ -76,6 +76,7 @@ CREDENTIAL_VALUES = {  # "single" is one API key, and "multi" reads the keys fro
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("variant", CREDENTIAL_VALUES)
 @pytest.mark.field_case(108)
 def test_no_object_refers_to_a_secret_without_a_name(variant):
@@ -152,6 +153,7 @@ def test_the_pages_have_the_charts_defaults():
     assert config["auth"]["idp"] in (CHART / "README.md").read_text()
 
 
+@pytest.mark.sweep
 @pytest.mark.field_case(111)
 def test_the_image_is_never_latest():
     for installation in INSTALLATIONS:

@@ -52,10 +52,13 @@ def strings_in(item: Any) -> list[str]:
     return [item] if isinstance(item, str) else []
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_the_committed_files_are_current():
     assert overlays.find_outdated(REPO_ROOT, cached_overlay_files()) == []
 
 
+@pytest.mark.sweep
 @FOR_EACH_OVERLAY
 def test_the_overlays_have_the_charts_objects_without_helms_labels(overlay):
     expected = render(overlays.OVERLAYS[overlay])
@@ -147,6 +150,7 @@ def test_the_image_in_the_guide_has_the_app_version_of_the_chart():
     assert image["newTag"] == chart["appVersion"]
 
 
+@pytest.mark.sweep
 def test_another_namespace_gives_the_same_result_as_the_chart(workspace):
     """The old name of the Namespace appears nowhere, not even in URLs."""
     found = kustomize(workspace / "elsewhere")

@@ -20,6 +20,7 @@ def chart(request, tmp_path_factory):
     return target
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("values", "expected"),
     [

@@ -27,6 +27,8 @@ from tests.support import kinds
 from tools.charts import CHART, NAMESPACE, load_chart, render_chart
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("installation", INSTALLATION_CASES)
 def test_kubernetes_accepts_every_object(installation):
     found = [
@@ -45,6 +47,8 @@ def test_the_validation_finds_a_misspelt_field():
     assert len(schema_errors(json.dumps(item))) == len(VERSIONS)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 @pytest.mark.parametrize("version", VERSIONS)
 def test_kubernetes_accepts_the_crds(version):
     found = of_kind("CustomResourceDefinition", render(MINIMAL_VALUES))
@@ -53,6 +57,7 @@ def test_kubernetes_accepts_the_crds(version):
         kubernetes_validate.validate(item, version, strict=True)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("installation", INSTALLATION_CASES)
 def test_rendering_is_reproducible(installation):
     assert render_chart(INSTALLATIONS[installation]) == render_chart(INSTALLATIONS[installation])

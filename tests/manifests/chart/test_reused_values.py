@@ -27,6 +27,7 @@ CURRENT_LOGIN_URL = nested("config.auth.idp", "https://mylogin.aruba.it/auth")
 """The value that the upgrade guide tells users to set, because the old default names a host that Aruba has left."""
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("commit", "chart", "values"),  # tests/compat has the latest release
     [
@@ -52,6 +53,7 @@ def test_each_template_fills_in_the_defaults(chart):
     assert "required" not in yaml.safe_load((chart / "values.schema.json").read_text())
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", ["controller", "config.auth.multi", "hookAuth.clientCertificate.ca", "config.gateway"])
 def test_an_empty_section_has_its_defaults(path):
     assert render(minimal_values_with(path, None)) == render(MINIMAL_VALUES)

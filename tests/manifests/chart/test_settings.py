@@ -318,6 +318,7 @@ EXAMPLE_VALUES = {  # for the settings that are no enum, and for which "5m" does
 }
 
 
+@pytest.mark.sweep
 def test_only_settings_that_need_a_restart_cause_one():
     """Other settings are read again while the process runs (docs/reference/settings.md)."""
 

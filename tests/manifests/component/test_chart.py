@@ -77,6 +77,8 @@ def settings(found):
     return loaded.settings
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_kubernetes_and_helm_lint_accept_everything():
     found = rendered(VALUES_WITH_ALL_FEATURES)
     for item in found:

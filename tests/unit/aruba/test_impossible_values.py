@@ -5,6 +5,8 @@ tests/e2e gives the same cases to a real API server.
 
 from __future__ import annotations
 
+import pytest
+
 from hooks.aruba.manifests.admission import admission_warnings, warning_rules
 from hooks.aruba.model.annotations import RESOURCE_ID
 from tests.support.impossible_values import CASES, CATALOG, changed_sample
@@ -17,6 +19,7 @@ def sample_with_defaults(kind, change):
     return item | {"spec": CATALOG[kind].spec.model_validate(item["spec"]).model_dump(mode="json", exclude_none=True)}
 
 
+@pytest.mark.sweep
 def test_each_impossible_value_gets_a_warning_and_no_valid_value_does():
     warned_texts = set()
     for kind, change, field in CASES:  # `field` is the impossible field, or empty for a valid change

@@ -79,6 +79,7 @@ def _not_served(live: Object) -> None:
     live["spec"]["versions"][0]["served"] = False
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("change", "words"),
     [

@@ -125,6 +125,7 @@ async def test_components_whose_hooks_the_older_version_would_run_are_named(olde
         assert (await component_downgrade_findings(user, older)).startswith("ok"), "the Blueprint has no hooks"
 
 
+@pytest.mark.sweep
 async def test_hooks_that_the_older_version_has_run_are_reported_only_after_a_new_revision(older_release) -> None:
     older = _read_older_crds(str(older_release))
     async with running_operator_and_job_recorder() as (user, recorder):

@@ -26,6 +26,8 @@ def test_every_command_has_a_module_with_arguments_and_a_run_function(name):
     assert callable(module.run)
 
 
+@pytest.mark.sweep
+@pytest.mark.core
 def test_help_and_completion_of_all_commands_import_only_light_modules():
     script = """
 import argparse, contextlib, io, sys
@@ -46,6 +48,7 @@ print(*set(sys.modules) - before)
     assert len(others) < 80, others  # a budget, because each module slows down help and completion
 
 
+@pytest.mark.sweep
 def test_deploy_does_not_import_the_operator():
     """Its controllers and its logging would add half a second to each run."""
     script = "import sys, hooks.cli.deploy; print(*sys.modules)"
@@ -149,6 +152,7 @@ def test_the_plugin_prints_the_version_of_the_package(capsys, monkeypatch, pytes
     assert capsys.readouterr().out == f"kubectl aruba {version}\n"
 
 
+@pytest.mark.sweep
 def test_why_starts_without_building_the_field_descriptions_or_validators_of_pydantic():
     script = """
 import sys

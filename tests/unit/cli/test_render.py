@@ -116,6 +116,7 @@ def test_the_printed_yaml_is_read_back_with_the_same_values():
     assert read_objects({"out": as_yaml(objects)}) == objects
 
 
+@pytest.mark.sweep
 def test_without_the_extra_the_command_says_what_to_install():  # the extra `component` of the package
     done = subprocess.run([sys.executable, "-c", SCRIPT_WITHOUT_EXTRA], capture_output=True, text=True, check=False)
     assert done.returncode == 2, done.stderr

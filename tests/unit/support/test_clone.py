@@ -80,6 +80,7 @@ def test_make_openapi_gets_the_pinned_revision_and_keeps_it_if_a_download_fails(
         assert (tmp_path / shared.DOWNLOADS.name / "openapi/project.json").read_text() == "pinned"
 
 
+@pytest.mark.sweep
 def test_a_run_with_xdist_workers_ends_with_one_line_for_each_reason_to_skip(tmp_path, pytestconfig):
     assert pytestconfig.pluginmanager.has_plugin("tests.support.skips")
     write_files(tmp_path, {"test_skipping.py": SKIPPING_TESTS})

@@ -421,6 +421,7 @@ async def test_the_cache_limits_the_number_of_rows_and_their_age(monkeypatch):
     assert connection.listings.last_listing("/projects/p3/providers/Aruba.Network/vpcs") is None
 
 
+@pytest.mark.sweep
 @pytest.mark.field_case(95)
 async def test_ten_thousand_rows_are_read_in_pages():
     names = [f"v{n}" for n in range(10_000)]

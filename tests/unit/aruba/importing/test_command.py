@@ -89,6 +89,7 @@ def test_manifests_go_to_stdout_and_the_api_is_only_read(cloud, capsys):
     assert {call["method"] for call in cloud.calls()} == {"GET"}
 
 
+@pytest.mark.sweep
 def test_resources_that_cannot_be_imported_are_named_on_stdout_and_stderr_with_exit_code_1(cloud, capsys):
     cloud.admin("POST", f"resources/{cloud.foreign.id('KeyPair', 'Ops-Laptop')}", {"properties": {"value": None}})
     cloud.admin("POST", f"resources/{cloud.foreign.id('ElasticIP', 'Spare-Ip')}", {"state": "Failed"})
@@ -132,6 +133,7 @@ def test_existing_files_are_overwritten_only_with_force(cloud, capsys, tmp_path)
     assert "mine" not in (tmp_path / "vpc-shop-net.yaml").read_text()
 
 
+@pytest.mark.sweep
 def test_left_out_resources_are_listed_in_a_file_that_kubectl_ignores(cloud, capsys, tmp_path):
     cloud.admin("POST", f"resources/{cloud.foreign.id('ElasticIP', 'Spare-Ip')}", {"state": "Deleting"})
     assert run_import(capsys, "--project", cloud.project, "--output", str(tmp_path)).code == 1
@@ -141,6 +143,7 @@ def test_left_out_resources_are_listed_in_a_file_that_kubectl_ignores(cloud, cap
     assert not (tmp_path / "left-out.txt").exists()
 
 
+@pytest.mark.sweep
 def test_an_invalid_output_directory_is_rejected(cloud, capsys, tmp_path):
     (tmp_path / "file").write_text("")
     code, _, err = run_import(capsys, "--project", cloud.project, "--output", str(tmp_path / "file" / "inside"))
@@ -160,6 +163,7 @@ def test_the_error_for_an_unknown_project_names_both_possible_causes(cloud, caps
     assert "was not found: it does not exist, or this API key has no access to it" in result.err
 
 
+@pytest.mark.sweep
 def test_settings_can_come_from_files_as_for_serve(cloud, capsys, monkeypatch, tmp_path):
     monkeypatch.delenv("ARUBA_CLIENT_SECRET")
     code, out, err = run_import(capsys, "--project", cloud.project)
@@ -182,6 +186,7 @@ def test_an_invalid_namespace_is_rejected(cloud, capsys):
     assert "Shop_1" in err
 
 
+@pytest.mark.sweep
 def test_a_closed_pipe_causes_no_traceback(cloud, capsys, monkeypatch, tmp_path):
     class Closed(io.StringIO):
         def write(self, text):
@@ -203,6 +208,7 @@ def test_the_option_project_is_required(capsys):
     assert "--project" in capsys.readouterr().err
 
 
+@pytest.mark.sweep
 def test_one_resource_comes_with_what_it_refers_to(cloud, capsys):
     out = run_import(capsys, "--project", cloud.project, "--resource", "elasticip/spare-ip").out
     assert [item["kind"] for item in yaml.safe_load_all(out)] == ["Project", "ElasticIP"]
@@ -241,6 +247,7 @@ def printed_commands(err):
     return [line.strip() for line in err.splitlines() if line.startswith("  kubectl")]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("output", ["-", "imp"])
 def test_the_printed_steps_allow_adopting_a_database_before_the_apply(cloud, capsys, monkeypatch, tmp_path, output):
     monkeypatch.chdir(tmp_path)
@@ -276,6 +283,7 @@ def test_the_printed_steps_keep_the_existing_grants_of_the_namespaces(cloud, cap
     assert "disabled in the cluster: connectivity, containers, keys, operations" in err
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("scope", "needs_grant"), [("namespace", True), ("any", False), (None, True)])
 def test_a_strict_installation_gets_the_command_that_allows_adoption(cloud, capsys, monkeypatch, scope, needs_grant):
     """`scope` is the operator's setting adoption-scope. None means that the user may not read it."""
@@ -295,6 +303,7 @@ def test_an_import_that_yields_no_manifests_prints_no_kubectl_command(cloud, cap
     assert (code, "nothing to apply" in err, "kubectl" in err) == (1, True, False)
 
 
+@pytest.mark.sweep
 def test_with_a_missing_kubeconfig_the_manifests_are_printed_but_the_exit_code_is_2(
     cloud, capsys, monkeypatch, tmp_path
 ):

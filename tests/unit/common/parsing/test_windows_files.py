@@ -112,6 +112,7 @@ SOURCES = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", SOURCES)
 def test_sources_saved_on_windows_render_the_same_objects(name, as_windows_saves):
     expected = render_objects(SOURCES[name])

@@ -31,6 +31,7 @@ def _written_differently(value):
     return float(value) if small else value
 
 
+@pytest.mark.sweep
 @given(JSON_VALUES)
 def test_equal_values_have_equal_digests(value):
     assert digest(_written_differently(value)) == digest(value)

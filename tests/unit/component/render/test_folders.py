@@ -49,6 +49,7 @@ BASE = {
 GENERATOR = "generatorOptions: {disableNameSuffixHash: true}\nconfigMapGenerator: "  # the tests append its list
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("kustomization", "more_files", "expected"),
     [
@@ -102,6 +103,7 @@ def test_an_empty_or_unrecognized_kustomization_file_in_a_subfolder_is_ignored(n
     assert rendered_texts({f"web/{name}": text, "web/a.yaml": config_map()}) == {"a": "plain"}
 
 
+@pytest.mark.sweep
 def test_only_files_that_a_kustomization_refers_to_change_the_digest_of_the_inputs():
     def inputs(changed):
         return run_render_job(build_render_job(files | changed, path="base/prod"), files | changed).inputs  # the digest

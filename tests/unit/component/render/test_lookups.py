@@ -37,6 +37,7 @@ class CountingWorker(WorkerProcess):
         return await super().send(request, seconds)
 
 
+@pytest.mark.sweep
 @pytest.mark.real_time
 async def test_a_job_with_the_maximum_number_of_lookups_is_started_only_once():
     async with aclosing(CountingWorker()) as worker:

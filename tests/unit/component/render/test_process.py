@@ -120,6 +120,7 @@ async def assert_worker_stops(command, message):
         assert not worker.running
 
 
+@pytest.mark.sweep
 async def test_the_start_of_a_worker_is_not_part_of_the_time_limit():
     limits = []
 

@@ -79,6 +79,7 @@ def encrypted_samples():
     return {name: encrypted(name, text, KEY) for name, text in SAMPLES.items()}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "options",
     [
@@ -117,6 +118,7 @@ def test_a_json_file_is_decrypted():
     assert json.loads(ours) == parse(ours.decode()) == values
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("name", "content"),
     [
@@ -208,6 +210,7 @@ def test_a_truncated_pgp_message_is_refused():
     assert "no key" in decryption_error("a.json", json.dumps(tree).encode(), {"a.asc": key.private})
 
 
+@pytest.mark.sweep
 @pytest.mark.skipif(not shutil.which("gpg"), reason="needs gpg to make a key: install GnuPG")
 def test_pgp_key_in_which_both_primary_key_and_subkey_can_encrypt():
     recipe = b"%no-protection\nKey-Type: 1\nKey-Length: 2048\nSubkey-Type: 1\nSubkey-Length: 2048\nName-Real: test\n"

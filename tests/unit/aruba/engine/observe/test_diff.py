@@ -52,6 +52,7 @@ print(digest({VALUES!r}), digest(["attach", frozenset({{"b", "a"}}), frozenset()
 """
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", ["0", "1", "4711"])
 def test_a_digest_is_the_same_in_every_process(seed: str) -> None:
     """The order of a set differs between processes, but a replica must recognise a call that another one sent."""
