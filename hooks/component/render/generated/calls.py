@@ -6,6 +6,8 @@ from typing import Any, NamedTuple
 
 OWN, OTHER = "\x01", "\x02"
 """In the line of a place: the call's own result, and the result of another call."""
+GUESSED = "guessed"
+"""The block of a place at which a result is only suspected, because no trial could show where it lands."""
 MAX_LINE_PART = 80
 """How many characters of a line are kept on each side of a result."""
 KEY_FUNCTION = "genPrivateKey"

@@ -16,7 +16,7 @@ from hooks.component.render.generated.calls import (
     is_text_function,
 )
 from hooks.component.render.generated.fields import field_texts, words_of
-from hooks.component.render.generated.layout import Layout, name_words
+from hooks.component.render.generated.layout import Continuity, Layout, name_words
 from hooks.component.render.generated.matching import match_calls
 from hooks.component.render.generated.places import MANY_CALLS, MIN_SEARCHED_LENGTH, Located, Search, Trial, locate
 from hooks.component.render.generated.seeds import Drawn, Seeds
@@ -67,6 +67,9 @@ def keep_values(first: Kept, templates: Templates, stored: CallTable, found: Map
     located, functions = _locate(first, templates, stored)
     layout = Layout(stored, located.places, located.texts, templates.value_words)
     pairs = match_calls(layout, functions, located.imprecise)
+    by_position = {new for new, old in pairs.items() if layout.continuity(old, new) is Continuity.SAME_POSITION}
+    if by_position and _has_new_copy(first, templates, stored):
+        pairs = {new: old for new, old in pairs.items() if new not in by_position}
     unmatched = layout.active.keys() - pairs.values()
     matches = Matches(pairs, frozenset(position for position in unmatched if not layout.is_resting(stored[position])))
     assigned = _assign(stored, matches, located, first.seeds.drawn)
@@ -97,7 +100,7 @@ def _locate(real: Kept, templates: Templates, stored: CallTable) -> tuple[Locate
     """
     is_installation = not (stored or templates.has_found_data)
     skips_trials = (is_installation and len(real.seeds.drawn) > MANY_CALLS) or not templates.has_time_for_trial()
-    if not skips_trials or (templates.has_found_data and _has_new_copy(real, templates, stored)):
+    if not skips_trials or _has_new_copy(real, templates, stored):
         with suppress(BadInput):
             return _locate_by_trials(real, templates)
     located = _estimate(real, templates)
@@ -131,6 +134,8 @@ def _has_new_copy(real: Kept, templates: Templates, stored: CallTable) -> bool:
 
     The call for a new user may have the position, and so the seed, of a call whose value a lookup keeps by now.
     """
+    if not templates.has_found_data:
+        return False
     located = _estimate(real, templates)
     old_fields = {place.field for call in stored.values() for place in call.places}
     new_fields = {place.field for places in located.places.values() for place in places} - old_fields

@@ -5,7 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from enum import Enum, auto
 
-from hooks.component.render.generated.calls import Call, CallTable, Field, Place, fields_of, site_of
+from hooks.component.render.generated.calls import GUESSED, Call, CallTable, Field, Place, fields_of, site_of
 from hooks.component.render.generated.fields import words_of
 
 Places = Mapping[str, Sequence[Place]]
@@ -19,6 +19,8 @@ class Continuity(Enum):
     SAME_USER = auto()
     RESPELLED_KEY = auto()
     RENAMED_HOLDER = auto()
+    SAME_POSITION = auto()
+    """The old or the new places are only guessed, so their difference shows no move."""
 
 
 class Layout:
@@ -64,6 +66,9 @@ class Layout:
             return None
         if fields_of(before) & fields_of(after):
             return Continuity.SAME_FIELD
+        is_guess = old == new and is_guessed((*before, *after))
+        if is_guess and old in self.active and self.has_fields(self.stored[old]):
+            return Continuity.SAME_POSITION
         pairs = [(one, other) for one in before for other in after]
         if any(_is_same_user(*pair, is_same_site=site_of(old) == site_of(new)) for pair in pairs):
             return Continuity.SAME_USER
@@ -81,10 +86,14 @@ class Layout:
         return new_words.isdisjoint(self._value_words) and bool(_key_words(before.places) & _key_words(after))
 
 
+def is_guessed(places: Iterable[Place]) -> bool:
+    return any(place.block == GUESSED for place in places)
+
+
 def find_interchangeable(places: Places) -> set[str]:
-    """Returns the calls that share each of their places with another call. Only their order tells them apart."""
+    """Returns the calls that only their order tells apart: their places are guessed, or all shared with others."""
     counts = Counter(place for found in places.values() for place in found)
-    return {position for position, found in places.items() if all(counts[place] > 1 for place in found)}
+    return {at for at, found in places.items() if is_guessed(found) or all(counts[place] > 1 for place in found)}
 
 
 def spelling_of(place: Place) -> tuple[str, str, str, frozenset[str]]:

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.render.fault import BadInput
-from hooks.component.render.generated.calls import MAX_LINE_PART, OTHER, OWN, Field, Place, site_of
+from hooks.component.render.generated.calls import GUESSED, MAX_LINE_PART, OTHER, OWN, Field, Place, site_of
 from hooks.component.render.generated.fields import GENERATED_SUFFIX, field_texts, holder_name, words_of
 
 MIN_SEARCHED_LENGTH = 8
@@ -78,13 +78,14 @@ def locate(trial: Trial, search: Search) -> Located:
     imprecise: set[str] = set()
     hidden = [call for call in trial.results if call not in verbatim]
     groups = None
+    guessed: dict[_Line, _Span] = {}
     if not hidden or search.may_render():
         max_renders = MAX_RENDERS if len(trial.results) <= MANY_CALLS else 1
         with suppress(BadInput):
             groups = list(_bisect(hidden, objects, search, max_renders))
     if groups is None:
-        guessed = _guess_lines(trial, objects, search.known_words())
-        groups = [(hidden, {line: span for line, span in guessed if line not in spans})]
+        guessed = {line: span for line, span in _guess_lines(trial, objects, search.known_words()) if line not in spans}
+        groups = [(hidden, guessed)]
         imprecise.update(hidden)
     for group, changed in groups:
         imprecise.update(group if len(group) > 1 else ())
@@ -101,7 +102,7 @@ def locate(trial: Trial, search: Search) -> Located:
                 *names[index],
                 path,
                 _mask(lines[number], distinct, span),
-                block,
+                GUESSED if (index, path, number) in guessed else block,
                 _find_user(objects[index], path, distinct, span),
             )
             for span in distinct

@@ -20,6 +20,7 @@ from tests.support.component.password_charts import (
     built_from_many_calls,
     json_list,
     keys,
+    looked_up,
     loop,
     numbered_secrets,
     parallel_lists,
@@ -28,7 +29,7 @@ from tests.support.component.password_charts import (
     text,
     yaml_list,
 )
-from tests.support.rendering import build_render_job, chart, engine
+from tests.support.rendering import build_render_job, chart, config_map_template, engine
 
 NOTHING = RenderResult([])
 CALL = f"{{{{ {WORD} }}}}"
@@ -260,9 +261,18 @@ def test_an_installation_with_many_calls_renders_once_and_still_guards_its_token
 @pytest.mark.parametrize("time_limit", [0, 6, 10, 13, 16])
 def test_values_stay_while_the_time_for_trials_varies(time_limit):
     template = loop("a", "b", "c", value=HASHED) + keys("plain", name="other")
+    template += "---\n" + config_map_template(HASHED)
     first = old = render(template, time_limit=time_limit)
     assert first.generated.imprecise
     for limit in (1000, time_limit, 1000):
         new = render(template, old, limit)
         assert (new.objects, check(old, new)) == (first.objects, [])
         old = new
+
+
+@pytest.mark.parametrize("limits", [(0, 1000), (1000, 0)])
+def test_a_new_user_does_not_get_the_token_that_a_lookup_keeps(limits):
+    old = render(looked_up("a", value=HASHED), time_limit=limits[0])
+    new = render(looked_up("a", "b", value=HASHED), old, limits[1])
+    assert len(set(passwords(new).values())) == 2
+    assert check(old, new) == []
