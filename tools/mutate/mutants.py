@@ -24,6 +24,8 @@ class Change(Enum):
     ARGUMENT = "without the argument"
     FIELD = "without the text of"
     OPERAND = "without the last operand of"
+    QUANTIFIER = "with any and all exchanged"
+    UNKNOWN = "with None taken for False"
 
 
 class Mutant(NamedTuple):
@@ -69,7 +71,10 @@ def rewrite(file: str, source: bytes, lines: Collection[int]) -> tuple[ast.Modul
         if selected.isdisjoint(range(node.lineno, node.end_lineno + 1)):
             continue
         code = textwrap.shorten(ast.unparse(node), 140, placeholder=" ...")
-        mutant = Mutant(file, node.lineno, node.col_offset + 1, len(mutants), f"{change.value}: {code}")
+        description = f"{change.value}: {code}"
+        if isinstance(node, ast.Constant) and change in (Change.TRUE, Change.FALSE):
+            description = f"{change is Change.TRUE} instead of {code}"
+        mutant = Mutant(file, node.lineno, node.col_offset + 1, len(mutants), description)
         mutants.append(mutant)
         rewriter.changes.setdefault(node, []).append((change, mutant.key))
     return ast.fix_missing_locations(rewriter.visit(tree)), mutants
@@ -84,6 +89,7 @@ def _find_changes(tree: ast.Module) -> _Changes:
             yield from _force(condition)
         yield from _omit_statements(node)
         yield from _omit_inputs(node)
+        yield from _confuse(node)
 
 
 def _function_code(node: ast.AST, is_in_function: bool) -> Iterator[ast.AST]:
@@ -133,6 +139,14 @@ def _force(condition: ast.expr) -> _Changes:
         case _:
             yield condition, Change.TRUE
             yield condition, Change.FALSE
+
+
+def _confuse(node: ast.AST) -> _Changes:
+    match node:
+        case ast.Call(func=ast.Name(id="any" | "all")):
+            yield node, Change.QUANTIFIER
+        case ast.Compare(ops=[ast.Is() | ast.IsNot()], comparators=[ast.Constant(value=False)]):
+            yield node, Change.UNKNOWN
 
 
 def _omit_statements(node: ast.AST) -> _Changes:
@@ -188,8 +202,8 @@ class _Rewriter(ast.NodeTransformer):
 
     def visit(self, node: ast.AST) -> Any:
         result = self.generic_visit(node)
-        # An operand is taken from the original node, and an item that can be left out is no longer an expression.
-        order = {Change.OPERAND: -1, Change.ITEM: 1}
+        # Some changes need the parts of the original node, and an item that can be left out is no longer an expression.
+        order = {Change.OPERAND: -1, Change.QUANTIFIER: -1, Change.UNKNOWN: -1, Change.ITEM: 1}
         for change, key in sorted(self.changes.get(node, ()), key=lambda entry: order.get(entry[0], 0)):
             result = ast.copy_location(_add_switch(result, change, key), node)
         return result
@@ -212,6 +226,12 @@ def _add_switch(node: Any, change: Change, key: str) -> ast.AST:
             return ast.FormattedValue(ast.IfExp(is_on, ast.Constant(""), ast.JoinedStr([node])), -1, None)
         case Change.OPERAND:
             return ast.IfExp(is_on, node.left, node)
+        case Change.QUANTIFIER:
+            other = ast.Name("all" if node.func.id == "any" else "any", ast.Load())
+            return ast.Call(ast.IfExp(is_on, other, node.func), node.args, [])
+        case Change.UNKNOWN:
+            known = ast.Call(ast.Name("bool", ast.Load()), [node.left], [])
+            return ast.Compare(ast.IfExp(is_on, known, node.left), node.ops, node.comparators)
 
 
 def _call_switch(method: str, key: str, *arguments: ast.expr) -> ast.Call:

@@ -65,6 +65,20 @@ def test_that_fails_when_repeated():
         ("return f'only {one}'", "only 1", {}),
         ("return max((one, two))", 2, {"without the item: one": 2, "without the item: two": 1}),
         ("return dict(uid=one)", {"uid": 1}, {"without the argument: uid=one": {}}),
+        (
+            "return any(range(two))",
+            True,
+            {"always false: any(range(two))": False, "with any and all exchanged: any(range(two))": False},
+        ),
+        (
+            "x = None; return x is False",
+            False,
+            {
+                "always true: x is False": True,
+                "with None taken for False: x is False": True,
+                "True instead of False": False,
+            },
+        ),
         ("return one | two", 3, {"without the last operand of: one | two": 1}),
         ("one += two; return one", 3, {"without the statement: one += two": 1}),
     ],

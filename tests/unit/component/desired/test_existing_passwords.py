@@ -14,7 +14,7 @@ from hooks.component.model.names import DROPPED, HOOK
 from hooks.component.model.status import Key, OperationType
 from hooks.component.names import KEY_SECRET
 from hooks.component.render.pool import SlowRenderError
-from hooks.component.stored.release import VALUES_KEY, PrivateState
+from hooks.component.stored.release import RECORD_KEY, VALUES_KEY, PrivateState, read_record
 from tests.support.component.password_charts import HASHED, keys, looked_up
 from tests.unit.component.desired.installation import EXISTING, Installation, encode, existing_secret, password_of
 from tests.unit.component.engine.deletions import EARLIER, NOW, OTHER, OURS, record
@@ -202,6 +202,15 @@ async def test_a_generated_value_replaces_a_supplied_one_but_not_one_that_a_look
     await app.apply(first)
     app.delete_secret("db")
     assert (password_of(await app.render(GENERATED)) == EXISTING) == is_kept
+
+
+async def test_a_release_that_does_not_record_its_lookups_may_have_kept_a_password():
+    app = Installation(existing_secret())
+    await app.apply(LOOKED_UP)
+    stored = app.get_secret(RELEASE_NAME)
+    older = read_record(stored).model_copy(update={"looks_up_secrets": None})
+    stored["data"] |= encode(**{RECORD_KEY: older.pack().decode()})
+    assert password_of(await app.render(GENERATED)) == EXISTING
 
 
 async def test_without_the_release_an_existing_value_does_not_count_as_supplied():
