@@ -15,7 +15,7 @@ ALL = "all"
 """The turn that leaves out nothing."""
 Turn = int | Literal["all"]
 
-SWEEP_PARTS = 6
+SWEEP_PARTS = 7
 E2E_PARTS = 12
 CAMPAIGN_PARTS = 4
 """A turn runs one of this many parts of each stage. Raise the numbers if the CI exceeds its budget."""
