@@ -9,7 +9,7 @@ ENV PIP_DISABLE_PIP_VERSION_CHECK=1 \
 WORKDIR /src
 # For the Component operator: --build-arg REQUIREMENTS=runtime-component
 ARG REQUIREMENTS=runtime
-# Only the Component operator gets kustomize. Go and the sources come from proxy.golang.org, or from GOPROXY.
+# Only the Component operator gets kustomize. GOPROXY names a mirror for Go and the sources.
 ARG GOPROXY
 COPY tools/go tools/go
 COPY requirements/kustomize requirements/kustomize

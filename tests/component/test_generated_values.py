@@ -290,6 +290,7 @@ async def test_a_confirmation_does_not_cover_the_next_change(user) -> None:
     await user.until_status("Error", "the arguments of its random function")
 
 
+@pytest.mark.quick
 async def test_the_revert_of_a_longer_password_needs_no_confirmation_after_a_rollback(user) -> None:
     history = {"history": 3, "automatic": False}
     short, long = (keys("admin-password", value=f"randAlpha {length}") + "  user: admin\n" for length in (9, 20))

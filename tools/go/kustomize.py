@@ -25,7 +25,8 @@ from tools.go.modules import GoModule, read_modules
 MODULE = "sigs.k8s.io/kustomize/kustomize/v5"
 TOOLCHAIN = "golang.org/toolchain"
 PINS = Path("requirements/kustomize")
-DEFAULT_PROXY = "https://proxy.golang.org"
+TOOLCHAIN_DOWNLOADS = "https://go.dev/dl/mod"
+"""Where the Go project publishes its toolchains. Without GOPROXY, the toolchain's own default serves the sources."""
 ARCHITECTURES = MappingProxyType({"x86_64": "amd64", "aarch64": "arm64"})
 """Go's name for each type of machine."""
 
@@ -37,7 +38,7 @@ class BuildError(Exception):
 def build(pins: Path, output: Path, proxy: str) -> None:
     """Builds kustomize for this Linux machine, and checks that the bill of materials describes it."""
     with TemporaryDirectory() as scratch:
-        go = _download_toolchain(pins, proxy, Path(scratch))
+        go = _download_toolchain(pins, proxy or TOOLCHAIN_DOWNLOADS, Path(scratch))
         settings = {
             "GOROOT": str(go.parents[1]),
             "GOTOOLCHAIN": "local",
@@ -136,7 +137,7 @@ def main() -> None:
     args = parser.parse_args()
     try:
         if args.command == "build":
-            build(PINS, args.output, os.environ.get("GOPROXY") or DEFAULT_PROXY)
+            build(PINS, args.output, os.environ.get("GOPROXY", ""))
         else:
             update_pins(PINS)
     except (BuildError, OSError, subprocess.CalledProcessError) as error:

@@ -193,7 +193,7 @@ def describe_values(kept: Kept, stored: CallTable, drawn: Mapping[str, Drawn]) -
     pairs, lost = kept.matches
     calls = {position: one.as_call(located.places.get(position, ())) for position, one in drawn.items()}
     placed = {position: call for position, call in calls.items() if call.places}
-    lost_by_helm = {one.lost_source for position, one in drawn.items() if one.lost_source and position in placed}
+    lost_by_helm = {drawn[position].lost_source for position in placed} - {""}
     words = name_words({place for call in placed.values() for place in call.places})
     is_moved = any(one.is_moved for at, one in drawn.items() if at in placed and one.function not in SALTED_FUNCTIONS)
     others = _keep_unmatched(stored, set(pairs.values()), set(lost), calls, located)

@@ -4,6 +4,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from enum import Enum, auto
+from itertools import product
 
 from hooks.component.render.generated.calls import GUESSED, Call, CallTable, Field, Place, fields_of, site_of
 from hooks.component.render.generated.fields import words_of
@@ -69,10 +70,10 @@ class Layout:
         is_guess = old == new and is_guessed((*before, *after))
         if is_guess and old in self.active and self.has_fields(self.stored[old]):
             return Continuity.SAME_POSITION
-        pairs = [(one, other) for one in before for other in after]
+        pairs = list(product(before, after))
         if any(_is_same_user(*pair, is_same_site=site_of(old) == site_of(new)) for pair in pairs):
             return Continuity.SAME_USER
-        if any(spelling_of(one) == spelling_of(other) for one, other in pairs):
+        if any(spelling_of(old_place) == spelling_of(new_place) for old_place, new_place in pairs):
             return Continuity.RESPELLED_KEY
         return Continuity.RENAMED_HOLDER if old == new and self._is_renamed(old) else None
 

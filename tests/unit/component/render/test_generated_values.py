@@ -36,7 +36,7 @@ CALL = f"{{{{ {WORD} }}}}"
 
 
 def render(files, earlier=NOTHING, time_limit=1000.0):
-    """Renders after an earlier version has been applied. Each reading of the clock takes a second."""
+    """Renders with the calls and the Secret of `earlier`. Each reading of the clock takes a second."""
     job = build_render_job(chart(db=files) if isinstance(files, str) else files)
     job.answers["object", "v1", "Secret", "default", "db", ""] = next(iter(earlier.objects), None), ""
     job = job._replace(calls=plain_table(dict(sorted(earlier.generated.calls.items()))), time_limit=time_limit)

@@ -114,6 +114,8 @@ def test_a_hanging_or_broken_worker_returns_a_failure_instead_of_raising(command
 
 async def assert_worker_stops(command, message):
     async with aclosing(WorkerProcess(command)) as worker:
+        if message == TOO_SLOW:  # as in the pool, so that the short limit cannot interrupt the start
+            await worker.start()
         stopped = await send_job(worker, seconds=0.2 if message == TOO_SLOW else TIMEOUT)
         assert isinstance(stopped, WorkerStopped)
         assert stopped.text.startswith(message)

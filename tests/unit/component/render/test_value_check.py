@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.component.render.generated.calls import OTHER, OWN, Call, GeneratedValues, Place, result_digest
+from hooks.component.render.generated.calls import GUESSED, OTHER, OWN, Call, GeneratedValues, Place, result_digest
 from hooks.component.render.generated.check import Effect, Holder, Reason, Stored, find_changes
 from hooks.component.render.generated.layout import Continuity, Layout
 from hooks.component.render.generated.lines import find_changed_data, find_lost_values, has_result
@@ -33,11 +33,11 @@ def holder(proposed, live, stored=None, looked_up=None, name="db", kind="Secret"
 def changes(stored, new, *holders, imprecise=(), **facts):
     """The calls of `stored` and `new` are those of one loop, unless they are given by their position."""
     stored, new = (
-        calls if isinstance(calls, dict) else {f"loop.{number}": one for number, one in enumerate(calls, 1)}
+        calls if isinstance(calls, dict) else {f"loop.{number}": item for number, item in enumerate(calls, 1)}
         for calls in (stored, new)
     )
-    texts = {place.field: "" for one in new.values() for place in one.places}
-    texts |= {(*one.name, path): text for one in holders for path, text in one.proposed.items()}
+    texts = {place.field: "" for proposed in new.values() for place in proposed.places}
+    texts |= {(*obj.name, path): text for obj in holders for path, text in obj.proposed.items()}
     return find_changes(Stored(stored, **facts), GeneratedValues(new, tuple(new), imprecise), texts, holders)
 
 
@@ -141,6 +141,32 @@ def test_other_arguments_change_nothing_if_all_live_objects_have_the_new_value()
     stored, current = [new._replace(result="longer")], holder("rolledback new", "rolledback old")
     assert verdicts(stored, [new], current, holder("hash", "hash", name="copy")) == set()
     assert verdicts(stored, [new], current, holder("hash", "other", name="copy")) == {Effect.OTHER_ARGUMENTS}
+
+
+def test_a_guessed_place_passes_its_value_only_to_the_same_call_while_its_field_exists():
+    def continuity(position="loop.1", has_field=True, is_retired=False):
+        stored = {"loop.1": call("a", at(block=GUESSED), is_retired=is_retired)}
+        texts = {at().field: "a"} if has_field else {}
+        return Layout(stored, {position: [at("token", "other")]}, texts, ()).continuity("loop.1", position)
+
+    assert continuity() is Continuity.SAME_POSITION
+    assert continuity(position="loop.2") is None
+    assert continuity(has_field=False) is None
+    assert continuity(is_retired=True) is None
+
+
+def test_the_texts_decide_about_a_value_whose_stored_place_was_guessed():
+    assert verdicts([call("a", at(block=GUESSED))], [call("a")], holder("a", "b")) == {Effect.OVERWRITTEN}
+
+
+@pytest.mark.parametrize("stored", [[], [call("password2", ANN, is_retired=True)]])
+def test_a_new_label_does_not_excuse_the_loss_of_a_value(stored):
+    assert verdicts(stored, [call("password2", BOB)], holder("bob=password2", "ann=password1")) == {Effect.OVERWRITTEN}
+
+
+def test_one_similar_key_is_enough_to_suspect_a_rename():
+    stored = {"one.1": call("a", at(), at("url"))}
+    assert verdicts(stored, {"two.1": call("b", at(name="other"))}) == {Effect.REPLACED}
 
 
 def test_a_user_may_return_to_a_file_while_another_one_leaves_it():
