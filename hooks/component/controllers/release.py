@@ -22,6 +22,7 @@ from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled
 from hooks.component.engine.decide.reapply import mark_for_reapply
+from hooks.component.engine.decide.records import has_applied_changes
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
@@ -273,15 +274,24 @@ class _StageRunner:
 
     async def _apply_waves(self, until: int | None) -> Plan:
         plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)
+        if has_applied_changes(self.component.status.inventory, plan.inventory):
+            self._note_write()
         self.component = self.component.with_inventory(plan.inventory)
         self.workloads = plan.workloads
         self.has_pruned = self.has_pruned or plan.prunes
         return plan
 
     async def _run_hooks(self, event: HookEvent) -> Outcome | None:
+        if event.hooks:
+            self._note_write()
         plan = await self._rollout.run_hooks(self.component, event)
         self.component = self.component._replace(hooks=plan.inventory)
         return None if plan.done else hook_outcome(plan)
+
+    def _note_write(self) -> None:
+        self.operation = self.operation.model_copy(update={"nothingWritten": False})
+        status = self.component.status.model_copy(update={"operation": self.operation})
+        self.component = self.component._replace(status=status)
 
     def _hook_event(self, name: str) -> HookEvent:
         component = self.component

@@ -14,7 +14,7 @@ from hooks.component.controllers.desired.own_objects import looks_up_own_secret
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
-from hooks.component.engine.decide.operation import RULES_VERSION
+from hooks.component.engine.decide.operation import FIRST_VERSION_TO_STORE_RELEASES
 from hooks.component.engine.decide.reapply import reapply_time
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.read.component import Component
@@ -80,7 +80,8 @@ class ReleaseWriter:
     def _waits_for_reapply(self, operation: Operation) -> bool:
         """An upgrade of the operator alone writes nothing, so an older operation is stored with its next reapply."""
         status, desired, now = self._component.status, self._desired, self._ports.clock.now()
-        is_older = operation.rulesVersion < RULES_VERSION and status.release is None and self._release.secret is None
+        is_unstored = status.release is None and self._release.secret is None
+        is_older = operation.rulesVersion < FIRST_VERSION_TO_STORE_RELEASES and is_unstored
         if not is_older or not desired.rendered.generated.follows_positions:
             return False
         written = [item for item in status.inventory if item.lastAppliedAt and item.key in desired.objects]
@@ -202,7 +203,8 @@ def _lasting_operation(operation: Operation) -> Operation:
     if rollback and rollback.is_automatic:
         rollback = rollback.model_copy(update={"failure": ""})
     forgotten = {"processingDigest": None, "storedHooks": None, "deleteHooksIn": (), "retries": 0}
-    return operation.model_copy(update=forgotten | {"stage": stage, "rollback": rollback})
+    progress = {"stage": stage, "nothingWritten": False, "allWritten": False}
+    return operation.model_copy(update=forgotten | progress | {"rollback": rollback})
 
 
 def _identify(dependents: Iterable[Dependent], stays_in_namespace: bool) -> str:

@@ -47,6 +47,7 @@ FIELD_LINKS = {
     "spec.requeueInterval": "../states.md#the-next-pass",
     "spec.retryInterval": "../states.md#the-next-pass",
     "spec.timeout": "../states.md#the-timeout",
+    "spec.wait": "../../../apps/order.md#stop-waiting",
     "spec.healthCheckExprs": "../../../apps/order.md#readiness",
     "spec.rollback": "../../../apps/upgrades.md",
     "spec.rollback.history": "../../../apps/upgrades.md#where-revisions-are-stored",

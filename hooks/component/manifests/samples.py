@@ -65,6 +65,7 @@ COMPONENTS = {
             "path": "shop",
             "revision": "generation:1",
             "sticky": True,
+            "wait": True,
             "namespace": "shop",
             "name": "shop",
             "values": {"replicas": 2},

@@ -333,6 +333,12 @@ class ComponentSpec(ApiModel):
     """Reconciliation interval while the Component waits for other Components. Default: requeueInterval."""
     timeout: Duration | None = None
     """Time allowed for the objects to become ready. Reconciliation continues after it expires. Default: requeueInterval."""  # noqa: E501 - one text, shown whole by kubectl explain
+    wait: bool | None = None
+    """If false, objects that are not ready hold back no later wave, no pruning and no dependent Component.
+
+    The Component also passes a dependency that has applied its version, but is not ready. Jobs, Helm hooks, CRDs and
+    data are still waited for, and the Component is Ready only when all its objects are. Default: true.
+    """
     healthCheckExprs: Annotated[tuple[HealthCheck, ...], Field(max_length=50)] | None = None
     """CEL expressions that replace the built-in readiness rules for a kind."""
     rollback: RollbackSpec | None = None

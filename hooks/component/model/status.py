@@ -241,6 +241,10 @@ class Item(ApiModel):
     """Digest of the Component when this Job or hook failed. It runs again when the digest changes."""
     changedIn: int | None = None
     """For a child Component: the revision of the operation that last changed its manifest."""
+    readyWith: str | None = None
+    """Unless the phase is Ready: short digest of the last manifest with which the object was ready."""
+    wasUnready: bool = False
+    """With spec.rollback: the object was already not ready before an upgrade wrote anything."""
     carried: CarriedFields | None = None
     """Set while a StatefulSet is replaced."""
     statefulSet: StatefulSetRecord | None = None
@@ -396,6 +400,10 @@ class Operation(ApiModel):
     """Set in a rollback; digest then refers to the abandoned values and files."""
     parentRollback: bool = False
     """A parent's rollback caused this operation."""
+    nothingWritten: bool = False
+    """No object was changed and no Helm hook was started since the last operation that finished."""
+    allWritten: bool = False
+    """With spec.wait: false, all objects are written and all Jobs have finished, but some objects are not ready."""
     rulesVersion: int = 0
     """Version of the operator's rules when the operation began. Newer rules apply from the next operation on."""
 
@@ -419,7 +427,8 @@ class Operation(ApiModel):
         return f"{moment}-{self.type.lower()}"
 
     def with_stage(self, stage: OperationStage) -> Operation:
-        return self.model_copy(update={"stage": stage})
+        progress = {"nothingWritten": False, "allWritten": False} if stage is OperationStage.DONE else {}
+        return self.model_copy(update={"stage": stage, **progress})
 
 
 class StoredRelease(ApiModel):

@@ -12,6 +12,7 @@ spec:
   path: shop
   revision: generation:1
   sticky: true
+  wait: true
   namespace: shop
   name: shop
   values:

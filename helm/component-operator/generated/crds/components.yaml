@@ -483,6 +483,12 @@ spec:
                     Default: requeueInterval.'
                   type: string
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                wait:
+                  description: 'If false, objects that are not ready hold back no later wave, no pruning and no dependent
+                    Component. The Component also passes a dependency that has applied its version, but is not ready. Jobs,
+                    Helm hooks, CRDs and data are still waited for, and the Component is Ready only when all its objects
+                    are. Default: true.'
+                  type: boolean
                 healthCheckExprs:
                   description: CEL expressions that replace the built-in readiness rules for a kind.
                   type: array
@@ -706,6 +712,13 @@ spec:
                         - to
                     parentRollback:
                       description: A parent's rollback caused this operation.
+                      type: boolean
+                    nothingWritten:
+                      description: No object was changed and no Helm hook was started since the last operation that finished.
+                      type: boolean
+                    allWritten:
+                      description: 'With spec.wait: false, all objects are written and all Jobs have finished, but some
+                        objects are not ready.'
                       type: boolean
                     rulesVersion:
                       description: Version of the operator's rules when the operation began. Newer rules apply from the
@@ -1149,6 +1162,13 @@ spec:
                         description: 'For a child Component: the revision of the operation that last changed its manifest.'
                         type: integer
                         format: int64
+                      readyWith:
+                        description: 'Unless the phase is Ready: short digest of the last manifest with which the object
+                          was ready.'
+                        type: string
+                      wasUnready:
+                        description: 'With spec.rollback: the object was already not ready before an upgrade wrote anything.'
+                        type: boolean
                       carried:
                         description: Set while a StatefulSet is replaced.
                         type: object

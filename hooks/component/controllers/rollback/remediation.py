@@ -20,7 +20,9 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
     """Turns the outcome of a failed upgrade into a retry or a rollback. Any other outcome is returned unchanged."""
     policy, now = component.spec.rollback if component.spec else None, ports.clock.now()
     operation, since = outcome.operation or component.status.operation, component.status.processingSince
-    if not (policy and policy.automatic and operation and is_upgrading(operation)) or outcome.is_pruning_blocked:
+    if not (policy and policy.automatic and operation and is_upgrading(operation)):
+        return outcome
+    if outcome.is_pruning_blocked or outcome.has_only_older_faults:
         return outcome
     timed_out = since is not None and now >= since + component.timeout
     if timed_out and _has_advanced(component, outcome):  # after downtime of the operator, a new step gets its full time

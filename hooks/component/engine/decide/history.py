@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
-from hooks.component.engine.decide.operation import RULES_VERSION
+from hooks.component.engine.decide.operation import RULES_VERSION, is_unchanged_since_success
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
 from hooks.component.model.names import CONFIRM, DIGEST, ROLLBACK, TEST_AT
@@ -57,11 +57,13 @@ def combined_digest(digests: Iterable[str]) -> str:
 
 
 def has_nothing_to_undo(component: Component, operation: Operation) -> bool:
-    """Says whether the upgrade has stopped before its first step, so that there is nothing to undo."""
+    """Says whether the upgrade has stopped before its first write, or only returns to the last ready revision."""
     status = component.status
     current_digest = combined_digest(item.digest for item in status.inventory if item.is_needed)
     has_run = any(item.hook and item.hook.operation == operation.revision for item in component.hooks)
-    return bool(status.history) and status.history[-1].manifests == current_digest and not has_run
+    if not status.history or has_run:
+        return False
+    return operation.nothingWritten or status.history[-1].manifests == current_digest
 
 
 def keeps_failing(component: Component, now: datetime) -> bool:
@@ -83,6 +85,8 @@ def rollback_operation(
         "stage": OperationStage.PRE_HOOKS,
         "revision": status.revision or last.revision,
         "retries": 0,
+        "nothingWritten": is_unchanged_since_success(last),
+        "allWritten": False,
         "rulesVersion": RULES_VERSION,
         "rollback": Rollback(to=target.revision, failure=failure, intent=_intent_digest(component, automatic)),
     }

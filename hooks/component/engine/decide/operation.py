@@ -6,9 +6,10 @@ more changes than that, because dependencies and timeouts need it to.
 
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
-RULES_VERSION = 2
+RULES_VERSION = 3
 """Version 1 renews random triggers, grows volumes, prunes early, and does not wait for a PVC without a consumer.
 Version 2 stores the release before it applies anything, deletes unused CRDs in a rollback, and prunes servers early.
+Version 3 prunes dropped admission rules first, and does not let an object that has been ready hold back the pruning.
 
 An operation keeps the version with which it began, so that an upgrade of the operator does not by itself restart,
 resize or prune anything.
@@ -17,6 +18,8 @@ FIRST_VERSION_TO_PRUNE_EARLY = 1
 FIRST_VERSION_TO_INSPECT_PVCS = 1
 FIRST_VERSION_TO_ROLL_BACK_CRDS = 2
 FIRST_VERSION_TO_PRUNE_SERVERS_EARLY = 2
+FIRST_VERSION_TO_PRUNE_WHILE_UNREADY = 3
+FIRST_VERSION_TO_STORE_RELEASES = 2
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
 """A placeholder that replaces the last operation when the status must forget it."""
 
@@ -32,8 +35,18 @@ def next_operation(status: ComponentStatus) -> Operation:
     kind = OperationType.UPGRADE if installed else OperationType.INSTALL
     takeover = last.takeover if last else None
     return Operation(
-        type=kind, revision=revision, startedAt=status.revisedAt, takeover=takeover, rulesVersion=RULES_VERSION
+        type=kind,
+        revision=revision,
+        startedAt=status.revisedAt,
+        takeover=takeover,
+        nothingWritten=last is not None and is_unchanged_since_success(last),
+        rulesVersion=RULES_VERSION,
     )
+
+
+def is_unchanged_since_success(last: Operation) -> bool:
+    """Says whether the cluster still has what the last finished operation has applied."""
+    return last.stage is OperationStage.DONE or last.nothingWritten
 
 
 def continue_release(predecessor: ComponentStatus, first: Operation) -> Operation:

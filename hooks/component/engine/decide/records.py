@@ -74,6 +74,20 @@ def without_rollback_marks(records: dict[Key, Item]) -> dict[Key, Item]:
     return records | {item.key: item.model_copy(update={"rolledBack": False}) for item in marked}
 
 
+def has_applied_changes(before: Sequence[Item], after: Sequence[Item]) -> bool:
+    """Says whether an object has got a new manifest, or has been pruned. A reapply and a repair do not count.
+
+    It compares records, so it also finds the writes of a pass whose reply was lost.
+    """
+    applied = {item.key: item.digest for item in before if item.phase is not Phase.SCHEDULED_FOR_APPLICATION}
+    for item in after:
+        is_waiting = item.phase in (Phase.SCHEDULED_FOR_APPLICATION, Phase.SCHEDULED_FOR_DELETION)
+        if item.phase is Phase.DELETING or not (is_waiting or applied.get(item.key) == item.digest):
+            return True
+    remaining = {item.key for item in after}
+    return any(item.lastAppliedAt and item.key not in remaining for item in before)
+
+
 def mark_unneeded(item: Item, now: datetime) -> Item:
     """Schedules the record for deletion. From its time `since` on, no new pass creates the object (inventory §4.1)."""
     changes = {"digest": "", "phase": Phase.SCHEDULED_FOR_DELETION, "since": now}

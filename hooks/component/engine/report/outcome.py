@@ -118,6 +118,8 @@ class Outcome(NamedTuple):
     """The message without the note about the source, if it has one."""
     is_pruning_blocked: bool = False
     """The manifests are applied, and the error is only about objects that they no longer have."""
+    has_only_older_faults: bool = False
+    """All objects that it waits for were already not ready before the upgrade, which leaves them unchanged."""
 
     def without_advice(self, *omitted: Remedy) -> Outcome:
         message, kept_data = (without_advice(part, *omitted) for part in (self.message, self.kept_data))
