@@ -10,8 +10,8 @@ import yaml
 from hooks.common.clock import SystemClock
 from hooks.fakes.kubernetes.kinds.readiness import READY_AFTER  # annotation: a duration, `failed` or `never`
 from tests.e2e.controlplane.cluster import ControlPlane
-from tests.e2e.controlplane.kubelet import EXIT_CODE, kubelet
-from tests.support.component.user import User
+from tests.e2e.controlplane.kubelet import EXIT_CODE, NEEDS_CONFIG_MAP, kubelet
+from tests.support.component.user import User, config_map
 from tests.support.types import Object
 from tests.support.waiting import until
 
@@ -64,6 +64,11 @@ async def test_workloads_end_as_their_annotations_say(cluster: ControlPlane) -> 
             apply_and_wait(workload("DaemonSet", "agent", {}, "Always"), "numberAvailable: 1"),
             user.until_gone("Job", "brief", NAMESPACE),
         )
+        pod = workload("Deployment", "late", {NEEDS_CONFIG_MAP: "settings"}, "Always")
+        pod |= {"apiVersion": "v1", "kind": "Pod", "spec": pod["spec"]["template"]["spec"]}
+        await apply_and_wait(pod, "reason: CreateContainerConfigError")
+        await user.apply(config_map("settings", NAMESPACE))
+        await apply_and_wait(pod, "phase: Running")
         await user.delete("Job", "endless", NAMESPACE)
         await until(have_all_ended)
         assert sorted((run.owner, run.code, run.killed) for run in node.finite_runs(NAMESPACE)) == [

@@ -6,6 +6,7 @@
 | | `never` | runs until it is deleted | is never ready |
 | | `failed` | fails at once | crashes |
 | `simulated/exit-code` | a number, by default `0` | ends with this code | |
+| `simulated/needs-config-map` | a name | | does not start until this ConfigMap exists |
 
 They are on the Pod or on its workload. The real controllers derive the status of the workloads from that of the Pods.
 """
@@ -28,6 +29,7 @@ from tests.e2e.controlplane.watching import changes
 from tests.support.types import Object
 
 EXIT_CODE = "simulated/exit-code"
+NEEDS_CONFIG_MAP = "simulated/needs-config-map"
 NODE = "stand-in"
 LABELS = {"kubernetes.io/hostname": NODE, "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}
 KILLED = 143
@@ -116,6 +118,8 @@ class Kubelet:
             await remove_pod(self._kube, run.pod)
 
     async def _run_forever(self, run: Run, annotations: Object, since: str, deleted: asyncio.Event) -> None:
+        if NEEDS_CONFIG_MAP in annotations:
+            await self._wait_for_config_map(run.pod, annotations[NEEDS_CONFIG_MAP], since, deleted)
         setting = annotations.get(READY_AFTER, "0s")
         if setting == FAILED:
             await self._write_status(run.pod, pod_status.crashed(run.pod, since, since, code=1, restarts=1))
@@ -124,6 +128,13 @@ class Kubelet:
             await self._write_status(run.pod, pod_status.running(run.pod, since, ready=False))
             await _pause(seconds, deleted)
         await self._write_status(run.pod, pod_status.running(run.pod, since, ready=True))
+
+    async def _wait_for_config_map(self, pod: Object, name: str, since: str, deleted: asyncio.Event) -> None:
+        path = f"/api/v1/namespaces/{pod['metadata']['namespace']}/configmaps/{name}"
+        status = pod_status.waiting(pod, since, "CreateContainerConfigError", f'configmap "{name}" not found')
+        while (await self._kube.get(path)).status_code == 404:
+            await self._write_status(pod, status)
+            await _pause(BACKOFF, deleted)
 
     async def _end(self, run: Run, since: str, code: int) -> Object:
         run.end, run.code = time.monotonic(), code

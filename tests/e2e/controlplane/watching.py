@@ -10,9 +10,16 @@ from hooks.common.http import AsyncClient
 from tests.support.types import Object
 
 
-async def changes(kube: AsyncClient, path: str, **params: str) -> AsyncIterator[tuple[str, Object]]:
-    """Yields each existing object as ADDED, and then every change: ADDED, MODIFIED or DELETED. It never ends."""
+async def changes(
+    kube: AsyncClient, path: str, started: asyncio.Event | None = None, **params: str
+) -> AsyncIterator[tuple[str, Object]]:
+    """Yields each existing object as ADDED, and then every change: ADDED, MODIFIED or DELETED. It never ends.
+
+    `started` is set as soon as no later change can be missed.
+    """
     listed = (await kube.get(path, params=params)).raise_for_status().json()
+    if started:
+        started.set()
     for item in listed["items"]:
         yield "ADDED", item
     params |= {"watch": "true", "allowWatchBookmarks": "true", "resourceVersion": listed["metadata"]["resourceVersion"]}
