@@ -30,7 +30,7 @@ INSTALL = $(RUN) -m pip install --quiet --disable-pip-version-check --require-ha
 	$(RUN) tools/python_support.py --installation-failed
 
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e e2e-node compare-charts compare-imports compare-histories compare-versions compare-takeovers install-charts bench campaign fmt requirements wheel image release sbom audit clean
+.PHONY: help demo demo-component demo-environment demo-platform local install test check sweep exhaustive all-kinds generate e2e-setup e2e e2e-node compare-charts compare-imports compare-histories compare-versions compare-takeovers compare-incidents install-charts bench campaign fmt requirements wheel image release sbom audit clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z0-9-]*:.*## / { printf "%-19s%s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -175,6 +175,10 @@ compare-takeovers: SEEDS = 10
 compare-takeovers: $(VENV)/.test ## switch from the real Flux and Helm with import, compare later commits, and go back: [FOLDERS=DIRS] [CHARTS=DIRS] [SEEDS=10] [FIRST=1]
 	@$(RUN) -m tests.e2e.programs $(REAL) flux
 	@$(RUN) -m tests.e2e.switching --folders $(FOLDERS) --charts $(CHARTS) --seeds $(SEEDS) --first $(FIRST)
+
+compare-incidents: $(VENV)/.test ## play incidents and their remedies with Components and with the real Flux: [ONLY=NAMES]
+	@$(RUN) -m tests.e2e.programs $(REAL) flux
+	@$(RUN) -m tests.e2e.incidents --only "$(ONLY)"
 
 install-charts: $(VENV)/.test ## install, upgrade and delete charts, and count their hook runs: make install-charts CHARTS=DIR
 	@$(RUN) -m tests.e2e.programs $(REAL)
