@@ -176,7 +176,7 @@ def test_a_mistyped_repository_of_a_helm_chart_is_found(run_check):
         ({"dependsOn": []}, "Use spec.dependencies"),
         ({"targetNamespace": "a"}, "For a Kustomization, use spec.postBuild.targetNamespace"),
         ({"sourceRef": {"kind": "GitRepository", "name": "all"}}, "such as spec.sourceRef.fluxGitRepository.name"),
-        ({"wait": True}, "Remove it. A Component always waits for its objects"),
+        ({"healthChecks": []}, "A Component waits for all its own objects by default, so remove the field"),
         ({"patches": []}, "Use spec.postBuild.patches"),
         ({"chart": {"spec": {}}}, "Name a HelmChart in spec.sourceRef.fluxHelmChart"),
         ({"install": {}}, "Some of its parts correspond to spec.skipCrds"),

@@ -189,6 +189,16 @@ def pruning(item: Translated) -> Parts:
         yield ImportNote(f"spec.deletionPolicy: `deletePolicy: Orphan` also keeps the objects {kept}")
 
 
+def health_checks(item: Translated) -> Parts:
+    """Flux waits only if it is asked to. With `wait`, it ignores `healthChecks`."""
+    if item.flux.get("wait"):
+        return
+    if item.flux.get("healthChecks"):
+        yield ImportNote("spec.healthChecks: the Component waits for all its own objects, and for no others")
+    else:
+        yield {"wait": False}
+
+
 def substitution_strategy(item: Translated) -> Parts:
     if item.flux.get("postBuild.substituteStrategy") == "Always" and not item.flux.get("postBuild.substitute"):
         yield {"postBuild": {"substitute": {"ALWAYS_SUBSTITUTE": ""}}}
@@ -290,6 +300,16 @@ def hooks(item: Translated) -> Parts:
         yield ImportNote(
             f"{text}: remove it, or set upgrade.disableHooks too" if step == "uninstall" else text, step == "uninstall"
         )
+
+
+def waiting(item: Translated) -> Parts:
+    """Follows the setting for upgrades, because a Component has one setting for all operations."""
+    if item.flux.get("upgrade.disableWait"):
+        yield {"wait": False}
+        return
+    for step in ("install", "rollback"):
+        if item.flux.get(f"{step}.disableWait"):
+            yield ImportNote(f"spec.{step}.disableWait: the Component waits, because upgrade.disableWait is not set")
 
 
 def tests(item: Translated) -> Parts:

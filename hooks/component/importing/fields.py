@@ -126,8 +126,13 @@ OF_KUSTOMIZATION = (
     _lacking("decryption.serviceAccountName", "Use age or PGP keys", blocks=True),
     _lacking("namePrefix nameSuffix buildMetadata", "Move it into kustomization.yaml", blocks=True),
     _lacking("ignoreMissingComponents", "A missing component is an error"),
-    _lacking("wait", "A Component always waits for its objects", True),
-    _lacking(f"healthChecks.{_REFERENCE}", "A Component waits for all its own objects, and for no others"),
+    FluxField(
+        f"wait healthChecks.{_REFERENCE}",
+        "wait",
+        to.health_checks,
+        "`false` if neither is set. With `healthChecks`, a Component waits for all its objects, and for no others",
+        advice="A Component waits for all its own objects by default, so remove the field",
+    ),
     _lacking("force", "A change of an immutable field stops the Component"),
 )
 
@@ -178,6 +183,9 @@ OF_HELM_RELEASE = (
         "Set only if hooks are disabled for upgrades",
     ),
     FluxField(
+        "{install,upgrade,rollback}.disableWait", "wait", to.waiting, "`false` only if waiting is disabled for upgrades"
+    ),
+    FluxField(
         "test.{enable,ignoreFailures,filters.{name,exclude}} {install,upgrade}.remediation.ignoreTestFailures",
         "runTests",
         to.tests,
@@ -198,12 +206,9 @@ OF_HELM_RELEASE = (
         "A failed release is never uninstalled, and the Component keeps trying",
         *(False, "RetryOnFailure", "rollback"),
     ),
-    _lacking(
-        "{install,upgrade,rollback,uninstall}.disableWait {install,upgrade,rollback}.disableWaitForJobs "
-        "waitStrategy.name",
-        "A Component always waits for its objects",
-        *(False, "poller"),
-    ),
+    _lacking("uninstall.disableWait", "A deletion waits until the objects are gone"),
+    _lacking("{install,upgrade,rollback}.disableWaitForJobs", "A Component waits for Jobs, even if spec.wait is false"),
+    _lacking("waitStrategy.name", "A Component has its own readiness rules", "poller"),
     _lacking(
         "{install,upgrade}.disableOpenAPIValidation {install,upgrade}.disableSchemaValidation",
         "Values and objects are always validated",

@@ -14,6 +14,7 @@ from tests.support.component.user import component
 
 KUSTOMIZATION, HELM_RELEASE = "Kustomization", "HelmRelease"
 SECRET = {"kind": "Secret", "name": "more"}
+JOB = {"kind": "Job", "name": "a"}
 CHART = {  # the source of each HelmRelease of `flux_object`
     "apiVersion": "source.toolkit.fluxcd.io/v1",
     "kind": "OCIRepository",
@@ -59,8 +60,10 @@ def with_deps(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
             "when the Component is deleted",
         ),
         (KUSTOMIZATION, {"serviceAccountName": "team"}, {"serviceAccountName": "team", "reapplyInterval": "10m"}, ""),
-        (KUSTOMIZATION, {"wait": False}, {}, "spec.wait has no equivalent"),
-        (KUSTOMIZATION, {"healthChecks": [{"kind": "Job", "name": "a"}]}, {}, "spec.healthChecks has no equivalent"),
+        (KUSTOMIZATION, {}, {"wait": False}, ""),
+        (KUSTOMIZATION, {"wait": False, "healthChecks": []}, {"wait": False}, ""),
+        (KUSTOMIZATION, {"healthChecks": [JOB]}, {"wait": None}, "waits for all its own objects, and for no others"),
+        (KUSTOMIZATION, {"wait": True, "healthChecks": [JOB]}, {"wait": None}, ""),
         (KUSTOMIZATION, {"suspend": True}, {"suspend": True}, "is suspended too"),
         (
             KUSTOMIZATION,
@@ -98,6 +101,9 @@ def with_deps(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
             {"runTests": None},
             "skips the chart's tests",
         ),
+        (HELM_RELEASE, {"upgrade": {"disableWait": True}, "install": {"disableWait": True}}, {"wait": False}, ""),
+        (HELM_RELEASE, {"install": {"disableWait": True}}, {"wait": None}, "upgrade.disableWait is not set"),
+        (HELM_RELEASE, {"upgrade": {"disableWaitForJobs": True}}, {"wait": None}, "waits for Jobs"),
         (HELM_RELEASE, {"test": {"enable": True}}, {"runTests": True}, ""),
         (
             HELM_RELEASE,
