@@ -60,7 +60,7 @@ class ApplyOperation:
         previous, others = self._split_managers(live)
         owned = applied.union(*(owner.fields for owner in others))
         kept = {path[:end] for path in owned for end in range(1, len(path) + 1)}  # each field with its ancestors
-        dropped = (previous.fields if previous else frozenset()) - kept
+        dropped = _with_declared_parents(previous.fields if previous else frozenset(), self._schema) - kept
         combined = merge_config(live, self.config, self._schema)
         if not self.force:
             self._raise_on_conflicts(combined, live, applied, others)
@@ -97,6 +97,22 @@ class ApplyOperation:
         taken_over = changed & applied
         bare = with_metadata(new, managedFields=None)
         return with_managers(bare, [own, *(owner.without(taken_over) for owner in others)])
+
+
+def _with_declared_parents(paths: frozenset[FieldPath], schema: Object) -> frozenset[FieldPath]:
+    """Adds the declared objects that contain the paths, except the metadata.
+
+    If no manager has a field in such an object any more, the whole object is removed, including its defaults.
+    """
+    parents = set()
+    for path in paths:
+        node: Any = schema
+        for depth, step in enumerate(path[:-1], start=1):
+            node = (node.get("properties") or {}).get(step.removeprefix("f:"))
+            if node is None or step == "f:metadata":
+                break
+            parents.add(path[:depth])
+    return paths | parents
 
 
 def conflict_error(clashes: list[tuple[FieldManager, FieldPath]]) -> ApiError:

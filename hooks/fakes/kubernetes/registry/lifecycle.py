@@ -230,9 +230,17 @@ def _limit_to_subresource(resource: Resource, new: Object, old: Object, subresou
             new["status"] = old["status"]
     if old.get("kind") == "Namespace":  # its spec has only the finalizer that waits for its contents
         new = {**new, "spec": old["spec"]}
-    if resource.generations and _generation_fields(resource, new) != _generation_fields(resource, old):
+    if resource.generations and _starts_generation(resource, new, old):
         new = with_metadata(new, generation=metadata(old).get("generation", 0) + 1)
     return new
+
+
+def _starts_generation(resource: Resource, new: Object, old: Object) -> bool:
+    """A default that the CRD has gained is no change, because the API server adds defaults when it reads an object."""
+    fields = _generation_fields(resource, new)
+    if fields == _generation_fields(resource, old):
+        return False
+    return fields != _generation_fields(resource, resource.schema.apply_defaults(old, applied=False))
 
 
 def _generation_fields(resource: Resource, obj: Object) -> Object:

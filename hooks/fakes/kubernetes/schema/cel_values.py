@@ -47,12 +47,17 @@ FUNCTIONS: dict[str, Callable[..., Any]] = {
 
 
 def to_cel(value: Any, schema: Object, root: bool = False) -> Any:
-    """Converts a value: escapes field names, parses times, and of the metadata keeps only the names."""
+    """Converts a value: escapes field names, parses times, and of the metadata keeps only the names.
+
+    A declared field that is null counts as missing.
+    """
     if isinstance(value, dict):
         if root or schema.get(EMBEDDED):
             meta = value.get("metadata") or {}
             value = {**value, "metadata": {name: meta[name] for name in ("name", "generateName") if name in meta}}
-        return {_escape_name(key, schema): to_cel(item, field_schema(schema, key) or {}) for key, item in value.items()}
+        declared = schema.get("properties") or {}
+        given = ((key, item) for key, item in value.items() if item is not None or key not in declared)
+        return {_escape_name(key, schema): to_cel(item, field_schema(schema, key) or {}) for key, item in given}
     if isinstance(value, list):
         return [to_cel(item, schema.get("items") or {}) for item in value]
     if isinstance(value, str) and schema.get("format") == "date-time":

@@ -60,7 +60,8 @@ def field_schema(schema: Object, name: str) -> Object | None:
 def apply_defaults(value: Any, schema: Object, applied: bool = False) -> Any:
     """Returns the value with defaults for missing fields. A field that is null, but not nullable, counts as missing.
 
-    After a server-side apply (`applied`), only a default replaces null, and the validation rejects other nulls.
+    After a server-side apply (`applied`), null is dropped only from a field that has a default or takes any value. The
+    validation rejects other nulls.
     """
     if isinstance(value, list) and schema.get("items"):
         return [apply_defaults(item, schema["items"], applied) for item in value]
@@ -83,4 +84,5 @@ def apply_defaults(value: Any, schema: Object, applied: bool = False) -> Any:
 def _is_null_dropped(schema: Object | None, applied: bool) -> bool:
     if schema is None or schema.get("nullable"):
         return False
-    return "default" in schema or not applied
+    takes_any_value = bool(schema.get(PRESERVE_UNKNOWN)) and "type" not in schema
+    return "default" in schema or takes_any_value or not applied
