@@ -99,11 +99,7 @@ spec:
                     removes it.
                   type: string
                   maxLength: 1000
-              x-kubernetes-validations:
-                - rule: '!has(oldSelf.tenant) || (has(self.tenant) && self.tenant == oldSelf.tenant)'
-                  message: tenant is immutable. Revert the edit. For another tenant, create another Project with a new name
-                  reason: FieldValueForbidden
-                  fieldPath: .tenant
+              default: {}
             status:
               description: Observed state of a Project.
               type: object
@@ -294,6 +290,10 @@ spec:
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
+                tenantAdded:
+                  description: True if spec.tenant was added after the project had been created without a tenant. You can
+                    then remove it.
+                  type: boolean
                 conditions:
                   description: Ready, Stalled, one condition for each phase that the object has been in, and others such
                     as DeletionBlocked.
@@ -339,3 +339,11 @@ spec:
               default:
                 observedGeneration: -1
               x-kubernetes-map-type: atomic
+          x-kubernetes-validations:
+            - rule: |-
+                !(has(oldSelf.spec) && has(oldSelf.spec.tenant))
+                || (has(self.spec) && has(self.spec.tenant) && has(oldSelf.spec) && has(oldSelf.spec.tenant) && self.spec.tenant == oldSelf.spec.tenant)
+                || (!(has(self.spec) && has(self.spec.tenant)) && has(oldSelf.status) && has(oldSelf.status.tenantAdded))
+              message: tenant is immutable. Revert the edit. For another tenant, create another Project with a new name
+              reason: FieldValueForbidden
+              fieldPath: .spec.tenant

@@ -50,11 +50,13 @@ spec:
                   type: object
                   additionalProperties:
                     type: string
+                  nullable: true
                 binaryFiles:
                   description: Base64 content of other files, by path.
                   type: object
                   additionalProperties:
                     type: string
+                  nullable: true
                 secretFilesDigest:
                   description: Digest of the additional files in the Blueprint's Secret.
                   type: string

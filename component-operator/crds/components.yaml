@@ -90,6 +90,7 @@ spec:
                         revisionHeader:
                           description: 'Response header with the revision. Default: the digest header.'
                           type: string
+                      nullable: true
                     fluxGitRepository:
                       description: A Flux GitRepository.
                       type: object
@@ -231,9 +232,9 @@ spec:
                     substitute:
                       description: Values for ${name} variables in the rendered objects.
                       type: object
-                      nullable: true
                       additionalProperties:
                         type: string
+                      nullable: true
                     substituteFrom:
                       description: Secrets and ConfigMaps with additional variables. Values in substitute take precedence.
                       type: array
@@ -331,15 +332,16 @@ spec:
                         labels:
                           description: Labels to add. They replace existing labels with the same key.
                           type: object
-                          nullable: true
                           additionalProperties:
                             type: string
+                          nullable: true
                         annotations:
                           description: Annotations to add. They replace existing annotations with the same key.
                           type: object
-                          nullable: true
                           additionalProperties:
                             type: string
+                          nullable: true
+                      nullable: true
                     syntax:
                       description: 'If set to Flux, building, patching and substitution work as in Flux''s kustomize-controller.
                         Default: SAP.'
@@ -347,6 +349,7 @@ spec:
                       enum:
                         - SAP
                         - Flux
+                  nullable: true
                 skipTemplates:
                   description: If true, plain manifests and kustomizations are not rendered as Go templates. Charts are
                     always rendered.

@@ -204,6 +204,7 @@ spec:
                       type: integer
                       format: int64
                       minimum: 0
+                  nullable: true
                 esp:
                   description: The encryption of the traffic.
                   type: object
@@ -222,6 +223,7 @@ spec:
                       type: integer
                       format: int64
                       minimum: 0
+                  nullable: true
                 billingPeriod:
                   description: Billing period of the tunnel.
                   type: string

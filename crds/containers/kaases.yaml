@@ -224,6 +224,7 @@ spec:
                     private:
                       description: Whether the API server has only a private address.
                       type: boolean
+                  nullable: true
                 billingPeriod:
                   description: Billing period of the cluster.
                   type: string

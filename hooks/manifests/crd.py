@@ -23,13 +23,42 @@ def custom_resource_definition(group: str, version: str, kind: ServedKind) -> di
     }
 
 
+def allow_emptying(spec: Schema) -> Schema:
+    """Returns the schema of a spec in which a server-side apply can remove the last field of any object or map.
+
+    The API server turns an emptied object into null, and then validates it. Without this, a revert to `{}` is refused.
+    The spec itself gets the default `{}`, which replaces null, because a missing spec means the same as an empty one.
+    The objects in it become nullable instead: a default would add them to all stored specs, and change their digests.
+    """
+    nested = _with_nullable_fields(spec)
+    return {**nested, "default": {}} if _can_be_empty(spec) else nested
+
+
+def _with_nullable_fields(schema: Schema) -> Schema:
+    """Makes the optional fields that can be empty objects nullable, at every depth at which an apply merges fields."""
+    if schema.get("x-kubernetes-list-type") == "map":
+        return {**schema, "items": _with_nullable_fields(schema["items"])}
+    if "properties" not in schema:
+        return schema
+    fields = {}
+    for name, field in schema["properties"].items():
+        fields[name] = _with_nullable_fields(field)
+        if _can_be_empty(field) and name not in schema.get("required", ()):
+            fields[name] = {**fields[name], "nullable": True}
+    return {**schema, "properties": fields}
+
+
+def _can_be_empty(schema: Schema) -> bool:
+    return schema.get("type") == "object" and not schema.get("required")
+
+
 def _root_schema(kind: ServedKind) -> Schema:
     """Returns the schema of the whole object. `spec` is optional, as in the Go operators' CRDs."""
     properties: Schema = {
         "apiVersion": {"type": "string"},
         "kind": {"type": "string"},
         "metadata": {"type": "object"},
-        "spec": {**kind.spec, "description": "Desired state of the resource."},
+        "spec": {**allow_emptying(kind.spec), "description": "Desired state of the resource."},
     }
     if kind.status is not None:
         # Each reply replaces the whole status. A record in `managedFields` for each of its fields would only make

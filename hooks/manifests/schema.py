@@ -19,7 +19,7 @@ PRESERVE_UNKNOWN = "x-kubernetes-preserve-unknown-fields"
 INT_OR_STRING = "x-kubernetes-int-or-string"
 _DROPPED = frozenset({"title", "$defs", "$ref", "anyOf", "const"})
 _SUPPORTED = (
-    "description type nullable format enum default pattern minLength maxLength minimum exclusiveMinimum maximum"
+    "description type format enum default pattern minLength maxLength minimum exclusiveMinimum maximum"
     " exclusiveMaximum multipleOf minItems maxItems uniqueItems items properties additionalProperties required"
     f" {PRESERVE_UNKNOWN} {INT_OR_STRING} {VALIDATIONS}"
 ).split()

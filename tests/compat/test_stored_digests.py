@@ -109,7 +109,10 @@ def test_a_stored_component_keeps_the_digest_of_its_operation():
 
 
 def test_the_crds_of_the_component_operator_add_no_default_to_a_stored_spec():
-    """The API server adds defaults when it reads an object, and `status.processingDigest` covers the whole spec."""
+    """The API server adds defaults when it reads an object, and `status.processingDigest` covers the whole spec.
+
+    A Blueprint's spec itself has the default `{}`. Its digest covers only the files.
+    """
     for kind in served_kinds():
         defaults = [path for path, schema in nested_schemas(kind.spec) if "default" in schema]
         assert not defaults, f"Remove the defaults of {defaults} from the CRD in hooks/component/manifests/kinds.py"

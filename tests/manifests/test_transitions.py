@@ -80,6 +80,7 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
     rules = {
         rule["fieldPath"].removeprefix(".spec."): rule
         for rule in schema_of(crd_of[kind]).get("x-kubernetes-validations", [])
+        if rule["fieldPath"] != ".spec.tenant"  # it has its own tests
     }
     references = {field.name for field in CATALOG[kind].references}
     increase_only = {"sizeGB": "grow", "kubernetesVersion": "be raised", "highAvailability": "be turned on or raised"}
@@ -187,6 +188,12 @@ def test_a_project_without_a_tenant_can_be_updated(crd_of):
     old = with_field(active_object("Project", resourceID="abc"), "tenant", None)
     assert rejected_fields(crd_of["Project"], old, with_field(old, "description", "new")) == []
     assert rejected_fields(crd_of["Project"], old, with_field(old, "tenant", "ARU-000001")) == []
+
+
+def test_a_tenant_that_was_added_to_a_project_can_be_removed_but_not_changed(crd_of):
+    old = active_object("Project", resourceID="abc", tenantAdded=True)
+    assert rejected_fields(crd_of["Project"], old, with_field(old, "tenant", None)) == []
+    assert rejected_fields(crd_of["Project"], old, with_field(old, "tenant", "ARU-000002")) == [".spec.tenant"]
 
 
 def test_the_spec_cannot_be_removed(crd_of):

@@ -32,6 +32,9 @@ class ProjectSpec(CommonSpec):
 class ProjectStatus(CommonStatus):
     """Observed state of a Project."""
 
+    tenantAdded: bool | None = None
+    """True if spec.tenant was added after the project had been created without a tenant. You can then remove it."""
+
 
 PROJECT = Kind(
     names=Names("Project", "projects", "prj", "aruprj"),
@@ -49,11 +52,4 @@ PROJECT = Kind(
     recreate=False,
     sample={"tenant": "ARU-000001"},
     full_sample={"tenant": "ARU-000001", "description": "Web shop, production", "tags": ["shop", "production"]},
-    cel=(
-        (
-            "!has(oldSelf.tenant) || (has(self.tenant) && self.tenant == oldSelf.tenant)",
-            "tenant is immutable. Revert the edit. For another tenant, create another Project with a new name",
-            ".tenant",
-        ),
-    ),
 )

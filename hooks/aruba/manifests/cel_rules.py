@@ -40,8 +40,8 @@ class Mutability(StrEnum):
 
 
 def mutability_of(kind: Kind, field: FieldSpec) -> Mutability:
-    """Returns whether a field can change. The engine checks the tenant, unless the kind has its own rule for it."""
-    if any(path == f".{field.name}" for _, _, path in kind.cel):
+    """Returns whether a field can change. The engine checks the tenant, except that of a Project."""
+    if field.name == "tenant" and kind.owner is None:
         return Mutability.NEVER
     if field.grows:
         return Mutability.GROWS
@@ -70,6 +70,8 @@ def own_rules(kind: Kind) -> list[CelRule]:
 
 
 def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule | None:
+    if mutability is Mutability.NEVER:
+        return _tenant_rule()
     field = kind.by_name[name]
     exemptions = [*filter(None, [kind.free_when.get(name)]), _cel_differs(field)]
     advice = _edit_advice(kind, name)
@@ -97,6 +99,19 @@ def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule |
             f".spec.{name}",
         )
     return None
+
+
+def _tenant_rule() -> CelRule:
+    """Returns the rule for a Project's tenant. It applies before the creation too, because that may be under way.
+
+    A tenant can be added, which a switch to Vault requires, and that edit can be reverted.
+    """
+    was_added = "has(oldSelf.status) && has(oldSelf.status.tenantAdded)"
+    is_reverted = f"(!({_cel_has('self', 'tenant')}) && {was_added})"
+    is_equal, _ = _cel_unchanged("tenant")
+    rule = _cel_or(f"!({_cel_has('oldSelf', 'tenant')})", is_equal, is_reverted)
+    text = "tenant is immutable. Revert the edit. For another tenant, create another Project with a new name"
+    return _build_rule(rule, text, ".spec.tenant")
 
 
 def _rebuild_rule(kind: Kind, field: FieldSpec, exemptions: list[str]) -> CelRule | None:

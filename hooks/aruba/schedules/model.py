@@ -5,7 +5,7 @@ from datetime import datetime
 from types import MappingProxyType
 from typing import Annotated, Literal
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
 from hooks.aruba.model.kind import Kind, Names
 from hooks.aruba.model.schema import ConditionSchema, Schema, Tenant
@@ -56,7 +56,18 @@ class CopySpec(Schema):
     """Tenant (Aruba account) of each copy. The default is the tenant of the Project."""
 
 
-class CopyMetadata(Schema):
+class _WithoutNulls(Schema):
+    """Reads a null field as missing. The API server stores null for an object that a server-side apply has emptied."""
+
+    @model_validator(mode="before")
+    @classmethod
+    def _drop_nulls(cls, fields: object) -> object:
+        if not isinstance(fields, dict):
+            return fields
+        return {name: value for name, value in fields.items() if value is not None}
+
+
+class CopyMetadata(_WithoutNulls):
     """The metadata of each copy."""
 
     labels: dict[str, str] = Field(default_factory=dict)
@@ -65,7 +76,7 @@ class CopyMetadata(Schema):
     """Annotations of each copy. Three of the operator's own annotations are allowed here: timeout, delete-policy and deletion-protection. Any other name with the prefix arubacloud.com/ makes the schedule invalid."""  # noqa: E501 - one text, shown whole by kubectl explain
 
 
-class CopyTemplate(Schema):
+class CopyTemplate(_WithoutNulls):
     """The object that each run creates."""
 
     kind: Literal["Backup", "Snapshot", "DBaaSBackup"]

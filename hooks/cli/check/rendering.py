@@ -172,7 +172,7 @@ class RepositoryReader:
     async def _check_without_source(self, component: CheckedObject, reason: CheckFinding) -> Loaded:
         """Renders an empty folder in place of the source, which still shows the mistakes in the Component itself."""
         spec = _without(component.raw["spec"], "decryption", "valuesFiles")
-        post_build = _without(spec.get("postBuild", {}), "patches")
+        post_build = _without(spec.get("postBuild") or {}, "patches")
         if post_build.get("syntax") == "Flux":
             post_build = _without(post_build, "components")
         if self._missing_inputs(component):

@@ -1,14 +1,14 @@
 """The kinds Blueprint, a source inside the cluster, and BlueprintVersion, its immutable snapshots."""
 
-from hooks.component.model.spec import ApiModel, StringMap
+from hooks.component.model.spec import ApiModel
 
 
 class BlueprintSpec(ApiModel):
     """Files that Components can use as their source."""
 
-    files: StringMap = None
+    files: dict[str, str] | None = None
     """Content of each text file, by path."""
-    binaryFiles: StringMap = None
+    binaryFiles: dict[str, str] | None = None
     """Base64 content of other files, by path: packed subcharts, images, and text that is not UTF-8."""
     secretFilesDigest: str | None = None
     """Digest of the additional files in the Secret blueprint-files-NAME. The command deploy --secret-files sets it."""

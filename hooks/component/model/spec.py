@@ -10,8 +10,6 @@ from hooks.component.model.policies import AdoptionPolicy, ComponentDeletePolicy
 DURATION_PATTERN = r"^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$"
 Duration = Annotated[str, Field(json_schema_extra={"pattern": DURATION_PATTERN})]
 NonEmptyStr = Annotated[str, Field(min_length=1)]
-StringMap = Annotated[dict[str, str] | None, Field(json_schema_extra={"nullable": True})]
-"""Texts by name. When a server-side apply empties such a map, the API server makes it null and then validates it."""
 
 
 class ApiModel(BaseModel):
@@ -156,16 +154,16 @@ class Image(ApiModel):
 class CommonMetadata(ApiModel):
     """Labels and annotations for all objects. Pod templates and selectors do not get them."""
 
-    labels: StringMap = None
+    labels: dict[str, str] | None = None
     """Labels to add. They replace existing labels with the same key."""
-    annotations: StringMap = None
+    annotations: dict[str, str] | None = None
     """Annotations to add. They replace existing annotations with the same key."""
 
 
 class PostBuild(ApiModel):
     """Changes to the rendered objects."""
 
-    substitute: StringMap = None
+    substitute: dict[str, str] | None = None
     """Values for ${name} variables in the rendered objects."""
     substituteFrom: tuple[DataRef, ...] | None = None
     """Secrets and ConfigMaps with additional variables. Values in substitute take precedence."""
@@ -251,7 +249,6 @@ class HealthCheck(ApiModel):
 class RollbackSpec(ApiModel):
     """Keeps the last revisions that were ready, and goes back to one if an upgrade fails."""
 
-    # Required, because the API server refuses a server-side apply that leaves an object empty.
     history: Annotated[int, Field(ge=1, le=10)]
     """Number of revisions to keep, each in a Secret."""
     retries: Annotated[int, Field(ge=0, le=100)] = 0

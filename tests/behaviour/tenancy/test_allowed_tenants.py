@@ -20,7 +20,7 @@ from tests.support import kinds
 from tests.support.adoption import with_annotations
 from tests.support.checks import assert_no_leftovers, condition, whole_message
 from tests.support.console import last_call_number
-from tests.support.edits import try_patch
+from tests.support.edits import is_up_to_date, try_patch
 from tests.support.faults import inject, matching, respond_with_status
 from tests.support.kinds import delete_subject, is_subject_gone, live_subject
 from tests.support.manifests import cloud_object, ref
@@ -437,3 +437,20 @@ async def test_objects_survive_the_change_from_direct_mode_to_vault_mode() -> No
 
 async def is_change_applied(system: System, since: int) -> bool:
     return bool(await system.writes(since)) and await system.all_active()
+
+
+async def test_a_tenant_that_was_added_to_an_existing_project_can_be_removed_again() -> None:
+    async with running_system(kinds=("Project",)) as system:
+        project = kinds.subject("Project")
+        del project["spec"]["tenant"]
+        await system.apply_until_active(project)
+        since = await last_call_number(system)
+
+        assert (await try_patch(system, "Project", {"tenant": OWN_TENANT})).is_success
+        await system.until(lambda: is_up_to_date(system, "Project"))
+        assert (await try_patch(system, "Project", {"tenant": OTHER_TENANT})).status_code == 422
+        assert (await try_patch(system, "Project", {"tenant": None})).is_success
+        await system.until(lambda: is_up_to_date(system, "Project"))
+
+        assert "tenantAdded" not in (await live_subject(system, "Project"))["status"]
+        assert await system.writes(since) == []

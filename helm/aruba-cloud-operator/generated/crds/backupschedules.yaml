@@ -112,6 +112,7 @@ spec:
                           type: object
                           additionalProperties:
                             type: string
+                          nullable: true
                         annotations:
                           description: 'Annotations of each copy. Three of the operator''s own annotations are allowed here:
                             timeout, delete-policy and deletion-protection. Any other name with the prefix arubacloud.com/
@@ -119,6 +120,8 @@ spec:
                           type: object
                           additionalProperties:
                             type: string
+                          nullable: true
+                      nullable: true
                     spec:
                       description: The spec of each copy.
                       type: object

@@ -147,6 +147,7 @@ spec:
                       format: int32
                       minimum: 1
                       maximum: 16384
+                  nullable: true
                 billingPeriod:
                   description: Billing period of the server.
                   type: string

@@ -165,6 +165,7 @@ spec:
                         type: string
                         pattern: ^([0-9]{1,3}\.){3}[0-9]{1,3}$
                         maxLength: 15
+                  nullable: true
                 vpcReference:
                   description: The VPC that this subnet belongs to.
                   type: object

@@ -41,15 +41,15 @@ spec:
                 files:
                   description: Content of each text file, by path.
                   type: object
-                  nullable: true
                   additionalProperties:
                     type: string
+                  nullable: true
                 binaryFiles:
                   description: 'Base64 content of other files, by path: packed subcharts, images, and text that is not UTF-8.'
                   type: object
-                  nullable: true
                   additionalProperties:
                     type: string
+                  nullable: true
                 secretFilesDigest:
                   description: Digest of the additional files in the Secret blueprint-files-NAME. The command deploy --secret-files
                     sets it.
@@ -58,6 +58,7 @@ spec:
                   description: Additional files as a gzipped tar archive in base64. The command deploy uses it for large
                     sources.
                   type: string
+              default: {}
             status:
               description: Observed state of a Blueprint.
               type: object

@@ -34,7 +34,7 @@ from hooks.aruba.engine.report.hand_over import inherited_status
 from hooks.aruba.engine.report.messages import failure_digest
 from hooks.aruba.engine.report.progress import CHANGING_PHASES, PassReport, has_progressed, next_attempt, report_text
 from hooks.aruba.engine.report.resizing import built_from_field, resize_fields
-from hooks.aruba.model.annotations import NOTHING_PENDING
+from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_TENANT, recorded_value
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import FieldSpec
@@ -75,6 +75,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status.update(_cloud_fields(step, assessment, outcome, report, live))
     status.update(minimum_fields(assessment, assessment.observation))
     status["lostResourceID"] = None if status.get("resourceID") else _lost_resource_id(assessment)
+    status["tenantAdded"] = _has_added_tenant(assessment) or None
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
     status.update(_secret_fields(step, assessment, outcome))
     status.update(built_from_field(step, assessment))
@@ -212,6 +213,13 @@ def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
             adopted_origin = TAKEN_OVER if assessment.origin is Origin.GO_OPERATOR else ADOPTED
             fields["origin"] = CREATED if isinstance(outcome, Done) and outcome.created else adopted_origin
     return fields
+
+
+def _has_added_tenant(assessment: Assessment) -> bool:
+    """Whether a Project names a tenant although it was created without one. The CRD's rule cannot read annotations."""
+    if assessment.kind.owner is not None or "tenant" not in assessment.parent.spec:
+        return False
+    return recorded_value(assessment.parent.metadata, RESOURCE_TENANT) == ""
 
 
 def _lost_resource_id(assessment: Assessment) -> str:
