@@ -133,6 +133,9 @@ EXAMPLES = {
     "delete-predecessor": _example(SERVICE, new=SERVICE._replace(name="frontend")),
     "skip-crds": _example(COMPONENT, patch=_json({"spec": {"skipCrds": True}})),
     "overwrite-crds": _example(COMPONENT, patch=_json({"spec": {"adoptionPolicy": "Always"}})),
+    "stop-waiting": _example(
+        COMPONENT, goal="apply the objects that are held back", patch=_json({"spec": {"wait": False}})
+    ),
     "skip-hooks": _example(COMPONENT, verb="delete the Component", patch=_json({"spec": {"skipHooks": True}})),
     "keep-objects": _example(COMPONENT, patch=_json({"spec": {"deletePolicy": "Orphan"}})),
     "ignore-managed-types": _example(COMPONENT, patch=_json({"spec": {"additionalManagedTypes": None}})),

@@ -15,6 +15,7 @@ from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.controllers.search import ComponentSearch
 from hooks.component.engine.decide.dependencies import (
     MAX_DEPENDENCIES,
+    NOT_READY,
     ComponentName,
     DependencyGraph,
     check_dependency_names,
@@ -24,6 +25,7 @@ from hooks.component.engine.decide.dependencies import (
     is_ready,
     unmet_reason,
 )
+from hooks.component.engine.decide.not_waiting import advise_passing_dependency
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import Outcome, deletion_pending, failed, retrying
@@ -194,8 +196,11 @@ class DependencyChecker:
 
 def check_dependencies(component: Component, live: LiveDependencies, artifact: Artifact | None) -> Outcome | None:
     """Returns an outcome if a dependency is unmet. Without `artifact`, their source revisions are not compared."""
-    reasons = {name: unmet_reason(component.raw, raw, artifact) for name, raw in live.items()}
-    unmet = [Message(f"dependency {name} {why}", objects=(name.object_name,)) for name, why in reasons.items() if why]
+    unmet = []
+    for name, raw in live.items():
+        if reason := unmet_reason(component.raw, raw, artifact):
+            advice = advise_passing_dependency(component, raw) if raw and reason == NOT_READY else Message()
+            unmet.append(Message(f"dependency {name} {reason}", advice.advice, (name.object_name,)))
     if not unmet:
         return None
     all_exist = all(raw and not raw["metadata"].get("deletionTimestamp") for raw in live.values())

@@ -147,10 +147,11 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
     outcome = outcome._replace(inventory=component.status.inventory, hooks=component.hooks, operation=operation)
     outcome = outcome._replace(workloads=stages.workloads)
     if not stages.has_pruned:
-        outcome = with_waiting_removals(outcome)
+        outcome = with_waiting_removals(outcome, component.status.inventory, desired.objects)
     if operation.stage is not OperationStage.DONE or has_new:
-        is_blocked = outcome.state is State.ERROR and (has_new or operation.stage is OperationStage.PRE_HOOKS)
-        return outcome._replace(cannot_start=is_blocked)
+        is_at_start = has_new or operation.stage is OperationStage.PRE_HOOKS
+        is_refused = operation.nothingWritten and not outcome.waits_for_objects
+        return outcome._replace(cannot_start=outcome.state is State.ERROR and (is_at_start or is_refused))
     settled = (item for item in component.hooks if is_settled(item) and (item.kind, item.name) in desired.hook_names)
     hooks = {item.key: item for item in (*settled, *(item for item in component.hooks if item.is_test))}
     await writer.store_finished(operation)
@@ -263,14 +264,26 @@ class _StageRunner:
 
     async def _apply_rest_and_prune(self) -> Outcome:
         plan = await self._apply_waves(None)
-        if _are_waves_ready(plan) and self.operation.stage is not OperationStage.DONE:
-            spec = self.component.spec
-            tests = self._hook_event(TEST)._replace(hooks=self._desired.tests)
-            if spec and spec.runTests and tests.hooks and (unfinished := await self._run_hooks(tests)):
-                return unfinished
-            self.operation = self.operation.with_stage(OperationStage.DONE)
+        if self.operation.stage is not OperationStage.DONE and (unfinished := await self._finish_if_ready(plan)):
+            return unfinished
         outcome = rollout_outcome(plan)
         return _with_placeholders(outcome, self._desired) if plan.done else outcome
+
+    async def _finish_if_ready(self, plan: Plan) -> Outcome | None:
+        """Runs the tests, and ends the operation. Returns an outcome while the tests run, or if they have failed.
+
+        An object that was broken before does not keep the operation open. Otherwise a hotfix would not get into the
+        history, and the next failure would roll it back too.
+        """
+        spec = self.component.spec
+        tests = self._hook_event(TEST)._replace(hooks=self._desired.tests if spec and spec.runTests else ())
+        self.operation = self.operation.model_copy(update={"allWritten": plan.all_written and not tests.hooks})
+        if not _are_waves_ready(plan) and (tests.hooks or not plan.has_succeeded):
+            return None
+        if tests.hooks and (unfinished := await self._run_hooks(tests)):
+            return unfinished
+        self.operation = self.operation.with_stage(OperationStage.DONE)
+        return None
 
     async def _apply_waves(self, until: int | None) -> Plan:
         plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)

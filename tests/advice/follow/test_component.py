@@ -385,6 +385,21 @@ async def deployment_that_needs_a_widget(problem: Problem) -> None:
     await problem.deploy(deployment("web"), crd_manifest(WIDGET_GROUP), widget("key"), timeout="5s")
 
 
+async def hotfix_behind_a_broken_workload(problem: Problem) -> None:
+    await problem.install(manifest("ConfigMap", "key"), timeout="5s", postBuild=with_wave("ConfigMap", order=1))
+    await problem.set_manifests(deployment("web"), manifest("ConfigMap", "hotfix"))
+
+
+async def removal_behind_a_broken_workload(problem: Problem) -> None:
+    await problem.install(manifest("ServiceAccount", "key"), timeout="5s")
+    await problem.set_manifests(deployment("web"), manifest("ConfigMap", "hotfix"))
+
+
+async def has_only_the_hotfix(problem: Problem) -> bool:
+    dropped = [await problem.user.get(kind, "key") for kind in ("ConfigMap", "ServiceAccount")]
+    return bool(await problem.user.get("ConfigMap", "hotfix")) and not any(dropped)
+
+
 async def deployment_starts(problem: Problem) -> bool:
     """Starts the Deployment once the object `key` exists, and returns whether the Component is ready."""
     has_key = await problem.user.get("ConfigMap", "key") or await problem.user.get("Widget", "key")
@@ -702,6 +717,8 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
             lambda problem: problem.edit({"spec": {"postBuild": with_wave("ConfigMap", order=0)}}),
             deployment_starts,
         ),
+        Row(remedies.STOP_WAITING, hotfix_behind_a_broken_workload, solved=has_only_the_hotfix),
+        Row(remedies.STOP_WAITING, removal_behind_a_broken_workload, solved=has_only_the_hotfix),
         Row(remedies.INSTALL_CRD, unknown_kind, lambda problem: problem.user.install_crd(crd_manifest(WIDGET_GROUP))),
         Row(remedies.ENABLE_KINDS, disabled_cloud_kind, install_kms_crd, has_kms_object),
         Row(remedies.RESTORE_MANIFESTS, pruned_protected_widget, publishes(OLD, widget("w"))),

@@ -36,5 +36,5 @@ def restart_operator_after(cluster: ComponentSystem, when: Callable[[Scope], obj
 
 
 def is_write(scope: Scope) -> bool:
-    """Whether the request writes anything but an Event."""
-    return scope["method"] != "GET" and "/events" not in scope["path"]
+    """Whether the request writes anything but an Event. A dry run writes nothing."""
+    return scope["method"] != "GET" and "/events" not in scope["path"] and b"dryRun" not in scope["query_string"]

@@ -18,10 +18,10 @@ from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import depends_on_label
 from hooks.component.controllers.wake_labels import labels_of
-from hooks.component.engine.decide.dependencies import ComponentName, has_failed, is_ready
+from hooks.component.engine.decide.dependencies import ComponentName, has_applied_version, has_failed, is_ready
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import DEPENDS_ON_PREFIX, HAS_DEPENDERS
 
@@ -61,7 +61,8 @@ class DependencyWatch:
         """
         after = self._raw | {"status": status}
         is_new = "state" not in (self._raw.get("status") or {})
-        if _is_labelled(after) or not (is_new or (is_ready(after) and _state_of(after) != _state_of(self._raw))):
+        lets_others_start = is_ready(after) or (not waits_for_readiness(after) and has_applied_version(after))
+        if _is_labelled(after) or not (is_new or (lets_others_start and _state_of(after) != _state_of(self._raw))):
             return
         # Also after a failure, because a needless label does no harm.
         if await or_failure(self._ports.search.find_dependers(after, self._deadline)):
@@ -95,8 +96,9 @@ def _state_of(dependency: Raw | None) -> str:
         return "missing"
     if is_deleting(dependency):
         return "deleting"
-    if not is_ready(dependency):
-        return "failed" if has_failed(dependency) else "unready"
+    state = "ready" if is_ready(dependency) else "failed" if has_failed(dependency) else "unready"
+    if not (is_ready(dependency) or has_applied_version(dependency)):
+        return state
     status, meta = dependency["status"], dependency["metadata"]
     attempted = status.get("lastAttemptedDigest"), status.get("lastAttemptedRevision")
-    return f"ready-{short_digest(meta['uid'], meta.get('generation'), *attempted)}"
+    return f"{state}-{short_digest(meta['uid'], meta.get('generation'), *attempted)}"

@@ -50,6 +50,10 @@ def describe_misfit(dependent: Dependent) -> str:
     return f"its stored manifest is for {old}, which the cluster no longer serves, and is not valid in {new}"
 
 
+def is_denied_by_admission(failure: KubeFailure) -> bool:
+    return _ADMISSION_DENIAL.search(failure.server_message) is not None
+
+
 class RefusedWrite(NamedTuple):
     failure: KubeFailure
     explanation: Message

@@ -13,7 +13,7 @@ from hooks.common.kube_types.results import KubeFailure, Stale, checked, or_fail
 from hooks.common.reconcile.ports import PassClock
 from hooks.component.engine.act.advice import DUPLICATE_KEY_ERROR, RefusalExplainer, RefusedWrite
 from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd, check_flux_object, check_namespace
-from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement, has_removed_version
+from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement, has_removed_version, try_update
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.act.stored_versions import forget_stored_versions, is_refused_for_stored_version
 from hooks.component.engine.decide.exclusive_fields import without_displaced
@@ -103,15 +103,41 @@ class DependentWriter:
                 break
         return applied
 
+    @property
+    def remaining_seconds(self) -> float:
+        return self.deadline.remaining(self.clock.monotonic())
+
+    async def try_step(self, step: Step, reserved_seconds: float) -> KubeFailure | None:
+        """Sends the manifest of a step as a dry run, and returns the refusal. Without time left, it sends nothing."""
+        resource = _find_resource(step, self.resources)
+        if step.dependent is None or resource is None or self.throttled or self.remaining_seconds < reserved_seconds:
+            return None
+        owned = step.dependent._replace(body=self._with_ownership(step.dependent))
+        if step.action is WriteAction.UPDATE and step.live:
+            update = owned._replace(body=without_displaced(owned.body, step.live))
+            result = await try_update(update, step.live, resource, self.client, self.deadline)
+        elif step.live or owned.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
+            result = await self.client.try_create(resource, owned.body, self.deadline)
+        else:
+            result = await apply_with_null_retry(self.client.try_apply, resource, owned.body, self.deadline)
+        if not isinstance(result, KubeFailure):
+            return None
+        if result.throttled:
+            self._note_throttle(result)
+        return result
+
     async def _execute_unless_throttled(self, step: Step) -> StepResult:
         result: StepResult = self.throttled or await or_failure(self._execute(step))
         if not isinstance(result, KubeFailure) or not result.throttled:
             return result
-        self.throttled = max(self.throttled or result, result, key=lambda failure: failure.retry_after or 0)
+        self._note_throttle(result)
         return THROTTLED
 
+    def _note_throttle(self, throttle: KubeFailure) -> None:
+        self.throttled = max(self.throttled or throttle, throttle, key=lambda failure: failure.retry_after or 0)
+
     async def _execute(self, step: Step) -> StepResult:
-        if self.deadline.remaining(self.clock.monotonic()) < RESERVED_SECONDS:
+        if self.remaining_seconds < RESERVED_SECONDS:
             return OUT_OF_TIME
         key = step.item.key
         resource = _find_resource(step, self.resources) or await self._rediscover(step)

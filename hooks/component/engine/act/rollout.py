@@ -14,6 +14,7 @@ from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
+from hooks.component.engine.act.wave_check import WaveChecker
 from hooks.component.engine.decide.handover import NO_OFFERS, Offers
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
@@ -34,7 +35,7 @@ from hooks.component.engine.observe.ownership import (
     owner_of,
 )
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
-from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.descriptions import may_hold_data
@@ -45,7 +46,7 @@ from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.policies import MissingNamespacesPolicy
 from hooks.component.model.resources import COMPONENT, WORKLOAD_KINDS
-from hooks.component.model.status import Item, Key
+from hooks.component.model.status import Item, Key, OperationType
 from hooks.kube.dynamic import ClusterClient
 
 MAX_REPEATED_WRITES = 5
@@ -155,6 +156,7 @@ class Rollout(NamedTuple):
         pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
         checked = _kinds_with_health_check(component)
         related = RelatedReader({} if for_hooks else dependents, inventory, checked, resources, client, deadline)
+        checker = WaveChecker(writer)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
         while True:
             planned = await self._next_plan(partial(planner, inventory), snapshot, build_check, pvc_finder, related)
@@ -170,17 +172,22 @@ class Rollout(NamedTuple):
                     )
                 owned = find_owned(planned.inventory, snapshot.live, owner)
                 return _with_workloads(planned._replace(existing=note_existing(existing, owned, kube.now())), snapshot)
-            applied = await writer.apply(planned.steps, self.listener)
+            steps = await checker.select_steps(planned, snapshot)
+            applied = await writer.apply(steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             related.note_writes(applied.live)
             snapshot = snapshot.with_live(_merge_live(snapshot.live, applied))
-            write_counts.update((step.item.key, step.action) for step in planned.steps)
+            write_counts.update((step.item.key, step.action) for step in steps)
+            if planned.prunes_ahead and steps is planned.steps and applied.faults:  # the pruning will report them
+                snapshot = snapshot._replace(undeletable=snapshot.undeletable | {step.item.key for step in steps})
+                continue
             faults = (*applied.faults, *_describe_reverted(write_counts))
             if faults or applied.waits:
                 plan = Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
                 plan = plan._replace(throttled=writer.throttled, error_code=applied.error_code)
-                return _with_workloads(plan._replace(waves_ready=planned.waves_ready, prunes=planned.prunes), snapshot)
-            if planned.steps[0].action is WriteAction.KEEP:  # the next deletion may remove the reason to keep them
+                plan = plan._replace(waves_ready=planned.waves_ready, prunes=planned.prunes, removals=planned.removals)
+                return _with_workloads(plan._replace(has_succeeded=planned.has_succeeded), snapshot)
+            if steps[0].action is WriteAction.KEEP:  # the next deletion may remove the reason to keep them
                 return _with_workloads(
                     planned._replace(inventory=tuple(inventory), steps=(), must_store=True), snapshot
                 )
@@ -202,6 +209,7 @@ class Rollout(NamedTuple):
             self.listener.on_read(len(live))
         fresh = policies.rolls_back and not policies.finished
         kinds = await find_kinds(dependents, live, resources, client, deadline, fresh)
+        operation = component.status.operation
         snapshot = Snapshot(
             {key: obj._replace(instructions=kinds.instructions) for key, obj in dependents.items()},
             live,
@@ -214,8 +222,11 @@ class Rollout(NamedTuple):
             settled=find_settled(component.status.existingObjects, find_owned(inventory, live, owner), now),
             advisor=component.advisor,
             timeout=component.timeout,
-            operation=component.status.operation.revision if component.status.operation else 0,
+            operation=operation.revision if operation else 0,
             source_digest=component.status.lastAttemptedDigest,
+            is_installing=operation is None or operation.type is OperationType.INSTALL,
+            nothing_written=operation is not None and operation.nothingWritten,
+            waits=waits_for_readiness(component.raw),
         )
         if for_hooks or not policies.rolls_back:
             return snapshot, resources, RollbackManifests(with_reverted_renames(snapshot, inventory), {})

@@ -9,12 +9,14 @@ from typing import NamedTuple
 
 from hooks.common.advice import ObjectName
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.read.component import waits_for_readiness
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Artifact, State
+from hooks.component.model.status import Artifact, OperationStage, State
 
 MAX_DEPENDENCIES = 100
+NOT_READY = "is not ready"
 _name_digest = lru_cache(1024)(short_digest)
 
 
@@ -73,6 +75,21 @@ def is_ready(component: Raw | None) -> bool:
     return current and status.get("state") == State.READY
 
 
+def has_applied_version(component: Raw) -> bool:
+    """Says whether the Component has written its current version, and has run its Jobs and hooks.
+
+    That is so after its operation has finished, even if an object has failed since. With `spec.wait: false`, it is also
+    so while objects are still starting.
+    """
+    meta, status = component["metadata"], component.get("status") or {}
+    operation = status.get("operation") or {}
+    if status.get("observedGeneration") != meta.get("generation") or operation.get("rollback"):
+        return False
+    if operation.get("processingDigest") != status.get("processingDigest"):
+        return False
+    return operation.get("stage") == OperationStage.DONE or bool(operation.get("allWritten"))
+
+
 def has_failed(component: Raw | None) -> bool:
     return ((component or {}).get("status") or {}).get("state") == State.ERROR
 
@@ -88,7 +105,9 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
     same_source = artifact and qualified_source(dependency) == qualified_source(component)
     if artifact and same_source and attempted != (artifact.digest, artifact.revision):
         return f"is not synced: it uses the same source and must apply revision {artifact.revision} first"
-    return None if is_ready(dependency) else "is not ready"
+    both_wait = waits_for_readiness(component) and waits_for_readiness(dependency)
+    is_met = is_ready(dependency) or (not both_wait and has_applied_version(dependency))
+    return None if is_met else NOT_READY
 
 
 def qualified_source(component: Raw) -> Raw:

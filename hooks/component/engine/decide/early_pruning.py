@@ -4,10 +4,11 @@ Usually a renamed workload serves until its successor is ready. But the successo
 its share of a quota. Helm never waits in that case, because it always prunes first. That would make every rename an
 outage.
 
-A dropped server is pruned early too, if another server is to get its volume or its address.
+A dropped server is pruned early too, if another server is to get its volume or its address. This module only selects
+the objects. `PrunePlanner` deletes them, so that all its guards apply.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import timedelta
 from itertools import islice, product
 from typing import NamedTuple
@@ -18,41 +19,34 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_EARLY, FIRST_VERSION_TO_PRUNE_SERVERS_EARLY
-from hooks.component.engine.decide.order import WEBHOOK_KINDS, delete_key
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, loses_data, may_delete
-from hooks.component.engine.decide.removal import plan_removal
-from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
+from hooks.component.engine.decide.order import WEBHOOK_KINDS
+from hooks.component.engine.decide.pruning import PrunePlanner, find_dropped
+from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.described import resource_id
 from hooks.component.engine.read.workloads import claim_names, pod_spec, values_at
 from hooks.component.model import remedies
 from hooks.component.model.kinds import DEPLOYMENT, HPA, SERVING_KINDS, is_custom
 from hooks.component.model.messages import about, sentences
-from hooks.component.model.status import Item, Key, Phase, Readiness
+from hooks.component.model.status import Item, Key, Readiness
 
 _CLOCK_SKEW = timedelta(minutes=1)
 
 
 def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
     """Returns a plan that waits for readiness with the deletions that can end the wait, or with advice."""
-    dropped = _dropped(plan.inventory, snapshot)
+    dropped = find_dropped(plan.inventory, snapshot)
     workloads = [item for item in dropped if item.key[:2] in SERVING_KINDS]
     successors = find_successors(plan, snapshot)
     kinds = {HPA}  # it would scale the workload again
-    if any(_may_be_blocked(live, snapshot) for live in successors):
+    if any(_may_be_blocked(live, snapshot) for live in successors) and not _may_need_controller(dropped, snapshot):
         kinds |= SERVING_KINDS | WEBHOOK_KINDS  # a webhook without its server would refuse all Pods
-    due = [item for item in dropped if item.key[:2] in kinds and _may_be_first(item, dropped, snapshot)]
     rivals = list(_find_rivals(plan, dropped, snapshot))
-    due += _find_retired(rivals, plan, dropped, snapshot)
-    if due and snapshot.policies.rules_version >= FIRST_VERSION_TO_PRUNE_EARLY:
-        changes = {"phase": Phase.DELETING, "status": Readiness.TERMINATING}
-        ordered = sorted((delete_key(item, ()).priority, item.key, item) for item in due)
-        steps = (
-            Step(WriteAction.DELETE, item.model_copy(update=changes), priority, live=snapshot.live[key])
-            for priority, key, item in ordered
-        )
-        return plan._replace(steps=tuple(steps), waits=())
+    due = {item.key for item in dropped if item.key[:2] in kinds} | _find_retired(rivals, snapshot)
+    if snapshot.policies.rules_version >= FIRST_VERSION_TO_PRUNE_EARLY:
+        steps = PrunePlanner({item.key: item for item in plan.inventory}, snapshot).plan_ahead(due)
+        if steps:
+            return plan._replace(steps=steps, waits=())
     plan = plan._replace(held_back=sentences(plan.held_back, *islice(_describe_rivals(rivals, snapshot), 1)))
     if not successors:
         return plan
@@ -79,29 +73,20 @@ def _find_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Ite
             yield _Rivals(old, new, [key for key in used[old] & used[new.key] if kinds[key[:2]].data])
 
 
-def _find_retired(rivals: Sequence[_Rivals], plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> list[Item]:
+def _find_retired(rivals: Sequence[_Rivals], snapshot: Snapshot) -> set[Key]:
     """Returns the dropped objects without data that hold a volume or an address for which another object waits.
 
     That object must have an external resource of its own. Otherwise it may be the new name of the dropped object.
     """
     if snapshot.policies.rolls_back or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_SERVERS_EARLY:
-        return []
+        return set()
     kinds, retired = snapshot.policies.kinds, set()
     for old, new, shared in rivals:
         new_id = resource_id(new.key, snapshot.live.get(new.key) or {}, kinds)
         has_own_resource = new_id not in ("", resource_id(old, snapshot.live[old], kinds))
         if shared and has_own_resource and kinds[old[:2]].external and not kinds[old[:2]].data:
             retired.add(old)
-    return [item for item in dropped if item.key in retired and _may_go_alone(item, plan, dropped, snapshot)]
-
-
-def _may_go_alone(item: Item, plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> bool:
-    """Says whether pruning would delete this object and its external resource, even if it deleted nothing else."""
-    comes_later = any(other.deleteOrder < item.deleteOrder for other in dropped)
-    if comes_later or is_deleting(snapshot.live[item.key]) or _verdict(item, snapshot) is not Verdict.YES:
-        return False
-    removal = plan_removal({item.key: Verdict.YES}, {record.key: record for record in plan.inventory}, snapshot)
-    return not (removal.obstacles or removal.parts or item.key in {*removal.kept, *removal.orphaned})
+    return retired
 
 
 def _describe_rivals(rivals: Sequence[_Rivals], snapshot: Snapshot) -> Iterator[Message]:
@@ -124,7 +109,7 @@ def _describe_rivals(rivals: Sequence[_Rivals], snapshot: Snapshot) -> Iterator[
 
 def find_successors(plan: Plan, snapshot: Snapshot) -> list[Raw]:
     """Returns the unready workloads that were created after a workload in their Namespace was dropped."""
-    dropped = [item for item in _dropped(plan.inventory, snapshot) if item.key[:2] in SERVING_KINDS]
+    dropped = [item for item in find_dropped(plan.inventory, snapshot) if item.key[:2] in SERVING_KINDS]
     unready = (item for item in plan.inventory if item.is_needed and item.status not in (None, Readiness.CURRENT))
     workloads = (snapshot.live.get(item.key) for item in unready if item.key[:2] in SERVING_KINDS) if dropped else ()
     return [live for live in workloads if live and any(_succeeds(live, item, snapshot) for item in dropped)]
@@ -137,31 +122,10 @@ def _succeeds(live: Raw, dropped: Item, snapshot: Snapshot) -> bool:
     return Key.of(live).namespace == dropped.namespace and (is_new or snapshot.policies.rolls_back)
 
 
-def _dropped(inventory: Iterable[Item], snapshot: Snapshot) -> list[Item]:
-    """Returns the records of the existing objects that pruning would delete, now or after a confirmation."""
-    found = ((item, snapshot.live.get(item.key)) for item in inventory if not item.is_needed)
-    return [
-        item
-        for item, live in found
-        if live and is_owned_by(live, snapshot.owner) and _verdict(item, snapshot) is not Verdict.NO
-    ]
-
-
-def _verdict(item: Item, snapshot: Snapshot) -> Verdict:
-    live, pvcs = snapshot.live[item.key], snapshot.pvcs_of(item.key)
-    return may_delete(DeleteReason.PRUNE, item, live, snapshot.policies, pvcs=pvcs)
-
-
-def _may_be_first(item: Item, dropped: Sequence[Item], snapshot: Snapshot) -> bool:
-    """Says whether the object holds no data, and whether no other deletion may still need it, as a finalizer would."""
-    live = snapshot.live[item.key]
-    has_data = loses_data(live, snapshot.policies.kinds, snapshot.pvcs_of(item.key))
-    if is_deleting(live) or has_data or _verdict(item, snapshot) is not Verdict.YES:
-        return False
-    finalized = (other for other in dropped if snapshot.live[other.key]["metadata"].get("finalizers"))
-    needs_server = any(is_custom(other.key) for other in finalized) or any(other.managedTypes for other in dropped)
-    comes_later = any(other.deleteOrder < item.deleteOrder for other in dropped)
-    return not comes_later and (item.key[:2] == HPA or not needs_server)
+def _may_need_controller(dropped: Sequence[Item], snapshot: Snapshot) -> bool:
+    """Says whether the deletion of another dropped object may need a dropped workload, as a finalizer would."""
+    finalized = (item for item in dropped if snapshot.live[item.key]["metadata"].get("finalizers"))
+    return any(is_custom(item.key) for item in finalized) or any(item.managedTypes for item in dropped)
 
 
 def _may_be_blocked(live: Raw, snapshot: Snapshot) -> bool:

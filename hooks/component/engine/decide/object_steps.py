@@ -1,5 +1,7 @@
 """Decides the next step of one object that the manifests ask for. `waves` decides when it is its turn."""
 
+from collections.abc import Iterable
+
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
@@ -10,6 +12,7 @@ from hooks.component.engine.decide.jobs import PURGE_PHASES, has_run, is_failed_
 from hooks.component.engine.decide.kept_fields import with_kept_fields
 from hooks.component.engine.decide.managed_fields import has_manual_instructions, is_managed_by_other_tool
 from hooks.component.engine.decide.order import apply_key
+from hooks.component.engine.decide.past_readiness import last_ready_digest
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
@@ -55,7 +58,7 @@ from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.read.workloads import config_sources
 from hooks.component.model import remedies
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import JOB, STATEFUL_SET, has_ttl
+from hooks.component.model.kinds import JOB, RUN_KINDS, STATEFUL_SET, has_ttl
 from hooks.component.model.messages import about, explain, object_wait
 from hooks.component.model.names import PURGE_ORDER
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
@@ -68,6 +71,7 @@ class ObjectPlanner(PlanBuilder):
         self._related = snapshot.policies.kinds.related
         self._conflicts: list[Raw] = []
         self._unready: list[Item] = []
+        """The objects that have their manifest, and whose readiness is waited for."""
         self._has_failed_job = False
         self._failed_waits = 0
         self._crds_of_others: list[Key] = []
@@ -81,6 +85,15 @@ class ObjectPlanner(PlanBuilder):
         change = {"spec": {"adoptionPolicy": "Always"}}
         advise = self._snapshot.advisor.for_component
         return [explain(cause, advise(remedies.UPDATE_CRDS), advise(remedies.OVERWRITE_CRDS, change))]
+
+    def plan_each(self, dependents: Iterable[Dependent]) -> list[Step]:
+        """Returns the steps that these objects would get if each of them were next."""
+        steps = []
+        for dependent in dependents:
+            self._plan_kept(dependent)
+            steps += self._steps
+            self._steps = []
+        return steps
 
     def _plan_kept(self, dependent: Dependent) -> None:
         """Plans an object with its kept fields. A workload that restarts follows the writes of its configuration."""
@@ -211,8 +224,10 @@ class ObjectPlanner(PlanBuilder):
     def _write(self, action: WriteAction, phase: Phase, dependent: Dependent, live: Raw | None = None) -> None:
         now = self._snapshot.now
         changes = {"phase": phase, "status": Readiness.IN_PROGRESS, "lastAppliedAt": now, "failedIn": None}
+        item = self._records[dependent.key]
+        ready_with = None if _starts_anew(action, item, dependent, live) else last_ready_digest(item)
+        item = item.model_copy(update=changes | {"due": False, "readyWith": ready_with})
         dependent = with_users(dependent, live, self._snapshot.owner) if live else dependent
-        item = self._records[dependent.key].model_copy(update=changes | {"due": False})
         self._steps.append(Step(action, item, apply_key(dependent, ()).priority, dependent, live))
 
     def _carry_in_last_step(self, manifest: Raw, written: Raw) -> None:
@@ -259,9 +274,12 @@ class ObjectPlanner(PlanBuilder):
         if isinstance(found, HintFault):
             self._faults.append(about(key, f"{key}: {found.text}"))
             return
-        self._update_record(key, status=found.readiness, due=False, **({"phase": Phase.READY} if found.ready else {}))
+        self._update_record(key, status=found.readiness, due=False)
         if found.ready:
+            self._update_record(key, phase=Phase.READY, readyWith=None, wasUnready=False)
             return
+        if self._records[key].phase is Phase.SCHEDULED_FOR_APPLICATION:  # after a revert, or after a lost reply
+            self._update_record(key, phase=Phase.UPDATING)
         if key[:2] == JOB and found.readiness is Readiness.FAILED:
             self._report_failed_job(key, live, can_retry=self._is_retried_on_request(key, live))
         else:
@@ -271,9 +289,7 @@ class ObjectPlanner(PlanBuilder):
             position = self._failed_waits if has_failed else len(self._waits)
             self._waits.insert(position, object_wait(key, f"{key} is not ready: {cause}", cause))
             self._failed_waits += has_failed
-        # Metacontroller cannot cancel a late poll, but merges an early one with the event of a write.
-        if self._records[key].lastAppliedAt != self._snapshot.now:
-            self._unready.append(self._records[key])
+        self._unready.append(self._records[key])
 
     def _purge(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Deletes an object that has done its work, also if an abandoned pass has created it again."""
@@ -289,6 +305,16 @@ class ObjectPlanner(PlanBuilder):
             self._delete(item, Phase.COMPLETING, live)
         else:
             self._update_record(item.key, phase=Phase.COMPLETED, status=None)
+
+
+def _starts_anew(action: WriteAction, item: Item, dependent: Dependent, live: Raw | None) -> bool:
+    """Says whether the object must become ready after this write, even if it has been ready with the manifest before.
+
+    That is not so after a reapply, a repair, or an update back to the manifest that the running Pods still have.
+    """
+    if item.key[:2] in RUN_KINDS or (live is not None and has_new_config(dependent, live)):
+        return True
+    return item.phase is Phase.SCHEDULED_FOR_APPLICATION and action is not WriteAction.UPDATE
 
 
 def _cause_without_advice(live: Raw) -> str:

@@ -24,7 +24,7 @@ class PlanBuilder:
         items = sorted(self._records.values(), key=lambda item: delete_key(item, self._managed_types))
         steps = () if self._faults else tuple(self._steps)
         waits, faults, remarks = tuple(self._waits), tuple(self._faults), tuple(self.remarks)
-        return Plan(tuple(items), steps, waits, faults, must_store=store, remarks=remarks)
+        return Plan(tuple(items), steps, waits=waits, faults=faults, must_store=store, remarks=remarks)
 
     @property
     def _has_work(self) -> bool:

@@ -51,7 +51,7 @@ class Verdict(Enum):
     NO = auto()
     AFTER_CONSENT = auto()
     AFTER_UPGRADE = auto()
-    """The upgrade can still be rolled back, and the old revision would need the data."""
+    """The upgrade can still be rolled back or reverted, and the old revision would need the data."""
     SHARED = auto()
     """Another Component still needs the object."""
 
@@ -75,6 +75,8 @@ class DeletePolicies(NamedTuple):
     """A change that reaches a child Component now belongs to a rollback."""
     finished: bool = False
     """The stored status shows that the current operation has succeeded."""
+    passes_unready: bool = False
+    """The pruning does not wait for new objects that are not ready, because of `spec.wait`. Data still waits."""
     rules_version: int = 0
     """The `RULES_VERSION` with which the operation began. An operator upgrade alone must change no object."""
     renamed: frozenset[Key] = frozenset()
@@ -125,8 +127,9 @@ def may_delete(
     if not is_safe and consent_token(live) not in policies.tokens:
         return Verdict.AFTER_CONSENT
     settled = policies.finished or policies.rolls_back
-    may_roll_back = reason is DeleteReason.PRUNE and policies.keeps_history and not settled
-    return Verdict.AFTER_UPGRADE if may_roll_back and loses_data(live, policies.kinds, pvcs) else Verdict.YES
+    may_go_back = policies.passes_unready or (policies.keeps_history and not settled)
+    is_postponed = reason is DeleteReason.PRUNE and may_go_back
+    return Verdict.AFTER_UPGRADE if is_postponed and loses_data(live, policies.kinds, pvcs) else Verdict.YES
 
 
 def _is_kept(

@@ -1,6 +1,6 @@
 """Decides what happens next to objects that are no longer needed (docs/background/component-inventory.md)."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import datetime
 from itertools import accumulate, groupby, starmap
 
@@ -12,7 +12,14 @@ from hooks.component.engine.decide.left_resources import record_left_resources
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, describe_pvcs, may_delete
+from hooks.component.engine.decide.protection import (
+    DeleteReason,
+    Verdict,
+    consent_token,
+    describe_pvcs,
+    loses_data,
+    may_delete,
+)
 from hooks.component.engine.decide.removal import Removal, plan_removal
 from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
@@ -66,11 +73,33 @@ class PrunePlanner(PlanBuilder):
 
     def plan_pruning(self) -> Plan:
         """Plans the first wave of unneeded objects that still exist, and drops the records of those that are gone."""
-        return self._plan_first_wave()._replace(prunes=True)
-
-    def _plan_first_wave(self) -> Plan:
         unneeded = [item for item in self._records.values() if item.since]
         verdicts = find_verdicts(unneeded, self._snapshot)
+        plan = self._plan_first_wave(unneeded, verdicts)
+        doomed = (key for key, verdict in verdicts.items() if verdict in (Verdict.YES, Verdict.AFTER_UPGRADE))
+        staying = {*self._removal.kept, *self._offered}
+        if self._unconfirmed:  # the request for the confirmation explains why these wait
+            staying |= {*self._waiting_secrets, *self._removal.held, *(item.key for item in self._containers)}
+        return plan._replace(prunes=True, removals=tuple(sorted(key for key in doomed if key not in staying)))
+
+    def plan_ahead(self, keys: Collection[Key]) -> tuple[Step, ...]:
+        """Returns the deletions of those of these objects that can be pruned before the others, without any loss."""
+        if not keys:
+            return ()
+        verdicts = find_verdicts((item for item in self._records.values() if item.since), self._snapshot)
+        self._offers_since = self._find_possible_moves(verdicts)
+        first_wave = min((item.deleteOrder for item in find_dropped(self._records.values(), self._snapshot)), default=0)
+        allowed = (self._records[key] for key in sorted(keys) if verdicts.get(key) is Verdict.YES)
+        for item in sorted(allowed, key=lambda item: delete_key(item, ()).priority):
+            live = self._snapshot.live[item.key]
+            has_data = loses_data(live, self._snapshot.policies.kinds, self._snapshot.pvcs_of(item.key))
+            self._removal = removal = plan_removal({item.key: Verdict.YES}, self._records, self._snapshot)
+            affects_others = removal.obstacles or removal.parts or item.key in {*removal.kept, *removal.orphaned}
+            if item.deleteOrder == first_wave and not has_data and not affects_others:
+                self._delete_when_due(item, live)
+        return tuple(self._steps)
+
+    def _plan_first_wave(self, unneeded: list[Item], verdicts: Mapping[Key, Verdict]) -> Plan:
         self._removal = plan_removal(verdicts, self._records, self._snapshot)
         if self._removal.obstacles:
             obstacles = describe_obstacles(self._removal, self._snapshot)
@@ -84,7 +113,7 @@ class PrunePlanner(PlanBuilder):
             return self.build(store=True)._replace(left_resources=left)
         self._note_unconfirmed([item for item in unneeded if verdicts.get(item.key) is Verdict.AFTER_CONSENT])
         self._waiting_secrets = find_waiting_secrets(verdicts, self._records, self._snapshot)
-        self._offers_since |= self._find_possible_moves(verdicts)
+        self._offers_since = self._find_possible_moves(verdicts)
         ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
         for _, batch in groupby(ordered, key=lambda item: delete_key(item, self._managed_types)[:2]):
             for item in batch:
@@ -105,18 +134,24 @@ class PrunePlanner(PlanBuilder):
             live = snapshot.live[item.key]
             self._unconfirmed[item.key] = consent_token(live)
             self.remarks += map(Message, self._consent_remarks(item, live))
-            if item.since and not snapshot.deleting and (snapshot.policies.confirms_pruning or item.received):
-                self._offers_since.add(item.since)
 
     def _find_possible_moves(self, verdicts: Mapping[Key, Verdict]) -> set[datetime]:
         """Returns when objects were dropped whose deletion would be an outage if they are only moving."""
         policies = self._snapshot.policies
-        if self._snapshot.deleting or policies.rolls_back:
+        if self._snapshot.deleting:
             return set()
-        doomed = [self._records[key] for key, verdict in verdicts.items() if verdict is Verdict.YES]
-        if not policies.confirms_pruning:
-            doomed = [item for item in doomed if item.received and item.key[:2] == SECRET]
-        return {item.since for item in doomed if item.since and item.key[:2] not in _REPLACED_IN_EACH_RELEASE}
+        moving = []
+        for key, verdict in verdicts.items():
+            item = self._records[key]
+            if verdict is Verdict.AFTER_CONSENT:
+                may_move = policies.confirms_pruning or item.received
+            else:
+                is_offered = policies.confirms_pruning or (item.received and key[:2] == SECRET)
+                is_due = verdict is Verdict.YES and not policies.rolls_back
+                may_move = is_offered and is_due and key[:2] not in _REPLACED_IN_EACH_RELEASE
+            if may_move:
+                moving.append(item)
+        return {item.since for item in moving if item.since}
 
     def _with_offer(self, plan: Plan) -> Plan:
         """Returns a plan that waits until the dropped objects have been offered for long enough."""
@@ -204,7 +239,8 @@ class PrunePlanner(PlanBuilder):
         elif item.key in self._removal.held:
             pass
         elif item.key in self._waiting_secrets:
-            text = f"{item.key} is kept too until you confirm, because the data may need its password"
+            until = "you confirm" if self._unconfirmed else "the data is pruned"
+            text = f"{item.key} is kept too until {until}, because the data may need its password"
             self.remarks.append(about(item.key, text))
         elif item.since in self._offers_since and self._snapshot.now < item.since + OFFER_TIME:
             self._offered[item.key] = item.since + OFFER_TIME
@@ -280,6 +316,12 @@ def is_container_of(container: Item, item: Item) -> bool:
     return defines or container.key == (*NAMESPACE, "", item.namespace)
 
 
+def find_dropped(inventory: Iterable[Item], snapshot: Snapshot) -> list[Item]:
+    """Returns the records of the existing objects that pruning would delete, now or after a confirmation."""
+    found = ((item, snapshot.live.get(item.key)) for item in inventory if not item.is_needed)
+    return [item for item, live in found if live and _verdict(item, live, snapshot) is not Verdict.NO]
+
+
 def find_verdicts(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Verdict]:
     """Returns the verdict for each of these objects that the Component owns, and that is not being deleted yet."""
     found = ((item, snapshot.live.get(item.key)) for item in unneeded)
@@ -288,13 +330,16 @@ def find_verdicts(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Ver
 
 
 def find_waiting_secrets(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> list[Key]:
-    """Returns the Secrets that were dropped together with data that waits for a confirmation.
+    """Returns the Secrets that were dropped together with data that waits, unless a rollback would bring them back.
 
     They wait too, because the data may be useless without their passwords.
     """
     if snapshot.deleting:
         return []
-    dropped_at = {records[key].since for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT}
+    waiting = {Verdict.AFTER_CONSENT}
+    if snapshot.policies.passes_unready:
+        waiting.add(Verdict.AFTER_UPGRADE)
+    dropped_at = {records[key].since for key, verdict in verdicts.items() if verdict in waiting}
     secrets = (key for key, verdict in verdicts.items() if verdict is Verdict.YES and key[:2] == SECRET)
     return [key for key in secrets if records[key].since in dropped_at]
 

@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.past_readiness import last_ready_digest, with_older_fault_noted
 from hooks.component.engine.decide.protection import DeletePolicies
 from hooks.component.engine.decide.stateful_sets import record_stateful_set
 from hooks.component.engine.decide.steps import Snapshot
@@ -25,18 +26,7 @@ _MAX_FORMER_NAMES = 8
 def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, Item]:
     """Returns the record of each object: as the manifests say, or marked as no longer needed."""
     previous = {item.key: item for item in inventory}
-    records = {}
-    for key, item in previous.items():
-        if key not in snapshot.dependents:
-            records[key] = mark_unneeded(item, snapshot.now)
-            if key in snapshot.settled and not item.settled:
-                records[key] = records[key].model_copy(update={"settled": True})
-            if item.is_needed and snapshot.policies.finished and not snapshot.deleting:
-                records[key] = records[key].model_copy(update={"vanished": True})
-            if item.is_needed and snapshot.policies.follows_parent:  # the parent's next change can arrive in parts
-                records[key] = records[key].model_copy(update={"rolledBack": True})
-            if key in snapshot.unmanaged:  # recorded, so that it outlasts the manifest with the annotation `moved`
-                records[key] = records[key].model_copy(update={"deletePolicy": DeletePolicy.ORPHAN})
+    records = {key: _record_dropped(item, snapshot) for key, item in previous.items() if key not in snapshot.dependents}
     for key, dependent in snapshot.dependents.items():
         # An orphaned object has lost its record, but still has the owner label.
         live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
@@ -50,7 +40,23 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
         if (seen, rolled_back, names) != (item.statefulSet, item.rolledBack, item.formerNames):
             changes = {"statefulSet": seen, "rolledBack": rolled_back, "formerNames": names}
             records[key] = item.model_copy(update=changes)
+        if snapshot.nothing_written and snapshot.policies.keeps_history:
+            records[key] = with_older_fault_noted(records[key], snapshot)
     return records
+
+
+def _record_dropped(item: Item, snapshot: Snapshot) -> Item:
+    changes: dict[str, object] = {}
+    if item.key in snapshot.settled and not item.settled:
+        changes["settled"] = True
+    if item.is_needed and snapshot.policies.finished and not snapshot.deleting:
+        changes["vanished"] = True
+    if item.is_needed and snapshot.policies.follows_parent:  # the parent's next change can arrive in parts
+        changes["rolledBack"] = True
+    if item.key in snapshot.unmanaged:  # recorded, so that it outlasts the manifest with the annotation `moved`
+        changes["deletePolicy"] = DeletePolicy.ORPHAN
+    dropped = mark_unneeded(item, snapshot.now)
+    return dropped.model_copy(update=changes) if changes else dropped
 
 
 def _former_names(dependent: Dependent, previous: Mapping[Key, Item], kinds: Kinds) -> tuple[str, ...]:
@@ -90,7 +96,7 @@ def has_applied_changes(before: Sequence[Item], after: Sequence[Item]) -> bool:
 
 def mark_unneeded(item: Item, now: datetime) -> Item:
     """Schedules the record for deletion. From its time `since` on, no new pass creates the object (inventory §4.1)."""
-    changes = {"digest": "", "phase": Phase.SCHEDULED_FOR_DELETION, "since": now}
+    changes = {"digest": "", "phase": Phase.SCHEDULED_FOR_DELETION, "since": now, "readyWith": last_ready_digest(item)}
     return item if item.since else item.model_copy(update=changes)
 
 
@@ -98,6 +104,9 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
     unchanged = previous is not None and previous.since is None and previous.digest == dependent.digest
     group, kind, namespace, name = dependent.key
     changed_in = previous.changedIn if previous and unchanged else operation
+    ready_with = None
+    if previous:
+        ready_with = previous.readyWith if unchanged else last_ready_digest(previous)
     item = Item(
         group=group,
         version=dependent.version,
@@ -120,6 +129,8 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
         lastAppliedAt=previous.lastAppliedAt if previous else None,
         due=bool(previous and previous.due) and not dependent.tracks_result,
         changedIn=changed_in if (group, kind) == COMPONENT_KIND else None,
+        readyWith=ready_with,
+        wasUnready=bool(previous and previous.wasUnready),
         carried=previous.carried if previous else None,
         statefulSet=previous.statefulSet if previous else None,
         adopted=adopts or bool(previous and previous.adopted),

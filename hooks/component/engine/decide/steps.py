@@ -111,6 +111,13 @@ class Snapshot(NamedTuple):
     """The revision in which the current operation began."""
     source_digest: str | None = None
     """The digest of the source's files."""
+    is_installing: bool = False
+    nothing_written: bool = False
+    """The cluster still has what the last finished operation has applied."""
+    waits: bool = True
+    """The Component's `spec.wait`."""
+    undeletable: frozenset[Key] = frozenset()
+    """The admission rules whose deletion ahead of the waves the API server has refused in this pass."""
 
     def with_live(self, live: Mapping[Key, Raw]) -> "Snapshot":
         renamed = frozenset(find_successors(live, self.dependents, self.policies.kinds))
@@ -126,6 +133,10 @@ class Plan(NamedTuple):
     inventory: tuple[Item, ...]
     steps: tuple[Step, ...] = ()
     """Writes that can be made now, in this order."""
+    changes: tuple[Step, ...] = ()
+    """All writes of new manifests in the current wave, also those that are not among the steps yet."""
+    prunes_ahead: bool = False
+    """The steps delete admission rules ahead of the waves. If that is refused, the waves are still applied."""
     waits: tuple[Message, ...] = ()
     """What must happen before the next step."""
     faults: tuple[Message, ...] = ()
@@ -150,8 +161,16 @@ class Plan(NamedTuple):
     """The status code of the first write that the API server has refused."""
     waves_ready: bool = False
     """All waves up to `Snapshot.last_wave` are ready. The pruning may not be over."""
+    all_written: bool = False
+    """With `spec.wait: false`: the waves wait only for objects that can be passed, and nothing is left to write."""
+    has_only_older_faults: bool = False
+    """The waves wait only for objects that were already not ready before the upgrade, which leaves them unchanged."""
+    has_succeeded: bool = False
+    """Apart from such objects, all objects are ready."""
     prunes: bool = False
     """The pruning has begun, or is over."""
+    removals: tuple[Key, ...] = ()
+    """The objects that the pruning has still to delete, apart from those that wait for a confirmation."""
     has_failed_job: bool = False
     """One of the waits is for a Job that has failed, so waiting longer cannot end it."""
     held_back: Message = Message()

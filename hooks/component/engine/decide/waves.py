@@ -5,24 +5,28 @@ The rules protect two promises: no object exists that the stored inventory does 
 deleted (docs/background/component-inventory.md).
 """
 
+from __future__ import annotations
+
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from itertools import groupby
 
 from hooks.common.advice import Message
 from hooks.common.text import list_first
+from hooks.component.engine.decide.admission_rules import prune_admission_rules
 from hooks.component.engine.decide.children import label_children
-from hooks.component.engine.decide.early_pruning import with_early_pruning
 from hooks.component.engine.decide.handover import POLL_DELAY, find_takeable
 from hooks.component.engine.decide.jobs import has_run
+from hooks.component.engine.decide.not_waiting import advise_not_waiting, can_be_passed, has_unfinished_job
 from hooks.component.engine.decide.object_steps import ObjectPlanner
 from hooks.component.engine.decide.order import WaveStage, apply_key, is_within_waves
+from hooks.component.engine.decide.past_readiness import has_older_fault
 from hooks.component.engine.decide.pruning import PrunePlanner
+from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
 from hooks.component.engine.decide.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.reverts import pause_reverted_deletions
-from hooks.component.engine.decide.selectors import postpone_service_selectors
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.decide.unchanged_children import prune_beside_children
 from hooks.component.engine.observe.ownership import (
     describe_conflicts,
     describe_owner,
@@ -32,6 +36,7 @@ from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.status_hints import HintFault
+from hooks.component.model.kinds import CRD, covers_kind
 from hooks.component.model.messages import about, explain
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
@@ -54,8 +59,21 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
         return planner.build(store=True)
     if labels := (*label_children(records.values(), snapshot), *_take_offered(records, snapshot)):
         return planner.build()._replace(steps=labels)
-    if unfinished := planner.plan_next_wave():
-        return _prune_meanwhile(unfinished, snapshot, planner.stops_for_hooks)
+    return _plan_writes(planner, records, snapshot)
+
+
+def _plan_writes(planner: _WavePlanner, records: dict[Key, Item], snapshot: Snapshot) -> Plan:
+    """Plans the next of these: the dropped admission rules, the first wave that is not ready, and the pruning."""
+    unfinished = planner.plan_next_wave()
+    if unfinished and (unfinished.faults or unfinished.must_store):
+        return unfinished
+    if deletions := prune_admission_rules(tuple(records.values()), snapshot):
+        return (unfinished or planner.build())._replace(steps=deletions, waits=(), prunes_ahead=True)
+    if unfinished:
+        precedes_hooks = snapshot.last_wave is not None and snapshot.last_wave < 0
+        if unfinished.steps or precedes_hooks:
+            return unfinished
+        return prune_while_waiting(unfinished, planner.passable, snapshot, planner.stops_for_hooks)
     if planner.stops_for_hooks:
         return planner.build()._replace(waves_ready=True)
     pruner = PrunePlanner(records if snapshot.policies.rolls_back else without_rollback_marks(records), snapshot)
@@ -74,16 +92,6 @@ def plan_taking_offers(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
         records |= {key: updated[key] for key in sorted(unrecorded)}
         return Plan(tuple(records.values()), must_store=True)
     return Plan(tuple(inventory), steps=tuple(_take_offered(records, snapshot)))
-
-
-def _prune_meanwhile(unfinished: Plan, snapshot: Snapshot, stops_for_hooks: bool) -> Plan:
-    """Adds the deletions that need not wait for the waves, if the plan only waits."""
-    only_waits = unfinished.waits and not (unfinished.steps or unfinished.faults or unfinished.must_store)
-    before_hooks = snapshot.last_wave is not None and snapshot.last_wave < 0
-    if not only_waits or before_hooks:
-        return unfinished
-    pruning = None if stops_for_hooks else prune_beside_children(unfinished, snapshot)
-    return pruning or with_early_pruning(unfinished, snapshot)
 
 
 def _await_offers(inventory: Sequence[Item], snapshot: Snapshot) -> Plan | None:
@@ -121,44 +129,113 @@ class _WavePlanner(ObjectPlanner):
         self.stops_for_hooks = until is not None and (until < 0 or len(self._in_scope) < len(snapshot.dependents))
         """Hooks must run before the other waves, and before anything is pruned."""
 
+    @property
+    def passable(self) -> list[Item]:
+        """The objects that are waited for, if `spec.wait: false` would end all waits. Otherwise it is empty."""
+        if self._waits_only_for_readiness and all(can_be_passed(item, self._snapshot) for item in self._unready):
+            return self._unready
+        return []
+
+    @property
+    def _waits_only_for_readiness(self) -> bool:
+        return not (self._steps or self._faults) and len(self._unready) == len(self._waits)
+
     def plan_next_wave(self) -> Plan | None:
-        """Plans the first wave that is not ready yet. Returns None if all are."""
+        """Plans the first wave that is not ready yet, and cannot be passed. Returns None if all are ready."""
         if self._record_job_results() or self._record_carried_fields():
             return self.build(store=True)
         ordered = sorted(self._in_scope, key=lambda dependent: apply_key(dependent, self._managed_types))
-        last_order = ordered[-1].apply_order if ordered else 0
         reached: list[Dependent] = []
         for (order, _), group in groupby(ordered, key=self._wave_and_stage):
             batch = list(group)
-            if reached and reached[-1].apply_order < order and self._schedule_purges(reached, reached[-1].apply_order):
+            if self._has_work and (self._snapshot.waits or not self._can_pass_to(batch)):
+                return self._build_unfinished(reached, ordered[len(reached) :])
+            follows_ready_wave = reached and reached[-1].apply_order < order and not self._has_work
+            if follows_ready_wave and self._schedule_purges(reached, reached[-1].apply_order):
                 return self.build(store=True)
             for dependent in batch:
                 self._plan_kept(dependent)
-            self._steps = postpone_service_selectors(self._steps, batch, self._snapshot.live)
             reached += batch
             self._faults += describe_conflicts(self._conflicts, self._snapshot.owner, self._snapshot.advisor)
-            if self._has_work:
-                unready = tuple(self._unready) if len(self._unready) == len(self._waits) else ()
-                held_back = self._describe_held_back(ordered[len(reached) :], order)
-                return self.build()._replace(held_back=held_back, unready=unready, has_failed_job=self._has_failed_job)
+        if self._has_work:
+            return self._build_unfinished(reached, ())
+        last_order = ordered[-1].apply_order if ordered else 0
         has_new_purges = self._schedule_purges(reached, last_order, final=not self.stops_for_hooks)
         return self.build(store=True) if has_new_purges else None
 
+    def _can_pass_to(self, batch: Iterable[Dependent]) -> bool:
+        """Says whether `spec.wait: false` would let these objects be applied next."""
+        return bool(self.passable) and not has_unfinished_job(self._records[obj.key] for obj in batch)
+
+    def _build_unfinished(self, reached: Sequence[Dependent], later: Sequence[Dependent]) -> Plan:
+        plan, snapshot = self.build(), self._snapshot
+        order = reached[-1].apply_order
+        if plan.steps:
+            plan = plan._replace(changes=self._find_changes(reached, later))
+        plan = plan._replace(held_back=self._describe_held_back(later, order), has_failed_job=self._has_failed_job)
+        if not self._waits_only_for_readiness:
+            return plan
+        # Metacontroller cannot cancel a late poll, but merges an early one with the event of a write.
+        is_just_written = any(item.lastAppliedAt == snapshot.now for item in self._unready)
+        return plan._replace(
+            unready=() if is_just_written else tuple(self._unready),
+            all_written=not snapshot.waits and not later and bool(self.passable),
+            has_only_older_faults=all(has_older_fault(item, snapshot) for item in self._unready),
+        )
+
+    def _find_changes(self, reached: Sequence[Dependent], later: Sequence[Dependent]) -> tuple[Step, ...]:
+        """Returns the writes of new manifests in the current wave. An installation that only creates needs no check.
+
+        A workload with a restart policy and the objects of a later stage have no steps yet, and are planned here.
+        """
+        changes = [step for step in self._steps if self._is_change(step)]
+        if not changes or (self._snapshot.is_installing and not any(step.live for step in changes)):
+            return ()
+        planned = {step.item.key for step in self._steps}
+        same_wave = (obj for obj in later if obj.apply_order == reached[-1].apply_order)
+        later_stages = filter(self._has_final_schema, same_wave)
+        postponed = [obj for obj in (*reached, *later_stages) if obj.key not in planned and self._is_scheduled(obj.key)]
+        if postponed:
+            changes += filter(self._is_change, ObjectPlanner(dict(self._records), self._snapshot).plan_each(postponed))
+        return tuple(changes)
+
+    def _is_change(self, step: Step) -> bool:
+        """The growth of a StatefulSet's volumes has its own check, before any wave."""
+        sends_manifest = step.dependent is not None and step.action is not WriteAction.RESIZE
+        return sends_manifest and self._is_scheduled(step.item.key)
+
+    def _is_scheduled(self, key: Key) -> bool:
+        return self._records[key].phase is Phase.SCHEDULED_FOR_APPLICATION
+
+    def _has_final_schema(self, dependent: Dependent) -> bool:
+        """Says whether the object's kind is defined by a CRD of the Component that the wave does not change."""
+        kind = dependent.key.group, dependent.version, dependent.key.kind
+        return any(covers_kind(crd.managedTypes, *kind) for crd in self._ready_crds)
+
+    @cached_property
+    def _ready_crds(self) -> list[Item]:
+        return [item for item in self._records.values() if item.key[:2] == CRD and item.phase is Phase.READY]
+
     def _describe_held_back(self, later: Sequence[Dependent], order: int) -> Message:
         """Names the next objects that are still unwritten, because the unready objects may be waiting for them."""
-        unwritten = [obj for obj in later if self._records[obj.key].phase is Phase.SCHEDULED_FOR_APPLICATION]
+        unwritten = [obj for obj in later if self._is_scheduled(obj.key)]
         if not unwritten:
             return Message()
         first = unwritten[0]
         next_stage = self._wave_and_stage(first)
-        names = list_first([str(obj.key) for obj in unwritten if self._wave_and_stage(obj) == next_stage])
+        batch = [obj for obj in unwritten if self._wave_and_stage(obj) == next_stage]
+        names = list_first([str(obj.key) for obj in batch])
+        switch = Message()
+        if self._can_pass_to(batch):
+            switch = advise_not_waiting(self._unready, "apply the objects that are held back", self._snapshot)
         if first.apply_order > order:
-            return Message(f"Held back until wave {order} is ready: {names}")
+            waiting_wave = min((item.applyOrder for item in self._unready), default=order)
+            return explain(f"Held back until wave {waiting_wave} is ready: {names}", switch)
         needs_server = next_stage[1] is WaveStage.API_SERVICES
         cause = "an APIService needs its server" if needs_server else "this Component defines the kind"
         waiting = [key for key, item in self._records.items() if item.is_needed and item.status in _UNREADY]
         advice = self._snapshot.advisor.change_wave("the unready object", waiting, order + 1, self._snapshot.now)
-        return explain(f"Held back until then, because {cause}: {names}", advice)
+        return explain(f"Held back until then, because {cause}: {names}", advice, switch)
 
     def _record_job_results(self) -> bool:
         """Records the results of finished temporary Jobs. A Job keeps its finalizer until its result is stored."""

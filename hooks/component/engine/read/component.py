@@ -154,6 +154,11 @@ def confirms_pruning(raw: Raw, default: str) -> bool:
     return policy not in ("", to_kebab(PrunePolicy.AUTOMATIC))
 
 
+def waits_for_readiness(raw: Raw) -> bool:
+    """Returns `spec.wait` with its default."""
+    return (raw.get("spec") or {}).get("wait") is not False
+
+
 def creation_time(raw: Raw) -> datetime | None:
     """Returns when the Component was first created. `undelete` replaces the object, but keeps this time."""
     return parse_time((raw.get("status") or {}).get("createdAt") or raw["metadata"].get("creationTimestamp"))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Container, Iterable, Mapping
 from datetime import datetime
 from typing import NamedTuple
 
@@ -211,21 +211,30 @@ def rollout_outcome(plan: Plan) -> Outcome:
         outcome = Outcome(State.READY, Reason.READY, Message(text))
     else:
         outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
-        outcome = outcome._replace(is_pruning_blocked=plan.blocked and plan.waves_ready)
+        outcome = outcome._replace(
+            is_pruning_blocked=plan.blocked and (plan.waves_ready or plan.has_succeeded),
+            has_only_older_faults=plan.has_only_older_faults and not plan.faults,
+        )
+        waiting = {item.key for item in plan.inventory if item.phase is Phase.SCHEDULED_FOR_DELETION}
+        outcome = _with_removals(outcome, "Not removed yet", waiting.intersection(plan.removals))
     if kept := _describe_kept_data(plan):
         outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=plan.unconfirmed)
     return outcome._replace(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
 
 
-def with_waiting_removals(outcome: Outcome) -> Outcome:
+def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: Container[Key]) -> Outcome:
     """Names the objects that the manifests have dropped, for an outcome that ends before the pruning has begun."""
-    if not (outcome.waits_for_objects or outcome.state is State.ERROR):
+    dropped = (item for item in inventory if item.key not in wanted and item.phase is not Phase.DELETING)
+    pruned = {item.key for item in dropped if item.lastAppliedAt and not item.deletePolicy.keeps(False)}
+    return _with_removals(outcome, _WAITING_REMOVALS, pruned)
+
+
+def _with_removals(outcome: Outcome, lead: str, keys: Iterable[Key]) -> Outcome:
+    """Names those of the objects that the message does not name already. A step of a normal rollout needs no list."""
+    names = sorted(str(key) for key in keys if key.object_name not in outcome.message.objects)
+    if not names or not (outcome.waits_for_objects or outcome.state is State.ERROR):
         return outcome
-    dropped = (item for item in outcome.inventory or () if item.phase is Phase.SCHEDULED_FOR_DELETION)
-    names = sorted(str(item.key) for item in dropped if item.lastAppliedAt and not item.deletePolicy.keeps(False))
-    if not names:
-        return outcome
-    return outcome.with_sentences(after=f"{_WAITING_REMOVALS}: {list_first(names)}")
+    return outcome.with_sentences(after=f"{lead}: {list_first(names)}")
 
 
 def without_waiting_removals(cause: str) -> str:

@@ -7,8 +7,8 @@ import pytest
 from hooks.common.times import format_time
 from hooks.component.controllers.parents import wait_for_parent
 from hooks.component.engine.decide.parents import MAX_PARENT_WAIT, must_wait_for_parent
+from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
 from hooks.component.engine.decide.steps import Plan
-from hooks.component.engine.decide.unchanged_children import prune_beside_children
 from hooks.component.model.names import DIGEST, DROPPED
 from tests.unit.component.engine.deletions import NOW, component, deleted_names, live, record, snapshot
 from tests.unit.component.engine.prepared_cluster import DEADLINE
@@ -98,5 +98,5 @@ def test_a_parent_prunes_beside_an_unready_child_only_if_the_commit_has_not_chan
         record(unready, since=None, **{"phase": "Ready", "status": "InProgress"} | changes),
     )
     state = snapshot([dropped], [ready, unready], operation=2, source_digest="commit")
-    plan = prune_beside_children(Plan(records), state)
-    assert bool(plan and deleted_names(plan)) == is_pruned
+    plan = prune_while_waiting(Plan(records), (), state, stops_for_hooks=False)
+    assert bool(deleted_names(plan)) == is_pruned

@@ -1,0 +1,59 @@
+"""Tries the changes of a wave as dry runs, so that an invalid object stops the wave before the other changes.
+
+Otherwise a commit would be half applied: a Service could get a selector that its refused workload does not have.
+
+Only the API server's own validation counts. A refusal by a quota, by RBAC or by admission may end with another write of
+the same wave, and so may a missing Namespace or a port that is in use. The invalid write is then really sent, so its
+refusal has the usual explanation, and a false alarm only changes the order of the writes.
+"""
+
+from collections.abc import Sequence
+
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.act.advice import is_denied_by_admission
+from hooks.component.engine.act.apply import DependentWriter
+from hooks.component.engine.decide.admission_rules import find_corrections
+from hooks.component.engine.decide.steps import Plan, Snapshot, Step
+from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.model.status import Key
+from hooks.kube.dynamic import HELD_BY_PREDECESSOR
+
+_SCHEMA_ERROR = "failed to create typed patch"
+"""The API server reports an unknown field or a wrong type in a server-side apply with the code 500."""
+_LAST_PRIORITY = 100
+
+
+class WaveChecker:
+    """Tries each change once in a pass. It uses at most half of the remaining time, so that a large wave advances."""
+
+    def __init__(self, writer: DependentWriter) -> None:
+        self._writer = writer
+        self._refusals: dict[Key, KubeFailure | None] = {}
+
+    async def select_steps(self, plan: Plan, snapshot: Snapshot) -> Sequence[Step]:
+        """Returns the steps to execute next: those of the plan, unless the dry runs show that others must precede."""
+        await self._try_changes(plan)
+        refused = [(step, failure) for step in plan.changes if (failure := self._refusals.get(step.item.key))]
+        if invalid := [step for step, failure in refused if is_invalid_manifest(failure)]:
+            changed = {step.item.key for step in plan.changes}
+            repairs = (step for step in plan.steps if step.item.is_needed and step.item.key not in changed)
+            return (*repairs, *(step._replace(priority=_LAST_PRIORITY) for step in invalid))
+        refusals = (failure.server_message for _, failure in refused)
+        return find_corrections(refusals, plan, snapshot) or plan.steps
+
+    async def _try_changes(self, plan: Plan) -> None:
+        removals = [step for step in plan.steps if not step.item.is_needed]
+        if len(plan.changes) + len(removals) < 2:  # a single write is its own check
+            return
+        untried = [step for step in plan.changes if step.item.key not in self._refusals]
+        reserve = self._writer.remaining_seconds / 2
+        results = await run_concurrently(self._writer.try_step(step, reserve) for step in untried)
+        self._refusals.update(zip((step.item.key for step in untried), results, strict=True))
+
+
+def is_invalid_manifest(failure: KubeFailure) -> bool:
+    """Says whether the API server's own validation has refused a write, which no other write can change."""
+    text = failure.server_message
+    if is_denied_by_admission(failure) or any(phrase in text for phrase in HELD_BY_PREDECESSOR):
+        return False
+    return failure.code in (400, 422) or _SCHEMA_ERROR in text

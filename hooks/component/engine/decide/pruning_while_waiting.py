@@ -1,0 +1,78 @@
+"""Decides how much is pruned while the waves wait for objects that are not ready.
+
+1. If every needed object has been ready with its current manifest, the whole pruning runs (`past_readiness`).
+2. With `spec.wait: false`, it also runs once everything is written, but leaves the data (`not_waiting`).
+3. Otherwise only those objects are pruned that may be in the way of the new ones (`early_pruning`).
+"""
+
+from collections.abc import Sequence
+
+from hooks.common.advice import Message
+from hooks.component.engine.decide.early_pruning import find_successors, with_early_pruning
+from hooks.component.engine.decide.not_waiting import advise_not_waiting
+from hooks.component.engine.decide.past_readiness import has_been_ready, has_older_fault
+from hooks.component.engine.decide.protection import loses_data
+from hooks.component.engine.decide.pruning import PrunePlanner, find_dropped
+from hooks.component.engine.decide.records import without_rollback_marks
+from hooks.component.engine.decide.steps import Plan, Snapshot
+from hooks.component.model.kinds import CONFIG_MAP, JOB, SECRET
+from hooks.component.model.messages import sentences
+from hooks.component.model.status import Item, Readiness
+
+_USUALLY_REPLACED = (CONFIG_MAP, SECRET, JOB)
+"""Their names often contain a hash or a version. Nobody waits for their removal, and the old Pods may need them."""
+
+
+def prune_while_waiting(waiting: Plan, passable: Sequence[Item], snapshot: Snapshot, stops_for_hooks: bool) -> Plan:
+    """Adds the deletions that need not wait to a plan that only waits.
+
+    `passable` are the objects that it waits for, if `spec.wait: false` would end these waits.
+    """
+    if stops_for_hooks:
+        return with_early_pruning(waiting._replace(all_written=False), snapshot)
+    needed = [item for item in waiting.inventory if item.is_needed]
+    has_dropped = len(needed) < len(waiting.inventory)
+    if (has_dropped or waiting.has_only_older_faults) and all(has_been_ready(item, snapshot) for item in needed):
+        unready = (item for item in needed if item.status not in (None, Readiness.CURRENT))
+        has_succeeded = waiting.has_only_older_faults and all(has_older_fault(item, snapshot) for item in unready)
+        return _with_pruning(waiting._replace(has_succeeded=has_succeeded), snapshot)
+    if not has_dropped:
+        return waiting
+    if waiting.all_written:
+        return _with_pruning(waiting, snapshot._replace(policies=snapshot.policies._replace(passes_unready=True)))
+    plan = with_early_pruning(waiting, snapshot)
+    return plan._replace(held_back=sentences(plan.held_back, _advise_pruning_now(waiting, passable, snapshot)))
+
+
+def _with_pruning(waiting: Plan, snapshot: Snapshot) -> Plan:
+    records = {item.key: item for item in waiting.inventory}
+    if waiting.has_succeeded and not snapshot.policies.rolls_back:
+        records = without_rollback_marks(records)
+    pruning = PrunePlanner(records, snapshot).plan_pruning()
+    pruning = pruning._replace(
+        all_written=waiting.all_written,
+        has_only_older_faults=waiting.has_only_older_faults,
+        has_succeeded=waiting.has_succeeded,
+    )
+    if pruning.steps or pruning.faults or pruning.left_resources is not None:
+        return pruning
+    is_over = not (pruning.waits or pruning.settled_at or pruning.removals)
+    return pruning._replace(
+        waits=(*waiting.waits, *pruning.waits),
+        remarks=(*waiting.remarks, *pruning.remarks),
+        held_back=waiting.held_back,
+        has_failed_job=waiting.has_failed_job,
+        unready=waiting.unready if is_over else (),
+        must_store=False,  # data that is postponed waits for the end of the upgrade, and not only for the next pass
+        retry_at=None,
+    )
+
+
+def _advise_pruning_now(waiting: Plan, passable: Sequence[Item], snapshot: Snapshot) -> Message:
+    """Names `spec.wait` if a removal may be urgent. In a rename, it would delete the Pods that still serve."""
+    if not passable or waiting.held_back or find_successors(waiting, snapshot):
+        return Message()
+    dropped = (item for item in find_dropped(waiting.inventory, snapshot) if item.key[:2] not in _USUALLY_REPLACED)
+    if all(loses_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped):
+        return Message()
+    return advise_not_waiting(passable, "prune even the objects that the running Pods may need", snapshot)

@@ -1,0 +1,139 @@
+"""The changes of a wave are tried as dry runs, and an invalid one is sent before the others."""
+
+import pytest
+
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.act.wave_check import WaveChecker
+from hooks.component.engine.decide.records import has_applied_changes
+from tests.unit.component.engine.manifests import crd, widget
+from tests.unit.component.engine.rollouts import Rollouts, obj, restarting_web, web
+
+
+def refusal(code, text="no"):
+    return KubeFailure(text, code=code, server_message=text)
+
+
+INVALID = refusal(422, "field is immutable")
+
+
+class DryRuns:
+    """Stands in for the writer. It refuses the objects with the given names."""
+
+    remaining_seconds = 10.0
+
+    def __init__(self, **refusals):
+        self.refusals = refusals
+        self.tried = []
+
+    async def try_step(self, step, reserved_seconds):
+        assert reserved_seconds == self.remaining_seconds / 2
+        self.tried.append(step.item.name)
+        return self.refusals.get(step.item.name)
+
+
+def settings(text):
+    return obj("ConfigMap", "settings", data={"text": text})
+
+
+async def first_writes(app, manifests, writer, **fields):
+    plan = app.commit(*manifests, writes=False, **fields)
+    return [step.item.name for step in await WaveChecker(writer).select_steps(plan, app.snapshot(*manifests))]
+
+
+@pytest.mark.parametrize(
+    ("failure", "is_invalid"),
+    [
+        (INVALID, True),
+        (refusal(400, "strict decoding error"), True),
+        (refusal(500, "failed to create typed patch object"), True),
+        (refusal(500), False),
+        (refusal(403, "exceeded quota"), False),
+        (refusal(404), False),
+        (refusal(422, "provided port is already allocated"), False),
+        (refusal(400, 'admission webhook "a" denied the request'), False),
+        (refusal(422, "ValidatingAdmissionPolicy 'a' with binding 'b' denied request"), False),
+    ],
+)
+async def test_only_the_own_validation_of_the_api_server_stops_a_wave(failure, is_invalid):
+    app = Rollouts(settings("old"), web())
+    names = await first_writes(app, [settings("new"), web("2")], DryRuns(web=failure))
+    assert names == (["web"] if is_invalid else ["settings", "web"])
+
+
+async def test_a_workload_that_follows_its_configuration_is_checked_before_that_is_written():
+    app = Rollouts(settings("old"), restarting_web())
+    assert await first_writes(app, [settings("new"), restarting_web(version="2")], DryRuns(web=INVALID)) == ["web"]
+
+
+@pytest.mark.parametrize(("version", "first"), [("1", ["w"]), ("2", ["widgets.x.io", "web"])])
+async def test_a_custom_object_is_checked_with_its_wave_unless_its_crd_changes(version, first):
+    def manifests(number, crd_version="1"):
+        definition = crd() | {"metadata": {"name": "widgets.x.io", "labels": {"version": crd_version}}}
+        return [definition, web(number), widget(spec={"size": number})]
+
+    app = Rollouts(*manifests("1"))
+    assert await first_writes(app, manifests("2", version), DryRuns(w=INVALID)) == first
+
+
+async def test_a_later_wave_is_not_checked_yet():
+    app, writer = Rollouts(settings("old"), web(), web(name="later", apply_order="1")), DryRuns()
+    await first_writes(app, [settings("new"), web("2"), web("2", "later", apply_order="1")], writer)
+    assert writer.tried == ["settings", "web"]
+
+
+async def test_drift_is_still_corrected_but_no_rule_is_pruned_beside_an_invalid_object():
+    app = Rollouts(settings("old"), web(), obj("ResourceQuota", "quota"))
+    assert await first_writes(app, [settings("old"), web("2")], DryRuns(web=INVALID)) == ["web"]
+    app = Rollouts(settings("old"), web(), obj("Service", "service"))
+    app.reapply()
+    manifests = [settings("old"), web("2"), obj("Service", "service", "2")]
+    assert await first_writes(app, manifests, DryRuns(web=INVALID)) == ["settings", "web"]
+
+
+async def test_all_invalid_objects_are_sent_together_and_each_is_tried_once():
+    app, writer = Rollouts(settings("old"), web()), DryRuns(settings=INVALID, web=INVALID)
+    plan, checker = app.commit(settings("new"), web("2"), writes=False), WaveChecker(writer)
+    for _ in range(2):
+        assert len({step.priority for step in await checker.select_steps(plan, app.snapshot())}) == 1
+    assert writer.tried == ["settings", "web"]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_installing", "is_checked"),
+    [
+        ([], [settings("new"), web()], True, False),
+        ([], [settings("new"), web()], False, True),
+        ([web()], [settings("new"), web("2")], True, True),
+        ([settings("old"), web()], [settings("old"), web("2")], False, False),
+        ([settings("old"), web()], [settings("old"), web()], False, False),
+    ],
+    ids=["installation", "additions", "takeover", "single-change", "reapply"],
+)
+async def test_only_several_changes_of_an_existing_application_cost_dry_runs(before, after, is_installing, is_checked):
+    app, writer = Rollouts(*before), DryRuns()
+    app.reapply()
+    await first_writes(app, after, writer, is_installing=is_installing)
+    assert bool(writer.tried) == is_checked
+
+
+@pytest.mark.parametrize(
+    ("manifests", "writes", "has_changed"),
+    [
+        ([settings("old"), web()], True, False),
+        ([settings("new"), obj("Service", "new")], False, False),
+        ([settings("new"), web()], True, True),
+        ([settings("old"), web(), obj("Service", "new")], True, True),
+        ([settings("old")], True, True),
+    ],
+    ids=["reapply", "refused", "update", "creation", "deletion"],
+)
+def test_the_records_show_whether_an_upgrade_has_written_anything(manifests, writes, has_changed):
+    app = Rollouts(settings("old"), web())
+    app.reapply()
+    before = app.inventory
+    app.commit(*manifests, writes=writes)
+    assert has_applied_changes(before, app.inventory) == has_changed
+
+
+def test_a_record_that_is_gone_counts_as_a_deletion():
+    assert has_applied_changes(Rollouts(web()).inventory, ())
