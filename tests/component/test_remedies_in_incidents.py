@@ -53,6 +53,16 @@ async def test_a_hotfix_beside_a_crashing_workload_stays_prunes_and_is_the_targe
     await user.until(is_back, within=120)
 
 
+@pytest.mark.quick
+async def test_a_broken_rename_keeps_the_old_workload_through_an_unrelated_commit(user):
+    await user.install(web())
+    await user.set_manifests(web(name="new", takes="never"))
+    await user.until_status("Processing", "new is not ready")
+    await user.set_manifests(web(name="new", takes="never"), config_map("a"))
+    await user.until_live("ConfigMap", "a")
+    await user.until_status("Processing", "Not removed until the other objects are ready: Deployment default/web")
+
+
 async def test_a_workload_that_breaks_during_an_upgrade_still_causes_a_rollback(user):
     await user.install(web(), OTHER, **WITH_QUICK_ROLLBACK)
     await user.set_manifests(web("2", takes="5s"), OTHER)

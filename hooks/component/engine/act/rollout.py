@@ -176,7 +176,7 @@ class Rollout(NamedTuple):
             applied = await writer.apply(steps, self.listener)
             inventory = [applied.items.get(item.key, item) for item in planned.inventory]
             related.note_writes(applied.live)
-            snapshot = snapshot.with_live(_merge_live(snapshot.live, applied))
+            snapshot = snapshot.with_live(_merge_live(snapshot.live, applied))._replace(nothing_written=False)
             write_counts.update((step.item.key, step.action) for step in steps)
             if planned.prunes_ahead and steps is planned.steps and applied.faults:  # the pruning will report them
                 snapshot = snapshot._replace(undeletable=snapshot.undeletable | {step.item.key for step in steps})

@@ -44,6 +44,16 @@ def has_been_ready(item: Item, snapshot: Snapshot) -> bool:
     return last_ready_digest(item) == item.digest[:_DIGEST_LENGTH]
 
 
+def as_after_success(item: Item) -> Item:
+    """Returns a record as of the end of the last operation, which has finished, so that all its objects were ready.
+
+    The record may have forgotten that since: after a restart for a rotated Secret, a restore, or an operator's upgrade.
+    """
+    if item.phase in (Phase.CREATING, Phase.UPDATING) and item.readyWith is None:
+        return item.model_copy(update={"readyWith": item.digest[:_DIGEST_LENGTH]})
+    return item
+
+
 def with_older_fault_noted(item: Item, snapshot: Snapshot) -> Item:
     """Records whether the object is ready. The caller knows that the upgrade has not written anything yet."""
     live = snapshot.live.get(item.key)

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.past_readiness import last_ready_digest, with_older_fault_noted
+from hooks.component.engine.decide.past_readiness import as_after_success, last_ready_digest, with_older_fault_noted
 from hooks.component.engine.decide.protection import DeletePolicies
 from hooks.component.engine.decide.stateful_sets import record_stateful_set
 from hooks.component.engine.decide.steps import Snapshot
@@ -25,7 +25,7 @@ _MAX_FORMER_NAMES = 8
 
 def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, Item]:
     """Returns the record of each object: as the manifests say, or marked as no longer needed."""
-    previous = {item.key: item for item in inventory}
+    previous = {item.key: as_after_success(item) if snapshot.nothing_written else item for item in inventory}
     records = {key: _record_dropped(item, snapshot) for key, item in previous.items() if key not in snapshot.dependents}
     for key, dependent in snapshot.dependents.items():
         # An orphaned object has lost its record, but still has the owner label.

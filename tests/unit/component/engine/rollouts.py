@@ -81,6 +81,8 @@ class Rollouts:
             self.plans.append(plan)
             assert len(self.plans) < 30
             written = {step.item.key: self._execute(step) for step in plan.steps if writes}
+            if written:
+                fields["nothing_written"] = False
             self.inventory = tuple(written.get(item.key, item) for item in plan.inventory)
             if not written and not (plan.must_store and not plan.prunes):
                 return plan

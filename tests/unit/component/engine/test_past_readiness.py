@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, restarting_web, web
 
@@ -153,6 +154,21 @@ def test_an_upgrade_succeeds_beside_a_workload_that_was_broken_before():
     plan = upgrade(app, web(), web("2", "other"))
     assert plan.has_only_older_faults
     assert plan.has_succeeded
+
+
+def test_a_workload_that_a_rotated_secret_has_broken_holds_back_no_later_upgrade():
+    def rotated(text):
+        return {Key("", "ConfigMap", "home", "settings"): settings(text)}
+
+    app = Rollouts(POLICY, keeps_history=True)
+    app.live |= rotated("old")
+    app.commit(restarting_web(), POLICY)
+    app.live |= rotated("new")
+    app.broken.add("web")
+    app.commit(restarting_web(), POLICY)
+    assert app.writes == ["update web"]
+    assert upgrade(app, restarting_web()).has_succeeded
+    assert "policy" not in app.names
 
 
 def test_an_upgrade_is_blamed_for_a_workload_that_breaks_after_its_first_write():
