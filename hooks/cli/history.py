@@ -12,6 +12,7 @@ from hooks.cli.shared.revisions import current_revision, list_revisions, require
 from hooks.cli.shared.views import message_of
 from hooks.common.text import one_line
 from hooks.common.times import format_time
+from hooks.component.model.status import Revision
 
 
 def run(args: Namespace) -> int:
@@ -28,7 +29,7 @@ async def print_history(objects: ObjectClient, namespace: str, args: Namespace) 
     rows: list[tuple[str, ...]] = [("REVISION", "READY AT", "SOURCE", "CHART", "OBJECTS", "STATE", "CHANGES")]
     for entry in entries:
         ready_at, state = format_time(entry.readyAt) if entry.readyAt else "", "in use" * (entry is current)
-        changes = "; ".join(filter(None, (entry.changes, "" if entry.secret else f"not stored: {entry.message}")))
+        changes = _describe_changes(entry)
         cells = (entry.revision, ready_at, entry.sourceRevision or "", entry.chart or "", entry.objects, state, changes)
         rows.append(tuple(one_line(str(cell), MAX_CELL_LENGTH) for cell in cells))
     print(*format_table(rows, gap=2), sep="\n")
@@ -38,3 +39,12 @@ async def print_history(objects: ObjectClient, namespace: str, args: Namespace) 
             message = for_cluster(message_of(component.raw), args)
             print_message(message.with_cause(f"{condition.reason}: {message.cause}"))
     return 0
+
+
+def _describe_changes(entry: Revision) -> str:
+    parts = [entry.changes] if entry.changes else []
+    if entry.sameAs:
+        parts.append(f"same objects since revision {entry.sameAs[0]}")
+    if not entry.secret:
+        parts.append(f"not stored: {entry.message}")
+    return "; ".join(parts)

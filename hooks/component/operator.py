@@ -120,7 +120,9 @@ def assemble(  # noqa: PLR0913 - tests replace each part
 
     clusters = ClusterResolver(client, kube_client, remotes, current)
     search = ComponentSearch(client, kube_client, current)
-    dependencies, history = DependencyChecker(search), HistoryStore(client)
+    dependencies = DependencyChecker(search)
+    key = RandomKey(client, current().namespace)
+    history = HistoryStore(client, key)
     ports = Ports(
         client,
         kube_client,
@@ -134,7 +136,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         dependencies,
         current,
         CascadeDetector(client),
-        ReleaseStore(client, RandomKey(client, current().namespace)),
+        ReleaseStore(client, key),
         history,
         HealthChecker(renderer.pool, clock),
         LRUCache(ABSENT_CACHE_SIZE),

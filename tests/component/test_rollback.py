@@ -448,7 +448,7 @@ async def test_a_failed_write_or_deletion_of_a_history_secret_is_retried(cluster
     writing.remove()
     await asyncio.sleep(30)
     [entry], [item] = (await user.status())["history"], await history_secrets(user)
-    assert (entry["readyAt"], item["metadata"]["ownerReferences"][0]["name"]) == (before["readyAt"], "app")
+    assert (entry["readyAt"], entry["secret"]) == (before["readyAt"], item["metadata"]["name"])
     await user.set_manifests(*version_manifests("2"))
     await user.until_ready(revision=2)
     await asyncio.sleep(30)

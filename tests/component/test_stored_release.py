@@ -18,9 +18,9 @@ from hooks.component.names import KEY_SECRET
 from hooks.component.stored import read_record
 from hooks.component.stored.manifests import StoredManifests, pack_manifests
 from tests.support.component.app import AppUser, deployment, manifest
-from tests.support.component.backups import back_up
+from tests.support.component.backups import back_up, restore
 from tests.support.component.faults import refuse
-from tests.support.component.running import ComponentSystem, running_components
+from tests.support.component.running import running_components
 from tests.support.component.runs import RunRecorder, hook_job, job, with_ttl
 from tests.support.component.user import config_map
 from tests.support.rendering import chart
@@ -198,15 +198,6 @@ async def test_the_release_notes_when_an_older_operator_would_generate_other_val
         assert read_record(await user.live("Secret", RELEASE)).follows_positions is follows_positions
 
 
-async def restore(cluster: ComponentSystem, backup: list[Object]) -> None:
-    """Gives the new cluster another ID than that of the backup."""
-    store = cluster.api._store
-    system = await cluster.user().live("Namespace", "kube-system")
-    store.put("namespaces", system | {"metadata": system["metadata"] | {"uid": "another-cluster"}})
-    await asyncio.sleep(3600)
-    await cluster.user().apply(*backup)
-
-
 def full_chart(version: int) -> dict[str, str]:
     item = yaml.safe_load(web(version))
     annotations = {"rollme": "{{ randAlpha 5 }}", "at": "t{{ now }}", "revision": "r{{ .Release.Revision }}"}
@@ -263,7 +254,7 @@ async def test_a_restore_prunes_what_the_source_has_dropped_since_and_asks_befor
         assert await new.user().get("PersistentVolumeClaim", "data")
 
 
-async def test_a_restored_rollback_does_not_apply_the_source_that_was_rolled_back() -> None:
+async def test_a_rollback_that_is_restored_without_its_history_does_not_apply_the_source_that_was_rolled_back() -> None:
     async with running_components() as old:
         for version in (1, 2):
             await old.user().install(web(version), as_revision=version, rollback={"history": 2})
@@ -271,7 +262,7 @@ async def test_a_restored_rollback_does_not_apply_the_source_that_was_rolled_bac
         await old.user().until_status("Pending/RolledBack")
         backup = await back_up(old)
     async with running_components() as new:
-        await restore(new, backup)
+        await restore(new, [item for item in backup if "component-history" not in item["metadata"]["name"]])
         await new.user().until_status("Error", "The source is not applied, because it was rolled back")
         assert await image(new.user()) == "app:1"
         await new.user().set_manifests(web(3))

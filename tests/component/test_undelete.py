@@ -81,8 +81,7 @@ async def assert_restored_unchanged(user: User, runs: RunRecorder, secret: dict,
     assert UNDELETE not in live["metadata"].get("annotations", {})  # the command sets it while it works
     assert (await user.live("Secret", "generated"), runs.take_started()) == (secret, [])
     for entry in live["status"]["history"]:
-        (owner,) = (await user.live("Secret", entry["secret"]))["metadata"]["ownerReferences"]
-        assert owner["uid"] == live["metadata"]["uid"]
+        assert "ownerReferences" not in (await user.live("Secret", entry["secret"]))["metadata"]
 
 
 async def assert_deletable(user: User, runs: RunRecorder) -> None:

@@ -7,20 +7,23 @@ from collections.abc import Callable
 
 from hooks.cli.plan.cloud import print_cloud_plan
 from hooks.cli.rollback.preview import preview_rollback
+from hooks.cli.rollback.progress import RollbackProgress
 from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import annotate_component, component_path, find_component
-from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message
+from hooks.cli.shared.formatting import print_line, print_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, read_revision, require_history
 from hooks.cli.shared.views import component_key, message_of, parse_component
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import one_line
 from hooks.common.times import format_precise
+from hooks.component.engine.decide.history import find_revision, have_same_objects, valid_entries
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.faults import Fault
+from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
 from hooks.component.stored import StoredManifests
@@ -48,6 +51,8 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
     if args.undo:
         return await _undo(cluster, component, args)
     target = _select_revision(component, args.to_revision)
+    if args.to_revision not in (None, target.revision):
+        print_message(f"Revision {args.to_revision} has the same objects as revision {target.revision}.")
     is_known = await _print_preview(cluster, component, target, args)
     if args.dry_run:
         print_message("Nothing was changed, because of --dry-run.")
@@ -62,7 +67,8 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
         reasons = [condition.reason for condition in live.status.conditions]
         return live.status.rollbackRequest == request and reasons == [Reason.ROLLED_BACK]
 
-    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args)
+    progress = RollbackProgress(message_of(component.raw), describe_rolling_back(target.revision, is_requested=True))
+    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, progress, args)
 
 
 async def _print_preview(cluster: ApiClient, component: Component, target: Revision, args: Namespace) -> bool:
@@ -86,14 +92,12 @@ async def _print_preview(cluster: ApiClient, component: Component, target: Revis
 
 
 def _select_revision(component: Component, requested: int | None) -> Revision:
-    """Returns the requested revision, or else the previous one. A further rollback takes the next lower one."""
-    entries, current, operation = list_revisions(component), current_revision(component), component.status.operation
-    if requested is not None:
-        found = [entry for entry in entries if entry.revision == requested]
-    elif current and operation and operation.rollback:
-        found = [entry for entry in entries if entry.revision < current.revision]
-    else:  # the status has them in the order of their use
-        found = [entry for entry in component.status.history if not current or entry.revision != current.revision]
+    """Returns the requested revision, or else the last revision with other objects than those in use."""
+    entries, current = list_revisions(component), current_revision(component)
+    if requested is None:
+        found = _earlier_revisions(component, current)
+    else:
+        found = [entry for entry in entries if entry is find_revision(entries, requested)]
     if not found:
         missing = "no earlier revision" if requested is None else f"no revision {requested}"
         available = ", ".join(str(entry.revision) for entry in entries) or "none"
@@ -102,6 +106,19 @@ def _select_revision(component: Component, requested: int | None) -> Revision:
     if not found[-1].secret:
         raise CommandError(f"revision {found[-1].revision} was not stored: {found[-1].message}")
     return found[-1]
+
+
+def _earlier_revisions(component: Component, current: Revision | None) -> list[Revision]:
+    """Returns the revisions that a rollback would change something for, the nearest last.
+
+    That is the order of their use. A further rollback follows the numbers, so that it does not return to the first one.
+    """
+    entries, operation = valid_entries(component.status.history), component.status.operation
+    if current is None:
+        return entries
+    if operation and operation.rollback:
+        entries = [entry for entry in list_revisions(component) if entry.revision < current.revision]
+    return [entry for entry in entries if entry is not current and not have_same_objects(entry, current)]
 
 
 async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> int:
@@ -116,20 +133,30 @@ async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> in
     def is_done(live: Component) -> bool:
         return live.status.rollbackRequest is None and live.status.state is State.READY
 
-    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, args)
+    progress = RollbackProgress(message_of(component.raw))
+    return 0 if args.no_wait else await _wait_until(cluster, component, is_done, progress, args)
 
 
-async def _wait_until(cluster: ApiClient, obj: Component, is_done: Callable[[Component], bool], args: Namespace) -> int:
-    """Prints each new message of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
-    deadline, progress = cluster.clock.monotonic() + args.timeout, ProgressMessages(message_of(obj.raw))
+async def _wait_until(
+    cluster: ApiClient,
+    obj: Component,
+    is_done: Callable[[Component], bool],
+    progress: RollbackProgress,
+    args: Namespace,
+) -> int:
+    """Prints the progress of the Component until `is_done` is true. Raises `CommandError` after the timeout."""
+    deadline = cluster.clock.monotonic() + args.timeout
     while True:
         raw = await cluster.get(component_path(obj.namespace, obj.name))
         if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
             raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it was deleted'}")
         if isinstance(raw, dict) and isinstance(live := read_component(raw), Component):
-            progress.print(for_cluster(message_of(raw), args), always=is_done(live))
+            message = for_cluster(message_of(raw), args)
             if is_done(live):
+                progress.print_result(message)
                 return 0
+            if all(condition.reason != Reason.RESTARTING for condition in live.status.conditions):
+                progress.print_step(message)
         if cluster.clock.monotonic() >= deadline:
             why = component_key(obj.namespace, obj.name).advise(remedies.EXPLAIN)
             raise CommandError(f"not finished within {args.timeout:g} s (the operator keeps trying)", why)

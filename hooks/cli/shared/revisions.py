@@ -4,7 +4,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.history import find_revision
+from hooks.component.engine.decide.history import find_revision, valid_entries
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.status import Revision
@@ -27,8 +27,8 @@ def require_history(raw: Raw) -> Component:
 
 
 def list_revisions(component: Component) -> list[Revision]:
-    """Returns the latest entry of each revision, the oldest revision first."""
-    return sorted({item.revision: item for item in component.status.history}.values(), key=lambda item: item.revision)
+    """Returns the entries of the history, the oldest revision first."""
+    return sorted(valid_entries(component.status.history), key=lambda entry: entry.revision)
 
 
 def current_revision(component: Component) -> Revision | None:

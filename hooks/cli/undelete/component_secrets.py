@@ -1,12 +1,12 @@
 """Hands the Secrets with the history and the Helm hooks of a Component to its replacement.
 
-Kubernetes would delete them with the old Component, so they have no owner in between. They never leave the cluster.
+Older operators gave them an owner reference. It is removed, because Kubernetes would delete them with the old
+Component. They never leave the cluster.
 """
 
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import require
 from hooks.cli.undelete.requests import write
-from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.component import Component
 from hooks.component.stored import legacy_hooks_secret_name
 from hooks.kube.transport import path_of
@@ -14,15 +14,13 @@ from hooks.kube.transport import path_of
 
 async def release_secrets(cluster: ApiClient, old: Component, *, dry_run: bool = False) -> None:
     for name in (*_history_names(old), *_hooks_names(old)):
-        await _set_owners(cluster, old, name, None, dry_run=dry_run)
+        await _remove_owners(cluster, old, name, dry_run=dry_run)
     for name in _hooks_names(old) if dry_run else ():
         await _copy(cluster, old, name, name, dry_run=True)
 
 
 async def hand_over_secrets(cluster: ApiClient, old: Component, new: Component) -> None:
     """The status names the Secrets of the history. The one with the hooks is found by the UID, so it is copied."""
-    for name in _history_names(old):
-        await _set_owners(cluster, old, name, [new.owner_reference])
     for name in _hooks_names(old):
         await _copy(cluster, old, name, legacy_hooks_secret_name(new.uid))
         await write(cluster, "DELETE", _path(old, name), {}, f"delete the Secret {name}")
@@ -49,10 +47,8 @@ def _path(component: Component, name: str | None = None) -> str:
     return path_of("/api/v1", "secrets", component.namespace, name)
 
 
-async def _set_owners(
-    cluster: ApiClient, old: Component, name: str, owners: list[Raw] | None, *, dry_run: bool = False
-) -> None:
-    change = {"metadata": {"ownerReferences": owners}}
+async def _remove_owners(cluster: ApiClient, old: Component, name: str, *, dry_run: bool) -> None:
+    change = {"metadata": {"ownerReferences": None}}
     await write(cluster, "PATCH", _path(old, name), change, f"keep the Secret {name}", dry_run=dry_run)
 
 

@@ -22,7 +22,7 @@ from hooks.component.model.faults import Fault
 from hooks.component.model.options import Options
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import Key, SourceStatus
+from hooks.component.model.status import Key, Revision, SourceStatus
 from hooks.component.monitoring.dependent_events import PassListener
 from hooks.component.render.job import RenderJob
 from hooks.component.render.process import RenderResult
@@ -45,7 +45,9 @@ class PassSteps(NamedTuple):
         [str, ComponentSpec, Deadline, SourceStatus | None, SourceStatus | None], Awaitable[ResolveResult]
     ]
     render: Callable[[str, RenderJob, ResolveQuery], Awaitable[RenderResult | KubeFailure]]
-    store_revision: Callable[[Component, StoredManifests, dict[str, str], Deadline], Awaitable[StoredRevision]]
+    store_revision: Callable[
+        [Component, StoredManifests, dict[str, str], Revision, Deadline], Awaitable[StoredRevision]
+    ]
     new_listener: Callable[[Component, TargetCluster], PassListener | None]
 
 

@@ -1,7 +1,7 @@
 """Rebuilds the status of a Component that finds the release of an earlier one with its name, as after a restore.
 
-With the same seeds, times and numbers, its source renders the same manifests, so nothing restarts. The stored manifests
-are never applied here, because no status vouches for them.
+With the same seeds, times and numbers, its source renders the same manifests, so nothing restarts. The manifests of the
+release are never applied here, because no status vouches for them. Those of the history have a sealed index.
 """
 
 from collections.abc import Mapping, Sequence
@@ -14,7 +14,9 @@ from hooks.common.kube_types.results import checked, failure_of
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.rollback.restored_history import restore_history
 from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.history import find_revision
 from hooks.component.engine.decide.operation import last_operation
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
@@ -50,7 +52,10 @@ def needs_restore(component: Component, release: Release) -> bool:
 async def restore_status(
     component: Component, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Takes over the restored objects. The operation continues only if the application exists."""
+    """Takes over the restored objects. The operation continues only if the application exists.
+
+    A rollback to a restored revision continues in any case, because an installation would apply what was rejected.
+    """
     record, items = release.record, read_items(release.secret)
     assert record is not None, "`needs_restore` has checked that"
     owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
@@ -65,10 +70,14 @@ async def restore_status(
     if component.former_cluster == record.cluster:
         await _take_objects(live, owner, resources, target, deadline)
         inventory += [_restored_item(item, live[item.key], ports) for item in items if item.key in live]
-    await ports.history.delete_earlier(component, record.uid, deadline)
+    history = await restore_history(component, record, ports, deadline)
+    rollback = record.operation.rollback
+    continues = is_installed or bool(rollback and find_revision(history, rollback.to))
+    # A new installation must not reuse the numbers of the history.
+    revision = max([record.revision, *(entry.revision for entry in history)]) if continues or history else None
     fields = {
         "createdAt": format_time(record.created or ports.clock.now()),
-        "revision": record.revision if is_installed else None,
+        "revision": revision,
         "releaseService": record.service,
         "keyFingerprint": record.fingerprint,
         "processingDigest": None,
@@ -76,7 +85,8 @@ async def restore_status(
     return RESTARTING._replace(
         message=Message("Continuing the stored release of an earlier Component with this name"),
         inventory=tuple(inventory),
-        operation=record.operation if is_installed else None,
+        operation=record.operation if continues else None,
+        history=history,
         handled_rollback=component.annotations.get(ROLLBACK, ""),
         restored=fields,
     )

@@ -14,6 +14,7 @@ from hooks.component.controllers.desired.own_objects import looks_up_own_secret
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
+from hooks.component.engine.decide.history import valid_entries
 from hooks.component.engine.decide.operation import FIRST_VERSION_TO_STORE_RELEASES
 from hooks.component.engine.decide.reapply import reapply_time
 from hooks.component.engine.decide.records import build_record
@@ -131,6 +132,7 @@ class ReleaseWriter:
         # Learning this about an operation that is already stored is not worth a write either.
         is_unknown = operation.rollback or (old and is_same and old.looks_up_secrets is None)
         looks_up_secrets = None if is_unknown else looks_up_own_secret(desired.rendered, component)
+        history = {entry.revision: entry.secret for entry in valid_entries(component.status.history) if entry.secret}
         record = ReleaseRecord(
             uid=component.uid,
             cluster=cluster,
@@ -143,6 +145,7 @@ class ReleaseWriter:
             follows_positions=old.follows_positions if old and operation.rollback else follows_positions,
             withholds_notes=bool(desired.rendered.notes) and not may_store_notes(component, desired),
             looks_up_secrets=looks_up_secrets,
+            history=old.history if old and is_same else history,
         )
         return record.pack()
 

@@ -53,3 +53,7 @@ def sentences(*parts: Message | str) -> Message:
     """Returns a message with one sentence for each part that is not empty."""
     messages = map(as_message, parts)
     return Message.join((part.with_cause(capitalize(part.cause).rstrip(".")) for part in messages), ". ")
+
+
+def describe_rolling_back(revision: int, *, is_requested: bool) -> str:
+    return f"Rolling back to revision {revision}{', as requested' if is_requested else ''}"

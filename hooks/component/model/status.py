@@ -334,8 +334,10 @@ class Revision(ApiModel):
 
     revision: int
     """Value of status.revision when the installation or upgrade began."""
+    sameAs: tuple[int, ...] = ()
+    """The revisions directly before this revision that had the same objects. They share this entry."""
     readyAt: datetime | None = None
-    """When the revision became ready."""
+    """When these objects first became ready."""
     sourceRevision: str | None = None
     """Source revision."""
     chart: str | None = None
@@ -346,6 +348,8 @@ class Revision(ApiModel):
     """Number of objects."""
     manifests: str = ""
     """Short digest of the objects' digests."""
+    content: str | None = None
+    """Short digest of the rendered objects, without the Helm hooks."""
     secret: str | None = None
     """Secret with the manifests, if they could be stored."""
     digest: str | None = None
@@ -363,6 +367,14 @@ class Rollback(ApiModel):
     """Why the upgrade failed. Not set for a requested rollback."""
     intent: str = ""
     """Short digest of the spec and annotations. A change ends the rollback."""
+    rejectedRevision: int | None = None
+    """The revision that a person has rejected. If it is not set, any change of values or files ends the rollback."""
+    rejected: str | None = None
+    """Short digest of the rejected objects. New values or files end the rollback only if they render others."""
+    rejectedHooks: str | None = None
+    """Short digest of the rejected Helm hooks, if they are known."""
+    removed: tuple[str, ...] = ()
+    """The first objects that the rollback applies although the source no longer has them."""
 
     @property
     def is_automatic(self) -> bool:

@@ -113,7 +113,7 @@ class ComponentPlanner:
             has_random_key=lambda: not self._client.has_fake_key,
             cascade=CascadeDetector(self._client),
             releases=ReleaseStore(ReleaseSecrets(client), RandomKey(client, settings.namespace)),
-            history=HistoryStore(ReleaseSecrets(client)),
+            history=HistoryStore(ReleaseSecrets(client), RandomKey(client, settings.namespace)),
             health=HealthChecker(workers, clock),
             absent_cache=LRUCache(1),
         )

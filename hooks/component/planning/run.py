@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import list_first
 from hooks.common.times import format_time
@@ -218,6 +218,7 @@ class ComponentRun:
         if observed.target is None:
             return planned
         planned.changes += [change async for change in self._find_changes(outcome, observed.target)]
+        planned.notes += self._rollback_notes(planned)
         if self.is_deleted:
             planned.unchanged = {}
         elif outcome.state is State.READY and observed.rendered and outcome.reason is not Reason.ROLLED_BACK:
@@ -260,6 +261,24 @@ class ComponentRun:
             planned.unknown = outcome.message
         else:
             planned.obstacles += messages
+
+    def _rollback_notes(self, planned: ComponentPlan) -> Iterator[str]:
+        """Says what becomes of a rollback that is in effect. Its end can bring a bad version back."""
+        before = dig(self._first, "status", "operation", "rollback")
+        after = dig(self.raw, "status", "operation", "rollback")
+        if not before or self.is_deleted:
+            return
+        subject = f"the rollback to revision {before['to']}"
+        if not after:
+            effect = (
+                ", so the rejected changes come back unless the source has reverted them" if planned.changes else ""
+            )
+            yield f"this ends {subject}{effect}"
+        elif after["to"] == before["to"] and planned.is_rendered and self._is_rolled_back():
+            yield f"{subject} holds, because the source still renders what was rejected"
+
+    def _is_rolled_back(self) -> bool:
+        return self.outcome is not None and self.outcome.reason in (Reason.ROLLING_BACK, Reason.ROLLED_BACK)
 
     def _may_fail_for_now(self) -> bool:
         """A template may fail on purpose until its lookup finds something."""

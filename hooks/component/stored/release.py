@@ -61,6 +61,8 @@ class ReleaseRecord(BaseModel):
     """The chart has notes, but the Secret's readers must not see them."""
     looks_up_secrets: bool | None = None
     """The templates look up one of their own Secrets, and so may keep its values. None means that this is unknown."""
+    history: dict[int, str] = {}
+    """The Secret of each revision, in the order of their use. It only helps a restore to find the sealed index."""
 
     def pack(self) -> bytes:
         return self.model_dump_json(exclude_defaults=True).encode()

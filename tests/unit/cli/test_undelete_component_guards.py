@@ -74,7 +74,7 @@ async def test_the_status_and_the_secrets_survive_an_interruption(cluster, inter
     metadata = cluster.metadata("Component", "app")
     assert metadata["annotations"] == {}
     assert status_of(cluster)["keyFingerprint"] == "original"
-    assert cluster.metadata("Secret", "history")["ownerReferences"][0]["uid"] == metadata["uid"]
+    assert "ownerReferences" not in cluster.metadata("Secret", "history")
     assert cluster.get("Secret", legacy_hooks_secret_name(metadata["uid"]))["data"] == {"content": HOOKS_SECRET}
     assert cluster.get("Secret", HOOKS_SECRET) is None
     assert cluster.saved_names() == []
@@ -605,12 +605,11 @@ async def test_each_delete_hook_in_the_local_cluster_is_stopped(cluster):
     assert cluster.is_deleting("Pod", "hook")
 
 
-async def test_each_stored_revision_is_handed_to_the_new_component(cluster):
+async def test_no_stored_revision_is_deleted_with_the_old_component(cluster):
     set_status(cluster, history=[{"revision": 1, "secret": "history"}, {"revision": 2, "secret": "second"}])
     cluster.add("Secret", "second", {"ownerReferences": [{"uid": "old-app"}]})
     assert await cluster.undelete(APP) == 0
-    [owner] = cluster.metadata("Secret", "second")["ownerReferences"]
-    assert owner["uid"] == cluster.metadata("Component", "app")["uid"]
+    assert "ownerReferences" not in cluster.metadata("Secret", "second")
 
 
 async def test_a_dependent_that_was_saved_together_with_its_owner_is_created_again(cluster):

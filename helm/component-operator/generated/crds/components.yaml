@@ -711,6 +711,23 @@ spec:
                         intent:
                           description: Short digest of the spec and annotations. A change ends the rollback.
                           type: string
+                        rejectedRevision:
+                          description: The revision that a person has rejected. If it is not set, any change of values or
+                            files ends the rollback.
+                          type: integer
+                          format: int64
+                        rejected:
+                          description: Short digest of the rejected objects. New values or files end the rollback only if
+                            they render others.
+                          type: string
+                        rejectedHooks:
+                          description: Short digest of the rejected Helm hooks, if they are known.
+                          type: string
+                        removed:
+                          description: The first objects that the rollback applies although the source no longer has them.
+                          type: array
+                          items:
+                            type: string
                       required:
                         - to
                     parentRollback:
@@ -765,8 +782,15 @@ spec:
                         description: Value of status.revision when the installation or upgrade began.
                         type: integer
                         format: int64
+                      sameAs:
+                        description: The revisions directly before this revision that had the same objects. They share this
+                          entry.
+                        type: array
+                        items:
+                          type: integer
+                          format: int64
                       readyAt:
-                        description: When the revision became ready.
+                        description: When these objects first became ready.
                         type: string
                         format: date-time
                       sourceRevision:
@@ -784,6 +808,9 @@ spec:
                         format: int64
                       manifests:
                         description: Short digest of the objects' digests.
+                        type: string
+                      content:
+                        description: Short digest of the rendered objects, without the Helm hooks.
                         type: string
                       secret:
                         description: Secret with the manifests, if they could be stored.

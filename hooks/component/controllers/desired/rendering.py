@@ -111,6 +111,8 @@ class RenderRequest(NamedTuple):
     read_seed: ReadSeed
     found_values: Mapping[str, str]
     """See `RenderJob.found_values`."""
+    is_comparison: bool = False
+    """The render is not for the operation that the status implies, so it must not be cached as that."""
 
 
 async def render_and_validate(
@@ -288,6 +290,7 @@ async def _render_source(
     raw, now = component.raw, ports.clock.now()
     # The other renders must not displace the real one from the cache.
     variants = {"live": view is None, "hidden": is_hidden is not None, "found": bool(request.found_values)}
+    variants["comparison"] = request.is_comparison
     cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
     read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
     try:

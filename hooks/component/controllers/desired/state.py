@@ -33,10 +33,21 @@ from hooks.component.stored.release import PrivateState
 
 
 async def render_desired(
-    component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component,
+    inputs: Inputs,
+    release: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+    compared_as: Operation | None = None,
 ) -> Desired | Fault:
-    """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords."""
-    result = await render_or_ask(component, inputs, release, target, ports, deadline)
+    """Renders and validates the manifests. Refuses them if they may be incomplete, or would change passwords.
+
+    With `compared_as`, the templates see that operation. Such a result is only for a comparison, and is never applied.
+    """
+    result = await _render_checked(
+        _Renders(component, inputs, release, target, ports, deadline, compared_as), component
+    )
     return result.fault if isinstance(result, Question) else result
 
 
@@ -44,7 +55,10 @@ async def render_or_ask(
     component: Component, inputs: Inputs, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Desired | Question | Fault:
     """Works like `render_desired`, but tells a question about passwords from other faults."""
-    renders = _Renders(component, inputs, release, target, ports, deadline)
+    return await _render_checked(_Renders(component, inputs, release, target, ports, deadline), component)
+
+
+async def _render_checked(renders: _Renders, component: Component) -> Desired | Question | Fault:
     desired = await renders.render_operation()
     if isinstance(desired, Desired):
         desired = await renders.render_as_successor(desired)
@@ -69,6 +83,7 @@ class _Renders:
         target: TargetCluster,
         ports: Ports,
         deadline: Deadline,
+        compared_as: Operation | None = None,
     ) -> None:
         self._component = component
         self._inputs = inputs
@@ -76,6 +91,7 @@ class _Renders:
         self._target = target
         self._ports = ports
         self._deadline = deadline
+        self._compared_as = compared_as
         # Templates see the status with the version that they are rendered for, also in the first pass.
         stored_status, attempt = component.raw["status"], Attempt(inputs.digest, inputs.source.status)
         self._status = stored_status | attempt_fields(stored_status, attempt, ports.clock.now())
@@ -97,10 +113,14 @@ class _Renders:
         digest_field = {"processingDigest": self._inputs.digest}
         extra = {"operation": continued.model_dump(mode="json") | digest_field} if continued else {}
         for_templates = component._replace(raw=component.raw | {"status": self._status | extra})
-        request = RenderRequest(self._inputs, self._release, self.seed.read, found_values)
+        request = RenderRequest(
+            self._inputs, self._release, self.seed.read, found_values, self._compared_as is not None
+        )
         return await render_and_validate(for_templates, request, self._target, self._ports, self._deadline)
 
     async def render_operation(self) -> Desired | Fault:
+        if self._compared_as:
+            return await self._render(self._compared_as)
         if last := last_operation(self._component.status):
             return await self._render(last if self._inputs.only_resumed else None)
         return await self._render_first_operation()

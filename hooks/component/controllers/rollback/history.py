@@ -7,7 +7,13 @@ from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.summary import describe_changes, describe_chart, digest_values
-from hooks.component.engine.decide.history import combined_digest, find_revision, surplus_revisions
+from hooks.component.engine.decide.history import (
+    add_revision,
+    combined_digest,
+    digest_manifests,
+    find_revision,
+    surplus_revisions,
+)
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome
 from hooks.component.model.faults import Fault
@@ -52,9 +58,9 @@ async def record_revision(
         chart=chart and one_line(chart, _MAX_TEXT_LENGTH),
         changes=await _compare_with_previous(component, desired, content, values, ports, deadline),
     )
-    stored = await or_failure(ports.steps.store_revision(component, content, values, deadline))
-    contents = {"objects": len(digests), "manifests": manifests_digest, "secret": None, "digest": None, "message": None}
-    entry = entry.model_copy(update=contents)
+    contents = {"objects": len(digests), "manifests": manifests_digest, "content": digest_manifests(*content).objects}
+    entry = entry.model_copy(update=contents | {"secret": None, "digest": None, "message": None})
+    stored = await or_failure(ports.steps.store_revision(component, content, values, entry, deadline))
     if isinstance(stored, Fault | KubeFailure):
         entry = entry.model_copy(update={"message": one_line(stored.text, _MAX_TEXT_LENGTH)})
         outcome = outcome.with_sentences(after=f"This revision cannot be stored for a rollback: {entry.message}")
@@ -62,9 +68,7 @@ async def record_revision(
             outcome = outcome._replace(requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY))
     else:
         entry = entry.model_copy(update={"secret": stored[0], "digest": stored[1]})
-    # An entry with a Secret is kept until `trim_history` has deleted that Secret.
-    remaining = (old for old in history if old.secret or old.revision != entry.revision)
-    return outcome._replace(history=(*remaining, entry))
+    return outcome._replace(history=add_revision(history, entry))
 
 
 def _is_due(operation: Operation, last: Operation | None, outcome: Outcome) -> bool:
@@ -99,13 +103,13 @@ async def trim_history(component: Component, result: Outcome, ports: Ports, dead
     rollback = result.operation.rollback if result.operation else None
     rollback_target = rollback and find_revision(component.status.history, rollback.to)
     surplus = (entry for entry in surplus_revisions(component) if entry is not rollback_target)
-    deleted = []
+    deleted = set()
     for entry in surplus:
         failure = await or_failure(ports.history.remove(component, entry.secret, deadline)) if entry.secret else None
         if failure is None:
-            deleted.append(entry)
+            deleted.add((entry.revision, entry.secret))
     history = component.status.history if result.history is None else result.history
-    remaining = tuple(entry for entry in history if not any(entry is old for old in deleted))
+    remaining = tuple(entry for entry in history if (entry.revision, entry.secret) not in deleted)
     has_grown = any(entry.secret and entry not in component.status.history for entry in remaining)
     update = {"history": remaining}
     if has_grown and surplus_revisions(component._replace(status=component.status.model_copy(update=update))):

@@ -7,9 +7,9 @@ from hooks.common.kube_types.results import or_failure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading, keeps_failing, rollback_operation
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome, without_waiting_removals
+from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome, failed, with_waiting_removals
 from hooks.component.engine.report.status import stored_message
-from hooks.component.model.messages import sentences
+from hooks.component.model.messages import describe_rolling_back, sentences
 from hooks.component.model.status import Item, Operation, Phase, Reason, State
 
 _MAX_FAILURE_LENGTH = 1000
@@ -45,10 +45,22 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
         return outcome.with_sentences(after=f"No rollback is possible: {stored.text}")
     # The advice for the upgrade is omitted, because the rollback ends the situation that it is for.
     target = history[-1]
-    cause, stored_cause = map(without_waiting_removals, (outcome.message.cause, stored_message(component).cause))
-    message = sentences(f"The upgrade failed: {cause}", f"Rolling back to revision {target.revision}")
-    rollback = rollback_operation(target, operation, component, stored_cause[:_MAX_FAILURE_LENGTH])
+    progress = describe_rolling_back(target.revision, is_requested=False)
+    message = sentences(f"The upgrade failed: {outcome.message.cause}", progress)
+    rollback = rollback_operation(target, operation, component, _quote_failure(component))
     return processing._replace(reason=Reason.ROLLING_BACK, message=message, waits=None, operation=rollback)
+
+
+def _quote_failure(component: Component) -> str:
+    """Returns the cause from the stored status, because that is redacted.
+
+    The sentence about the removals that waited for the upgrade is left out. The rollback names those objects itself.
+    """
+    removals = with_waiting_removals(failed("")._replace(inventory=component.status.inventory)).message.cause
+    cause = stored_message(component).cause
+    if removals:
+        cause = cause.replace(f". {removals}", "")
+    return cause[:_MAX_FAILURE_LENGTH]
 
 
 def _has_advanced(component: Component, outcome: Outcome) -> bool:

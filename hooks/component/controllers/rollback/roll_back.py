@@ -1,6 +1,7 @@
 """Applies a stored revision in place of the source, until something changes. The source is not needed for that.
 
-A rollback renders nothing, because the old source, the old values and the results of the old lookups may all be gone.
+The old revision is not rendered again, because its source, its values and the results of its lookups may all be gone.
+The current source is rendered only to see whether a change ends the rollback.
 """
 
 from hooks.common.advice import Message
@@ -12,22 +13,28 @@ from hooks.component.controllers.desired.rendering import Desired, validate_stor
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
+from hooks.component.controllers.rollback.messages import with_rollback_status
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.history import (
+    ManifestDigests,
+    comparison_operation,
+    digest_manifests,
     find_revision,
     is_superseded,
     pending_rollback,
     requested_revision,
     rollback_operation,
+    with_rejected,
+    with_removed,
     with_skipped_hooks,
+    without_rejected,
 )
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, failed, fault_result
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
-from hooks.component.model.helm import ROLLBACK_EVENTS
-from hooks.component.model.messages import explain, sentences
-from hooks.component.model.status import HookResult, Operation, Reason, Rollback, State
+from hooks.component.model.messages import describe_rolling_back, explain
+from hooks.component.model.status import Operation, OperationStage, Reason, State
 from hooks.component.stored.manifests import StoredManifests
 
 FetchResult = Inputs | Fault | KubeFailure
@@ -44,75 +51,137 @@ async def roll_back(
     """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""
     operation, request = component.status.operation, pending_rollback(component)
     assert operation is not None, "`wants_rollback` has checked that"
-    new_render: Desired | Fault | KubeFailure | None = None if isinstance(inputs, Inputs) else inputs
-    if isinstance(inputs, Inputs) and operation.processingDigest != inputs.digest:
-        new_render = await or_failure(render_desired(component, inputs, release, target, ports, deadline))
+    source = await _render_source(component, operation, inputs, release, target, ports, deadline)
+    rendered = source if isinstance(source, Desired) else None
     if request:
-        return await _start_rollback(component, operation, request, new_render, ports, deadline)
+        return await _start_rollback(component, operation, request, rendered, release, ports, deadline)
     operation = with_skipped_hooks(operation, component)
-    if isinstance(new_render, Desired):
-        if is_superseded(operation, component, new_render.rendered.inputs):
+    if rendered:
+        digests = _digest_render(rendered)
+        if is_superseded(operation, component, rendered.rendered.inputs, digests):
             return None
-        operation = operation.model_copy(update={"processingDigest": component.status.processingDigest})
-    assert operation.rollback is not None, "without a request, `wants_rollback` has checked that"
-    outcome = await _apply_revision(component, operation, operation.rollback, release, target, ports, deadline)
-    outcome = _with_rollback_status(outcome, operation.rollback, component)
-    if isinstance(new_render, Fault | KubeFailure):
-        problem = new_render.message if isinstance(new_render, Fault) else Message(new_render.text)
+        operation = with_rejected(_with_inputs(operation, rendered, component), digests)
+    outcome = await _apply_revision(component, operation, rendered, release, target, ports, deadline)
+    outcome = with_rollback_status(outcome, outcome.operation or operation, component)
+    is_finished = outcome.reason is Reason.ROLLED_BACK
+    if isinstance(source, Fault | KubeFailure):
+        problem = source.message if isinstance(source, Fault) else Message(source.text)
         note = problem.with_cause(f"The current version cannot be applied: {problem.cause}")
-        finished = outcome.reason is Reason.ROLLED_BACK
-        delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if finished else outcome.requeue_after
+        delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if is_finished else outcome.requeue_after
         return outcome.with_sentences(after=note)._replace(requeue_after=delay)
+    was_finished = any(condition.reason == Reason.ROLLED_BACK for condition in component.status.conditions)
+    if is_finished and not was_finished and _compares_manifests(operation):
+        return outcome._replace(requeue_after=REQUEUE_NOW)  # the rollback may have changed what the templates look up
     return outcome
+
+
+def _compares_manifests(operation: Operation) -> bool:
+    return operation.rollback is not None and operation.rollback.rejectedRevision is not None
+
+
+async def _render_source(
+    component: Component,
+    operation: Operation,
+    inputs: FetchResult,
+    release: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> Desired | Fault | KubeFailure | None:
+    """Renders the source to see whether the rollback still holds. Returns None if there is nothing new to know.
+
+    A finished rollback also renders an unchanged source, so that its digest of the rejected manifests follows the
+    results of lookups. Otherwise any commit after a changed lookup would look like a fix.
+    """
+    if not isinstance(inputs, Inputs):
+        return inputs
+    compares = _compares_manifests(operation) or bool(pending_rollback(component))
+    has_changed = operation.processingDigest != inputs.digest
+    if not (has_changed or (compares and operation.stage is OperationStage.DONE)):
+        return None
+    compared_as = comparison_operation(operation) if compares else None
+    result = await or_failure(render_desired(component, inputs, release, target, ports, deadline, compared_as))
+    return result if has_changed or isinstance(result, Desired) else None
+
+
+def _digest_render(desired: Desired) -> ManifestDigests:
+    return digest_manifests(desired.rendered.objects, desired.rendered.crds, desired.namespace)
+
+
+def _with_inputs(operation: Operation, rendered: Desired, component: Component) -> Operation:
+    """Records the digest of the values and files, to notice their next change."""
+    digests = {"digest": rendered.rendered.inputs, "processingDigest": component.status.processingDigest}
+    return operation.model_copy(update=digests)
 
 
 async def _start_rollback(
     component: Component,
     last: Operation,
     request: str,
-    new_render: Desired | Fault | KubeFailure | None,
+    rendered: Desired | None,
+    release: Release,
     ports: Ports,
     deadline: Deadline,
 ) -> Outcome:
-    """Starts a requested rollback, and records the digest of the values and files to notice their next change.
-
-    If the current source cannot be rendered, the digest of the last operation is kept.
-    """
+    """Starts a requested rollback. It rejects what the source renders, or else what the last operation has applied."""
     history = component.status.history
     entry = requested_revision(request, history)
     cancel = component.advisor.for_component(remedies.CANCEL_ROLLBACK)
     if isinstance(entry, str):
         return failed(explain(entry, cancel))
-    stored = await ports.history.read_packed(component, entry, deadline)
+    stored = await ports.history.read(component, entry, deadline)
     if isinstance(stored, Fault):
         return failed(explain(stored.text, cancel))
-    if isinstance(new_render, Desired):
-        digests = {"digest": new_render.rendered.inputs, "processingDigest": component.status.processingDigest}
-        last = last.model_copy(update=digests)
+    operation = rollback_operation(entry, last, component)
+    rejected: ManifestDigests | None
+    if rendered:
+        operation = _with_inputs(operation, rendered, component)
+        rejected = _digest_render(rendered)
+    else:
+        rejected = await _digest_last_operation(component, last, release, ports, deadline)
+    if rejected == digest_manifests(*stored):  # the source is already reverted, so there is nothing to keep away
+        operation = without_rejected(operation)
     return Outcome(
         State.PROCESSING,
         Reason.ROLLING_BACK,
-        Message(f"Rolling back to revision {entry.revision}"),
+        Message(describe_rolling_back(entry.revision, is_requested=True)),
         REQUEUE_NOW,
-        operation=rollback_operation(entry, last, component),
+        operation=with_rejected(operation, rejected),
         history=(*(other for other in history if other is not entry), entry),  # where a failed upgrade goes back to
         handled_rollback=request,
     )
 
 
+async def _digest_last_operation(
+    component: Component, last: Operation, release: Release, ports: Ports, deadline: Deadline
+) -> ManifestDigests | None:
+    """Identifies the rejected manifests without the source. Only the history has the Helm hooks of a revision."""
+    if last.rollback:
+        return ManifestDigests(last.rollback.rejected, last.rollback.rejectedHooks) if last.rollback.rejected else None
+    if entry := find_revision(component.status.history, last.revision):
+        recorded = await ports.history.read(component, entry, deadline)
+        if isinstance(recorded, StoredManifests):
+            return digest_manifests(*recorded)
+    target_digest = component.status.release.target if component.status.release else None
+    applied = await ports.releases.read_manifests(component, release, target_digest, deadline)
+    return digest_manifests(*applied)._replace(hooks=None) if applied else None
+
+
 async def _apply_revision(
     component: Component,
     operation: Operation,
-    rollback: Rollback,
+    rendered: Desired | None,
     release: Release,
     target: TargetCluster,
     ports: Ports,
     deadline: Deadline,
 ) -> Outcome:
+    rollback = operation.rollback
+    assert rollback is not None, "without a request, `wants_rollback` has checked that"
     entry = find_revision(component.status.history, rollback.to)
     stored: StoredManifests | Fault = refused(
-        f"revision {rollback.to} is no longer in status.history, as after a restore. The source is not applied, "
-        "because it was rolled back: revert or correct it"
+        f"revision {rollback.to} is no longer in status.history, as after a restore without its Secret. The source is "
+        "not applied, because it was rolled back: revert or correct it"
     )
     if entry:
         stored = await ports.history.read(component, entry, deadline)
@@ -121,31 +190,6 @@ async def _apply_revision(
     desired = await validate_stored(component, operation, stored, release.private, target, deadline)
     if not isinstance(desired, Desired):
         return fault_result(desired)
-    return await roll_out(component, desired, release, target, ports, deadline)
-
-
-def _with_rollback_status(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
-    """Rewrites state and message for a rollback. It is never Ready, because the objects differ from the spec."""
-    requested = not rollback.is_automatic
-    cause = "" if requested else f"The upgrade failed: {rollback.failure}".rstrip(": ")
-    target = f"revision {rollback.to}{', as requested' if requested else ''}"
-    undo = component.advisor.for_component(remedies.UNDO_ROLLBACK) if requested else Message()
-    outcome = outcome.without_advice(*remedies.MANIFEST_EDITS, *(() if requested else (remedies.RETRY,)))
-    if outcome.state is not State.READY:
-        reason = Reason.ROLLING_BACK if outcome.state is State.PROCESSING else outcome.reason
-        failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
-        hook_failed = any(run.event in ROLLBACK_EVENTS for run in failed_runs)
-        patch = {"spec": {"skipHooks": True}}
-        advice = component.advisor.for_component(remedies.SKIP_HOOKS, patch, verb="roll back") if hook_failed else ""
-        if outcome.state is State.ERROR and all(step.destroys_data for step in outcome.message.advice):
-            advice = sentences(advice, undo)
-        outcome = outcome.with_sentences(before=sentences(cause, f"Rolling back to {target}"), after=advice)
-        return outcome._replace(reason=reason)
-    advice = explain("Correct the source or the values to upgrade again", undo)
-    return outcome._replace(
-        state=State.PENDING if requested else State.ERROR,
-        reason=Reason.ROLLED_BACK,
-        message=sentences(cause, f"Rolled back to {target}", advice, outcome.kept_data),
-        requeue_after=component.requeue_interval.total_seconds(),
-        resets_timeout=True,
-    )
+    in_source = rendered.objects if rendered else None
+    operation = with_removed(operation, desired.objects.values(), in_source, component.status.inventory)
+    return await roll_out(component, desired._replace(operation=operation), release, target, ports, deadline)

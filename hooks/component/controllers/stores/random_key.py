@@ -28,6 +28,10 @@ class RandomKey(NamedTuple):
         secret = checked(await self.client.get(SECRET, self.namespace, KEY_SECRET, deadline))
         return None if secret is None else _key_of(secret)
 
+    async def read_or_create(self, deadline: Deadline) -> bytes:
+        key = await self.read(deadline)
+        return await self.create(deadline) if key is None else key
+
     async def create(self, deadline: Deadline) -> bytes:
         """Creates the key. The first replica that needs it wins."""
         content = {"immutable": True, "data": {"key": b64encode(token_bytes(KEY_BYTES)).decode()}}

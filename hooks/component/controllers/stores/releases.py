@@ -119,8 +119,7 @@ class ReleaseStore(NamedTuple):
         return {digest: packed} if packed else {}
 
     async def seal(self, component: Component, content: bytes, deadline: Deadline) -> bytes:
-        key = await self.key.read(deadline)
-        key = await self.key.create(deadline) if key is None else key
+        key = await self.key.read_or_create(deadline)
         if len(key) < KEY_BYTES:
             text = f"the Secret {self.key} needs {KEY_BYTES} random bytes in its key `key`"
             raise RequestFailed(KubeFailure(text, permanent=True))

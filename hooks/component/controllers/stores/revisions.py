@@ -2,19 +2,25 @@
 
 The status has the digest of each Secret, so nobody else can change what a rollback applies. A Secret is written before
 the status names it, and takes the first free number. If that status is lost, the next revision overwrites the Secret.
+
+A restored Component has no status. So each Secret also has an index: the entries of the history when it was written,
+with their digests, sealed with the operator's key. The Secrets have no owner reference, because after a restore a stale
+one would make Kubernetes delete them.
 """
 
 import asyncio
 import json
 import zlib
 from base64 import b64decode, b64encode
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from hashlib import sha256
-from itertools import count
+from itertools import count, islice
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked, failure_of
+from hooks.common.kube_types.results import checked, failure_of, none_if_refused, or_failure
+from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.model.faults import Fault, refused
@@ -29,6 +35,8 @@ from hooks.component.stored.manifests import (
     unpack_manifests,
     verified_content,
 )
+from hooks.component.stored.release import pack_json, read_part
+from hooks.component.stored.sealing import seal, unseal
 from hooks.kube.dynamic import ClusterClient
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/revision"
@@ -36,11 +44,13 @@ _NUMBERS = range(1, 21)
 """A history has at most ten Secrets and a few surplus ones, each with the first number that was free."""
 _VALUES_KEY = "value-digests"
 """Tells which values the next revision changes. It is a separate key, which older operators ignore."""
+_INDEX_KEY = "sealed-index"
 
 
 class HistoryStore:
-    def __init__(self, client: ClusterClient) -> None:
+    def __init__(self, client: ClusterClient, key: RandomKey) -> None:
         self._client = client
+        self._key = key
 
     async def read(self, component: Component, entry: Revision, deadline: Deadline) -> StoredManifests | Fault:
         packed = await self.read_packed(component, entry, deadline)
@@ -63,9 +73,14 @@ class HistoryStore:
         return verified_content(found, entry)
 
     async def write(
-        self, component: Component, manifests: StoredManifests, values: dict[str, str], deadline: Deadline
+        self,
+        component: Component,
+        manifests: StoredManifests,
+        values: dict[str, str],
+        entry: Revision,
+        deadline: Deadline,
     ) -> tuple[str, str] | Fault:
-        """Stores the manifests. Returns the name of the Secret and the digest of its content."""
+        """Stores the manifests of a new entry. Returns the name of the Secret and the digest of its content."""
         packed = await asyncio.to_thread(pack_manifests, manifests, component.redactor)
         if len(packed) > MAX_PACKED_BYTES:
             return refused(
@@ -76,7 +91,11 @@ class HistoryStore:
         packed_values = zlib.compress(json.dumps(values).encode())
         if len(packed) + len(packed_values) <= MAX_PACKED_BYTES:
             data[_VALUES_KEY] = b64encode(packed_values).decode()
-        meta = {"name": name, "namespace": component.namespace, "ownerReferences": [component.owner_reference]}
+        digest = sha256(packed).hexdigest()
+        entries = (*component.status.history, entry.model_copy(update={"secret": name, "digest": digest}))
+        if index := await self._seal_index(component, entries, deadline):
+            data[_INDEX_KEY] = b64encode(index).decode()
+        meta = {"name": name, "namespace": component.namespace}
         secret: Raw = {"apiVersion": SECRET.api_version, "kind": SECRET.kind, "metadata": meta}
         secret |= {"type": SECRET_TYPE, "data": data}
         found = checked(await self._client.get(SECRET, component.namespace, name, deadline))
@@ -85,27 +104,50 @@ class HistoryStore:
         else:
             result = await self._client.create(SECRET, secret, deadline)
         checked(failure_of(result))
-        return name, sha256(packed).hexdigest()
+        return name, digest
+
+    async def _seal_index(self, component: Component, entries: Sequence[Revision], deadline: Deadline) -> bytes | None:
+        """Returns None without a usable key. A rollback needs no index, so the revision is stored all the same."""
+        key = none_if_refused(await or_failure(self._key.read_or_create(deadline)))
+        if key is None or len(key) < KEY_BYTES:
+            return None
+        packed = pack_json([entry.model_dump(mode="json", exclude_defaults=True) for entry in entries])
+        return seal(key, _index_owner(component), packed)
+
+    async def find_secrets(
+        self, component: Component, uid: str, names: Iterable[str], deadline: Deadline
+    ) -> dict[str, Raw]:
+        """Returns the history's Secrets of an earlier Component by name: those named after its UID, and `names`."""
+        candidates = sorted({*_possible_names(uid), *islice(names, len(_NUMBERS))})
+        found = await gather_or_fail(self._get_secret(component, name, deadline) for name in candidates)
+        return {name: secret for name, secret in zip(candidates, found, strict=True) if secret}
+
+    async def read_index(self, component: Component, secrets: Iterable[Raw], deadline: Deadline) -> list[Revision]:
+        """Returns the newest index that the operator has sealed for a Component with this name. It may be empty."""
+        key = await self._key.read(deadline)
+        if not key:
+            return []
+        opened = (unseal(key, _index_owner(component), read_part(secret, _INDEX_KEY)) for secret in secrets)
+        indexes = (json.loads(zlib.decompress(packed)) for packed in opened if packed)
+        newest: list[Raw] = max(indexes, key=lambda index: index[-1]["revision"], default=[])
+        return [Revision.model_validate(entry) for entry in newest]
+
+    async def _get_secret(self, component: Component, name: str, deadline: Deadline) -> Raw | None:
+        found = checked(await self._client.get(SECRET, component.namespace, name, deadline))
+        return found if found and found.get("type") == SECRET_TYPE else None
 
     async def remove(self, component: Component, name: str, deadline: Deadline) -> None:
         """Deletes a revision's Secret. A Secret of another type is kept, even if the status names it."""
-        found = checked(await self._client.get(SECRET, component.namespace, name, deadline))
-        if found and found.get("type") == SECRET_TYPE:
+        if found := await self._get_secret(component, name, deadline):
             checked(failure_of(await self._client.delete(SECRET, found, deadline)))
 
     async def clear(self, component: Component, deadline: Deadline) -> None:
-        """Deletes all Secrets. After `--cascade=orphan`, no garbage collector would."""
+        """Deletes all Secrets, including those that a lost status would have named."""
         history = component.status.history
         if not history and not (component.spec and component.spec.rollback):
             return
-        for name in (*(entry.secret for entry in history if entry.secret), next_secret_name(component)):
-            await self.remove(component, name, deadline)
-
-    async def delete_earlier(self, component: Component, uid: str, deadline: Deadline) -> None:
-        """Deletes the history of the Component that this one was before a restore. No status vouches for it."""
-        if component.spec and component.spec.rollback:
-            names = (history_secret_name(uid, number) for number in _NUMBERS)
-            await gather_or_fail(self.remove(component, name, deadline) for name in names)
+        names = sorted({*(entry.secret for entry in history if entry.secret), *_possible_names(component.uid)})
+        await gather_or_fail(self.remove(component, name, deadline) for name in names)
 
 
 def _unpack_values(secret: Raw) -> dict[str, str] | None:
@@ -115,6 +157,15 @@ def _unpack_values(secret: Raw) -> dict[str, str] | None:
         values = json.loads(zlib.decompressobj().decompress(packed, 4 * MAX_PACKED_BYTES))
         return values if isinstance(values, dict) else None
     return None
+
+
+def _index_owner(component: Component) -> str:
+    """Differs from the owner of a release, so that no sealed part of a release can pass as an index."""
+    return f"history of {component.namespace}/{component.name}"
+
+
+def _possible_names(component_uid: str) -> list[str]:
+    return [history_secret_name(component_uid, number) for number in _NUMBERS]
 
 
 def next_secret_name(component: Component) -> str:

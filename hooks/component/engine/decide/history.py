@@ -1,34 +1,106 @@
 """Decides which revisions are kept, and when a rollback begins and ends."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
+from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.operation import RULES_VERSION, is_unchanged_since_success
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.digest import digest
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.digest import digest, short_digest
+from hooks.component.engine.read.helm_hooks import split_hooks
 from hooks.component.model.names import CONFIRM, DIGEST, ROLLBACK, TEST_AT
-from hooks.component.model.status import Operation, OperationStage, OperationType, Revision, Rollback
+from hooks.component.model.status import Item, Key, Operation, OperationStage, OperationType, Phase, Revision, Rollback
 
 FAILURE_GRACE = timedelta(seconds=30)
 """How long an upgrade must have been failing. An admission webhook that it restarts refuses objects only briefly."""
+MAX_SHARED_REVISIONS = 50
+MAX_REMOVED_NAMES = 20
+_FIRST_VERSION_TO_NAME_REMOVED_OBJECTS = 3
 _IGNORED_ANNOTATIONS = frozenset({CONFIRM, DIGEST, TEST_AT, "kubectl.kubernetes.io/last-applied-configuration"})
 """These do not end a rollback: a confirmation, a test, and what others change together with `spec.suspend`."""
 
 
+class ManifestDigests(NamedTuple):
+    """Identifies a render. It does not depend on the files that the manifests came from, or on their order."""
+
+    objects: str
+    hooks: str | None
+    """None if the Helm hooks are unknown."""
+
+
+def digest_manifests(manifests: Sequence[Raw], crds: Sequence[str] | None, namespace: str) -> ManifestDigests:
+    """The digests of the inventory would not do, because a reconcile policy can make them constant or always new."""
+    parts = split_hooks(manifests, chart=crds is not None)
+    objects = short_digest(sorted(map(digest, parts.objects)), namespace)
+    hooks = short_digest(sorted(map(digest, parts.hooks)))
+    return ManifestDigests(objects, hooks)
+
+
+def have_same_objects(first: Revision, second: Revision) -> bool:
+    if first.content and second.content:
+        return first.content == second.content
+    return bool(first.manifests) and first.manifests == second.manifests  # an older operator has stored one of them
+
+
+def add_revision(history: Sequence[Revision], entry: Revision) -> tuple[Revision, ...]:
+    """Returns the history with a new last entry, and merges consecutive revisions that have the same objects.
+
+    Otherwise commits that change nothing in this Component would push the last working release out of the history. A
+    replaced entry remains in the result until its Secret is deleted.
+    """
+    entries = [old for old in history if old.secret or old.revision != entry.revision]
+    entries.append(entry)
+    valid = valid_entries(entries)
+    previous = None
+    for index, current in enumerate(entries):
+        if not any(current is other for other in valid):
+            continue
+        if previous and _repeats(previous, current, valid):
+            entries[index] = _merge(previous, current)
+        previous = entries[index]
+    return tuple(entries)
+
+
+def _repeats(previous: Revision, current: Revision, history: Sequence[Revision]) -> bool:
+    """Says whether `current` can replace the entry before it. A rollback reorders entries, so the numbers count too."""
+    lower_numbers = [entry.revision for entry in history if entry.revision < current.revision]
+    is_consecutive = previous.revision == max(lower_numbers, default=None)
+    return is_consecutive and current.secret is not None and have_same_objects(previous, current)
+
+
+def _merge(previous: Revision, current: Revision) -> Revision:
+    """Keeps the newer Secret, for its Helm hooks, and the older description of when and how the objects changed."""
+    numbers = (*previous.sameAs, previous.revision, *current.sameAs)
+    if len(numbers) > MAX_SHARED_REVISIONS:  # the first number is kept, because `history` shows it
+        numbers = (numbers[0], *numbers[1 - MAX_SHARED_REVISIONS :])
+    return current.model_copy(update={"sameAs": numbers, "readyAt": previous.readyAt, "changes": previous.changes})
+
+
+def valid_entries(history: Sequence[Revision]) -> list[Revision]:
+    """Returns the entries that no other entry replaces, in the order of their use."""
+    shared = {number for entry in history for number in entry.sameAs}
+    latest = {entry.revision: entry for entry in history}
+    return [entry for entry in history if latest[entry.revision] is entry and entry.revision not in shared]
+
+
+def kept_revisions(history: Sequence[Revision], limit: int) -> list[Revision]:
+    return valid_entries(history)[-limit:] if limit else []
+
+
 def surplus_revisions(component: Component) -> list[Revision]:
-    """Returns the entries of the history that are too old, or that a newer one of the same revision replaces."""
+    """Returns the entries of the history that are too old, or that a newer entry replaces."""
     history, operation = component.status.history, component.status.operation
     policy = component.spec.rollback if component.spec else None
     limit = policy.history if policy else int(bool(operation and operation.rollback))
-    newest: dict[int, Revision] = {}
-    for entry in reversed(history):
-        if len(newest) < limit:
-            newest.setdefault(entry.revision, entry)
-    return [entry for entry in history if newest.get(entry.revision) is not entry]
+    kept = kept_revisions(history, limit)
+    return [entry for entry in history if not any(entry is other for other in kept)]
 
 
 def find_revision(history: Sequence[Revision], revision: int) -> Revision | None:
-    return next((entry for entry in reversed(history) if entry.revision == revision), None)
+    """Returns the entry with this number, or the entry that this revision shares with a later revision."""
+    return next((entry for entry in valid_entries(history) if revision in (entry.revision, *entry.sameAs)), None)
 
 
 def pending_rollback(component: Component) -> str:
@@ -40,8 +112,9 @@ def pending_rollback(component: Component) -> str:
 def requested_revision(request: str, history: Sequence[Revision]) -> Revision | str:
     """Returns the revision that the annotation names, or what is wrong with it."""
     number = request.partition("@")[0].strip()
-    found = next((entry for entry in reversed(history) if str(entry.revision) == number), None)
-    numbers = sorted({entry.revision for entry in history if entry.secret})
+    entries = valid_entries(history)
+    found = next((entry for entry in entries if number in map(str, (entry.revision, *entry.sameAs))), None)
+    numbers = sorted(entry.revision for entry in entries if entry.secret)
     advice = "deploy or commit the previous files instead"
     if numbers:
         advice = f"the stored revisions are {', '.join(map(str, numbers))}"
@@ -80,6 +153,13 @@ def rollback_operation(
     It keeps the stored Helm hooks of the last operation until it stores its own.
     """
     status, automatic = component.status, failure is not None
+    rollback = Rollback(
+        to=target.revision,
+        failure=failure,
+        intent=_intent_digest(component, automatic),
+        rejectedRevision=None if automatic else rejected_revision(last),
+        removed=last.rollback.removed if last.rollback else (),
+    )
     changes = {
         "type": OperationType.ROLLBACK,
         "stage": OperationStage.PRE_HOOKS,
@@ -88,9 +168,73 @@ def rollback_operation(
         "nothingWritten": is_unchanged_since_success(last),
         "allWritten": False,
         "rulesVersion": RULES_VERSION,
-        "rollback": Rollback(to=target.revision, failure=failure, intent=_intent_digest(component, automatic)),
+        "rollback": rollback,
     }
     return last.model_copy(update=changes)
+
+
+def rejected_revision(last: Operation) -> int:
+    """Returns the revision that a request for a rollback rejects. Going back further rejects the same revision."""
+    return (last.rollback and last.rollback.rejectedRevision) or last.revision
+
+
+def comparison_operation(last: Operation) -> Operation:
+    """Returns the upgrade as which the source is rendered to compare it with the rejected manifests.
+
+    It has the number and the time of the rejected upgrade. So `.Release.Revision`, `now` and random values such as
+    `rollme` do not make the same templates look like a fix.
+    """
+    return Operation(
+        type=OperationType.UPGRADE,
+        revision=rejected_revision(last),
+        startedAt=last.startedAt,
+        takeover=last.takeover,
+        rulesVersion=last.rulesVersion,
+    )
+
+
+def with_rejected(operation: Operation, rejected: ManifestDigests | None) -> Operation:
+    """Records the manifests that the rollback keeps away, if it is a rollback that compares manifests."""
+    rollback = operation.rollback
+    if rollback is None or rollback.rejectedRevision is None or rejected is None:
+        return operation
+    return _with_rollback_fields(operation, rejected=rejected.objects, rejectedHooks=rejected.hooks)
+
+
+def without_rejected(operation: Operation) -> Operation:
+    """Lets any change of values or files end the rollback."""
+    return _with_rollback_fields(operation, rejectedRevision=None, rejected=None, rejectedHooks=None)
+
+
+def with_removed(
+    operation: Operation, applied: Iterable[Dependent], in_source: Container[Key] | None, inventory: Iterable[Item]
+) -> Operation:
+    """Records which of the objects that a rollback applies are no longer in the source.
+
+    Without a render of the source, the inventory tells: until the rollback first updates it, it follows the source.
+    """
+    rollback = operation.rollback
+    if rollback is None or operation.rulesVersion < _FIRST_VERSION_TO_NAME_REMOVED_OBJECTS:
+        return operation
+    names: set[str] = set()
+    if in_source is None:
+        in_source = {item.key for item in inventory if item.is_needed}
+        names.update(rollback.removed)
+    prunable = (obj for obj in applied if not obj.unmanaged and not obj.delete.keeps(deleting=False))
+    names.update(str(obj.key) for obj in prunable if obj.key not in in_source)
+    return _with_rollback_fields(operation, removed=tuple(sorted(names)[:MAX_REMOVED_NAMES]))
+
+
+def existing_removed(rollback: Rollback, inventory: Iterable[Item]) -> list[str]:
+    """Returns the names of the objects that exist only because of the rollback."""
+    written = (item for item in inventory if item.is_needed and item.lastAppliedAt)
+    existing = {str(item.key) for item in written if item.phase is not Phase.COMPLETED}
+    return [name for name in rollback.removed if name in existing]
+
+
+def _with_rollback_fields(operation: Operation, **fields: object) -> Operation:
+    assert operation.rollback is not None, "only a rollback gets here"
+    return operation.model_copy(update={"rollback": operation.rollback.model_copy(update=fields)})
 
 
 def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
@@ -101,15 +245,21 @@ def with_skipped_hooks(operation: Operation, component: Component) -> Operation:
     automatic = rollback.is_automatic
     if rollback.intent != _intent_digest(component, automatic, skipHooks=False):
         return operation
-    continued = rollback.model_copy(update={"intent": _intent_digest(component, automatic)})
-    return operation.model_copy(update={"rollback": continued})
+    return _with_rollback_fields(operation, intent=_intent_digest(component, automatic))
 
 
-def is_superseded(operation: Operation, component: Component, inputs: str) -> bool:
-    """Says whether a change ends the rollback. `inputs` is the digest of the current values and files."""
+def is_superseded(operation: Operation, component: Component, inputs: str, rendered: ManifestDigests) -> bool:
+    """Says whether a change ends the rollback. `inputs` is the digest of the current values and files.
+
+    Values and files must have changed, because a lookup can change the manifests without anybody having fixed them.
+    They must also render something new, because a commit may only add a README, or concern another environment.
+    """
     rollback = operation.rollback
     assert rollback is not None, "only a rollback gets here"
-    return inputs != operation.digest or rollback.intent != _intent_digest(component, rollback.is_automatic)
+    if rollback.intent != _intent_digest(component, rollback.is_automatic):
+        return True
+    is_rejected = rollback.rejected == rendered.objects and rollback.rejectedHooks in (None, rendered.hooks)
+    return inputs != operation.digest and not is_rejected
 
 
 def _intent_digest(component: Component, automatic: bool, **overrides: object) -> str:

@@ -73,7 +73,7 @@ class PreparedStores:
         self.client = self.kube = self.clock = self.cluster
         self.target = TargetCluster(self.cluster, self.cluster, ClusterLocation(LOCAL, OURS.cluster), {})
         self.releases = ReleaseStore(self.cluster, RandomKey(self.cluster, "operator"))
-        self.history = HistoryStore(self.cluster)
+        self.history = HistoryStore(self.cluster, self.releases.key)
         self.steps = SimpleNamespace(new_listener=lambda *_: None)
 
     def has_random_key(self):

@@ -18,7 +18,7 @@ SECOND = "component-history-uid-app-2"
 
 async def write_revision(stores, obj, owner=None):
     manifests = StoredManifests([obj], None, "home")
-    name, digest = await stores.history.write(owner or component(), manifests, {}, DEADLINE)
+    name, digest = await stores.history.write(owner or component(), manifests, {}, Revision(revision=1), DEADLINE)
     return Revision(revision=1, secret=name, digest=digest)
 
 
@@ -38,7 +38,7 @@ async def test_a_revision_in_the_status_is_not_overwritten():
     await write_revision(stores, login("next"), owner)
     assert (await stores.history.read(owner, entry, DEADLINE)).objects == [login()]
     assert stores.get_secret(SECOND)["type"] == SECRET_TYPE
-    assert stores.get_secret(SECOND)["metadata"]["ownerReferences"] == [owner.owner_reference]
+    assert "ownerReferences" not in stores.get_secret(SECOND)["metadata"]  # it would be stale after a restore
 
 
 async def test_a_failed_write_records_no_revision():
@@ -62,10 +62,3 @@ async def test_clearing_the_history_keeps_a_users_secret_even_if_the_status_name
     history = [{"revision": 1, "secret": "login"}, {"revision": 2, "secret": FIRST}]
     await stores.history.clear(component(status={"history": history}), DEADLINE)
     assert stores.cluster.deleted == [FIRST, SECOND]
-
-
-async def test_a_restore_deletes_only_the_history_of_the_earlier_component():
-    earlier = "component-history-uid-earlier-3"
-    stores = PreparedStores(secret(FIRST, {}, SECRET_TYPE), secret(earlier, {}, SECRET_TYPE))
-    await stores.history.delete_earlier(component(spec={"rollback": {"history": 1}}), "uid-earlier", DEADLINE)
-    assert stores.cluster.deleted == [earlier]

@@ -1,0 +1,92 @@
+"""The state and the message of a Component during and after a rollback."""
+
+from hooks.common.advice import Message
+from hooks.common.text import list_first
+from hooks.component.engine.decide.history import existing_removed
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model import remedies
+from hooks.component.model.helm import ROLLBACK_EVENTS
+from hooks.component.model.messages import describe_rolling_back, explain, sentences
+from hooks.component.model.status import (
+    HookResult,
+    Operation,
+    OperationStage,
+    Phase,
+    Readiness,
+    Reason,
+    Rollback,
+    State,
+)
+
+_UNREADY = (Readiness.IN_PROGRESS, Readiness.FAILED)
+
+
+def with_rollback_status(outcome: Outcome, operation: Operation, component: Component) -> Outcome:
+    """Rewrites state and message for a rollback. It is never Ready, because the objects differ from the spec."""
+    rollback = operation.rollback
+    assert rollback is not None, "only a rollback gets here"
+    outcome = outcome.without_advice(*remedies.MANIFEST_EDITS)
+    if rollback.is_automatic:
+        outcome = outcome.without_advice(remedies.RETRY)
+    if outcome.state is State.READY or _is_finished_but_unready(outcome, operation):
+        return _report_finished(outcome, rollback, component)
+    return _report_unfinished(outcome, rollback, component)
+
+
+def _is_finished_but_unready(outcome: Outcome, operation: Operation) -> bool:
+    """Says whether the rollback has nothing left to do, although an object is not ready."""
+    inventory = outcome.inventory or ()
+    if operation.stage is not OperationStage.DONE or any(item.phase is Phase.DELETING for item in inventory):
+        return False
+    has_unready = any(item.is_needed and item.status in _UNREADY for item in inventory)
+    return outcome.has_only_older_faults or (outcome.waits_for_objects and has_unready)
+
+
+def _report_unfinished(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
+    failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
+    advice = Message()
+    if any(run.event in ROLLBACK_EVENTS for run in failed_runs):
+        advice = component.advisor.for_component(remedies.SKIP_HOOKS, {"spec": {"skipHooks": True}}, verb="roll back")
+    if outcome.state is State.ERROR and all(step.destroys_data for step in outcome.message.advice):
+        advice = sentences(advice, _advise_undo(rollback, component))
+    progress = describe_rolling_back(rollback.to, is_requested=not rollback.is_automatic)
+    removed = _describe_removed(outcome, rollback, component)
+    outcome = outcome.with_sentences(
+        before=sentences(_describe_failure(rollback), progress), after=sentences(removed, advice)
+    )
+    return outcome._replace(reason=Reason.ROLLING_BACK) if outcome.state is State.PROCESSING else outcome
+
+
+def _report_finished(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
+    result = f"Rolled back to revision {rollback.to}{'' if rollback.is_automatic else ', as requested'}"
+    before = sentences(_describe_failure(rollback), result)
+    advice = explain("Correct the source or the values to upgrade again", _advise_undo(rollback, component))
+    after = sentences(_describe_removed(outcome, rollback, component), advice)
+    if outcome.state is State.READY:
+        message = sentences(before, after, outcome.kept_data)
+        outcome = outcome._replace(message=message, requeue_after=component.requeue_interval.total_seconds())
+    else:
+        unready = outcome.message.with_cause(f"Not everything is ready: {outcome.message.cause}")
+        outcome = outcome._replace(message=unready).with_sentences(before=before, after=after)
+    return outcome._replace(
+        state=State.ERROR if rollback.is_automatic else State.PENDING,
+        reason=Reason.ROLLED_BACK,
+        waits_for_objects=False,
+        resets_timeout=True,
+    )
+
+
+def _describe_failure(rollback: Rollback) -> str:
+    return f"The upgrade failed: {rollback.failure}".rstrip(": ") if rollback.is_automatic else ""
+
+
+def _describe_removed(outcome: Outcome, rollback: Rollback, component: Component) -> str:
+    """Names what the source has removed in vain. It may be a firewall rule or a permission that must not remain."""
+    inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
+    names = existing_removed(rollback, inventory)
+    return f"Removed from the source, but kept by the rollback: {list_first(names)}" if names else ""
+
+
+def _advise_undo(rollback: Rollback, component: Component) -> Message:
+    return Message() if rollback.is_automatic else component.advisor.for_component(remedies.UNDO_ROLLBACK)

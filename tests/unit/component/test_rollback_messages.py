@@ -1,0 +1,56 @@
+"""What the status and the command `rollback` say about a rollback."""
+
+import pytest
+
+from hooks.cli.rollback.progress import RollbackProgress
+from hooks.common.advice import Advice, Message
+from hooks.component.controllers.rollback.messages import with_rollback_status
+from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.status import Reason, State
+from tests.unit.component.engine.deletions import EARLIER, component, live, record
+from tests.unit.component.stores.prepared_stores import operation
+
+UNREADY = record(live("Deployment", "web"), since=None, phase="Ready", status="InProgress", lastAppliedAt=EARLIER)
+PRUNED = record(live("ConfigMap", "new"), phase="Deleting")
+WAITING = Outcome(
+    State.PROCESSING, Reason.PROCESSING, Message("It is not ready"), inventory=(UNREADY,), waits_for_objects=True
+)
+FAILED = WAITING._replace(state=State.ERROR, reason=Reason.ERROR, waits_for_objects=False)
+REMOVED = "Removed from the source, but kept by the rollback: Deployment home/web"
+
+
+def report(outcome, stage):
+    rollback = operation(stage, type="Rollback", rollback={"to": 1, "removed": ["Deployment home/web"]})
+    return with_rollback_status(outcome, rollback, component())
+
+
+@pytest.mark.parametrize("outcome", [WAITING, FAILED._replace(has_only_older_faults=True)])
+def test_a_finished_rollback_says_so_and_names_what_is_not_ready(outcome):
+    result = report(outcome, "Done")
+    assert (result.state, result.reason) == (State.PENDING, Reason.ROLLED_BACK)
+    assert (result.waits_for_objects, result.resets_timeout) == (False, True)
+    expected = f"Rolled back to revision 1, as requested. Not everything is ready: It is not ready. {REMOVED}"
+    assert result.message.cause.startswith(expected)
+
+
+@pytest.mark.parametrize(
+    ("outcome", "stage", "reason"),
+    [
+        (WAITING, "Objects", Reason.ROLLING_BACK),
+        (WAITING._replace(inventory=(UNREADY, PRUNED)), "Done", Reason.ROLLING_BACK),
+        (FAILED, "Done", Reason.ERROR),
+    ],
+)
+def test_a_rollback_is_not_finished_while_it_applies_prunes_or_fails(outcome, stage, reason):
+    result = report(outcome, stage)
+    assert result.reason is reason
+    assert result.message.cause == f"Rolling back to revision 1, as requested. It is not ready. {REMOVED}"
+
+
+def test_the_progress_says_each_sentence_and_advice_once(capsys):
+    progress, advice = RollbackProgress(Message("Before"), "Rolling back"), (Advice("wait", "Wait"),)
+    progress.print_step(Message("Before"))
+    progress.print_step(Message("Rolling back"))
+    progress.print_step(Message("Rolling back. A waits. B is kept", advice))
+    progress.print_result(Message("Rolled back. B is kept", advice))
+    assert capsys.readouterr().out.replace(".", "").split() == "A waits B is kept Wait Rolled back".split()
