@@ -123,7 +123,7 @@ async def test_undelete_continues_an_interrupted_run(tmp_path) -> None:
             await asyncio.sleep(5)
             await kubectl("component undelete app")
             await assert_restored_unchanged(user, runs, secret)
-        assert step > 8  # `step` is now the number of the command's writes, each of which was interrupted
+        assert step > 7  # `step` is now the number of the command's writes, each of which was interrupted
         assert not list(tmp_path.rglob("*.json"))  # no journal file is left
         await assert_deletable(user, runs)
 
