@@ -14,7 +14,7 @@ from hooks.common.kube_types.results import checked, failure_of
 from hooks.common.times import format_time
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.rollback.restored_history import restore_history
+from hooks.component.controllers.restored_history import restore_history
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.history import find_revision
 from hooks.component.engine.decide.operation import last_operation

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.component.controllers.rollback.restored_history import restore_history
+from hooks.component.controllers.restored_history import restore_history
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
 from hooks.component.engine.decide.history import add_revision
 from hooks.component.engine.decide.operation import NO_OPERATION
