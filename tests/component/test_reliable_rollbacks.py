@@ -247,6 +247,21 @@ async def test_a_finished_rollback_stays_finished_when_an_object_is_not_ready(us
     assert (await user.live("Component", "app"))["metadata"]["resourceVersion"] == version
 
 
+async def test_the_command_does_not_wait_for_an_object_that_was_broken_before(user) -> None:
+    other = deployment("other")
+    await user.deploy(config_map("a", text="good"), other, **MANUAL)
+    await user.until_live("Deployment", "other")
+    await user.mark_deployment_ready("other")
+    await user.until_ready()
+    await user.set_status("Deployment", "other", availableReplicas=0)
+    await asyncio.sleep(60)
+    await user.set_manifests(config_map("a", text="bad"), other)
+    await asyncio.sleep(60)
+    printed = " ".join((await Commands(user)("component rollback app --timeout 15s")).split())
+    assert "Rolled back to revision 1, as requested. Not everything is ready: Deployment default/other" in printed
+    await assert_holds(user)
+
+
 def as_documented(backup: list[Object]) -> list[Object]:
     """Returns what the guide saves: no workloads, so that the application is installed again."""
     return [item for item in backup if item["kind"] in ("Namespace", "Secret", "Blueprint", "Component")]

@@ -47,16 +47,19 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
     target = history[-1]
     progress = describe_rolling_back(target.revision, is_requested=False)
     message = sentences(f"The upgrade failed: {outcome.message.cause}", progress)
-    rollback = rollback_operation(target, operation, component, _quote_failure(component))
+    rollback = rollback_operation(target, operation, component, _quote_failure(component, outcome))
     return processing._replace(reason=Reason.ROLLING_BACK, message=message, waits=None, operation=rollback)
 
 
-def _quote_failure(component: Component) -> str:
+def _quote_failure(component: Component, outcome: Outcome) -> str:
     """Returns the cause from the stored status, because that is redacted.
 
     The sentence about the removals that waited for the upgrade is left out. The rollback names those objects itself.
     """
-    removals = with_waiting_removals(failed("")._replace(inventory=component.status.inventory)).message.cause
+    inventory = component.status.inventory
+    wanted = {item.key for item in inventory if item.is_needed}
+    without_cause = failed(outcome.message.with_cause(""))
+    removals = with_waiting_removals(without_cause, inventory, wanted).message.cause
     cause = stored_message(component).cause
     if removals:
         cause = cause.replace(f". {removals}", "")
