@@ -10,7 +10,6 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.history import add_revision, kept_revisions, valid_entries
-from hooks.component.engine.decide.operation import NO_OPERATION
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.model.resources import COMPONENT
@@ -54,7 +53,7 @@ def _describe_loss(expected: list[Revision], history: tuple[Revision, ...], reco
         return f"These revisions were not restored, because their Secrets are missing or changed: {', '.join(lost)}"
     last = record.operation
     was_ready = last.type is not OperationType.INSTALL or last.stage is OperationStage.DONE
-    if history or last == NO_OPERATION or not was_ready:
+    if history or not was_ready:
         return ""
     return (
         "The history was not restored, so no rollback to an earlier revision is possible. The backup lacks the Secrets "

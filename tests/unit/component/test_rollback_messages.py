@@ -6,7 +6,7 @@ from hooks.cli.rollback.progress import RollbackProgress
 from hooks.common.advice import Advice, Message
 from hooks.component.controllers.rollback.messages import with_rollback_status
 from hooks.component.engine.report.outcome import Outcome
-from hooks.component.model.status import Reason, State
+from hooks.component.model.status import Readiness, Reason, State
 from tests.unit.component.engine.deletions import EARLIER, component, live, record
 from tests.unit.component.stores.prepared_stores import operation
 
@@ -45,6 +45,19 @@ def test_a_rollback_is_not_finished_while_it_applies_prunes_or_fails(outcome, st
     result = report(outcome, stage)
     assert result.reason is reason
     assert result.message.cause == f"Rolling back to revision 1, as requested. It is not ready. {REMOVED}"
+
+
+def test_a_rollback_is_not_finished_while_it_waits_only_for_an_object_that_it_removes():
+    ready = UNREADY.model_copy(update={"status": Readiness.CURRENT})
+    dropped = record(live("Deployment", "new"), status="InProgress")
+    assert report(WAITING._replace(inventory=(ready, dropped)), "Done").reason is Reason.ROLLING_BACK
+
+
+def test_an_automatic_rollback_quotes_the_failure_and_is_an_error():
+    rollback = operation(type="Rollback", rollback={"to": 1, "failure": "It broke"})
+    result = with_rollback_status(Outcome(State.READY, Reason.READY, Message("Ready")), rollback, component())
+    assert (result.state, result.reason, result.message.advice) == (State.ERROR, Reason.ROLLED_BACK, ())
+    assert result.message.cause.startswith("The upgrade failed: It broke. Rolled back to revision 1. Correct the")
 
 
 def test_the_progress_says_each_sentence_and_advice_once(capsys):

@@ -30,7 +30,7 @@ from tests.unit.component.engine.deletions import EARLIER, component, live, reco
 from tests.unit.component.stores.prepared_stores import operation, status
 
 REJECTED = ManifestDigests("bad", "hooks")
-UPGRADE = operation(revision=2, digest="inputs", startedAt=EARLIER)
+UPGRADE = operation(revision=2, digest="inputs", startedAt=EARLIER, takeover={"offset": 4})
 REQUESTED = component(annotations={ROLLBACK: "1"}, status={"revision": 3})
 
 
@@ -104,10 +104,17 @@ def test_the_duplicates_of_an_older_operator_are_merged_only_with_the_next_revis
     assert [item.revision for item in surplus_revisions(with_history(history, limit=2))] == [1, 2, 3, 4]
 
 
+def test_a_revision_shares_the_entry_of_an_older_operator_and_ignores_a_replaced_entry():
+    assert numbers(add_revision(older_entries("A"), entry(2, "A"))) == [(1, 2)]
+    history = [entry(1, "A"), entry(2, "A", secret="replaced"), entry(2, "B")]
+    assert numbers(add_revision(history, entry(3, "C"))) == [(1,), (2,), (3,)]
+
+
 def test_a_number_that_was_merged_away_still_names_its_entry():
     history = add_revision(recorded("AB"), entry(4, "B"))
     assert find_revision(history, 2) is requested_revision("2@now", history) is history[-1]
     assert _select_revision(with_history(history), 2).revision == 4
+    assert requested_revision("4", history) is history[-1]
     assert find_revision(history, 3) is None
     assert requested_revision("3", history).endswith("the stored revisions are 1, 4")
 
@@ -149,20 +156,25 @@ def rolled_back(rejected=REJECTED, failure=None):
 
 
 @pytest.mark.parametrize(
-    ("rollback", "inputs", "rendered", "ends"),
+    ("start", "inputs", "rendered", "ends"),
     [
-        pytest.param(rolled_back(), "readme", REJECTED, False, id="readme"),
-        pytest.param(rolled_back(), "fix", REJECTED._replace(objects="fixed"), True, id="fix"),
-        pytest.param(rolled_back(), "fix", REJECTED._replace(hooks="fixed"), True, id="fixed-hook"),
-        pytest.param(rolled_back(), "inputs", REJECTED._replace(objects="other"), False, id="lookup"),
-        pytest.param(rolled_back(REJECTED._replace(hooks=None)), "readme", REJECTED, False, id="unknown-hooks"),
-        pytest.param(rolled_back(None), "readme", REJECTED, True, id="unknown-objects"),
-        pytest.param(rolled_back(failure="timeout"), "readme", REJECTED, True, id="automatic"),
-        pytest.param(with_rejected(without_rejected(rolled_back()), REJECTED), "readme", REJECTED, True, id="older"),
+        pytest.param({}, "readme", REJECTED, False, id="readme"),
+        pytest.param({}, "fix", REJECTED._replace(objects="fixed"), True, id="fix"),
+        pytest.param({}, "fix", REJECTED._replace(hooks="fixed"), True, id="fixed-hook"),
+        pytest.param({}, "inputs", REJECTED._replace(objects="other"), False, id="lookup"),
+        pytest.param({"rejected": REJECTED._replace(hooks=None)}, "readme", REJECTED, False, id="unknown-hooks"),
+        pytest.param({"rejected": None}, "readme", REJECTED, True, id="unknown-objects"),
+        pytest.param({"failure": "timeout"}, "readme", REJECTED, True, id="automatic"),
+        pytest.param({"failure": "timeout"}, "inputs", REJECTED, False, id="automatic-unchanged"),
     ],
 )
-def test_a_requested_rollback_holds_while_the_source_renders_what_was_rejected(rollback, inputs, rendered, ends):
-    assert is_superseded(rollback, REQUESTED, inputs, rendered) is ends
+def test_a_requested_rollback_holds_while_the_source_renders_what_was_rejected(start, inputs, rendered, ends):
+    assert is_superseded(rolled_back(**start), REQUESTED, inputs, rendered) is ends
+
+
+def test_any_new_file_ends_a_rollback_of_an_older_operator():
+    older = with_rejected(without_rejected(rolled_back()), REJECTED)
+    assert is_superseded(older, REQUESTED, "readme", REJECTED)
 
 
 @pytest.mark.parametrize("edited", [component(), component(annotations={ROLLBACK: "1"}, spec={"timeout": "1m"})])
@@ -175,6 +187,7 @@ def test_the_source_is_compared_as_the_rejected_upgrade_also_after_a_further_rol
     for last in (UPGRADE, rolled_back(), further):
         compared = comparison_operation(last)
         assert (compared.type, compared.revision, compared.startedAt) == ("Upgrade", 2, EARLIER)
+        assert (compared.release_revision, compared.rulesVersion) == (6, UPGRADE.rulesVersion)
 
 
 def applied(name, **fields):

@@ -3,13 +3,13 @@
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers.stores.revisions import SECRET_TYPE
+from hooks.component.controllers.stores.revisions import SECRET_TYPE, HistoryStore
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import Revision
 from hooks.component.stored.manifests import StoredManifests
 from tests.unit.component.engine.deletions import component
 from tests.unit.component.engine.manifests import config_map
-from tests.unit.component.engine.prepared_cluster import DEADLINE, UNAVAILABLE
+from tests.unit.component.engine.prepared_cluster import DEADLINE, FORBIDDEN, UNAVAILABLE
 from tests.unit.component.stores.prepared_stores import PASSWORD, PreparedStores, is_redacted, login, secret
 
 FIRST = "component-history-uid-app-1"
@@ -62,3 +62,18 @@ async def test_clearing_the_history_keeps_a_users_secret_even_if_the_status_name
     history = [{"revision": 1, "secret": "login"}, {"revision": 2, "secret": FIRST}]
     await stores.history.clear(component(status={"history": history}), DEADLINE)
     assert stores.cluster.deleted == [FIRST, SECOND]
+
+
+async def test_clearing_the_history_deletes_the_secrets_from_before_a_restore():
+    earlier = "component-history-uid-earlier-3"
+    stores = PreparedStores(secret(earlier, {}, SECRET_TYPE))
+    await stores.history.clear(component(status={"history": [{"revision": 1, "secret": earlier}]}), DEADLINE)
+    assert stores.cluster.deleted == [earlier]
+
+
+async def test_a_revision_is_stored_without_an_index_if_the_key_is_damaged_or_refused():
+    refused = PreparedStores()
+    refused.history = HistoryStore(refused.cluster, PreparedStores(failures={"get Secret": FORBIDDEN}).releases.key)
+    for stores in (PreparedStores(key=b"short"), refused):
+        await write_revision(stores, login())
+        assert set(stores.get_secret(FIRST)["data"]) == {"manifests", "value-digests"}

@@ -86,3 +86,18 @@ async def test_a_restore_deletes_no_secret_of_another_type_or_component():
 )
 async def test_no_loss_is_reported_if_there_was_no_history(case):
     assert await restore(**case) == ([], [], [])
+
+
+@pytest.mark.parametrize("last", [operation("PreHooks"), operation(type="Install")])
+async def test_a_loss_is_reported_if_a_revision_has_been_ready(last):
+    assert len((await restore(operation=last))[2]) == 1
+
+
+async def test_a_history_that_was_turned_off_keeps_its_last_revision_for_a_rollback_in_effect():
+    assert await restore(*await backup(), limit=0, history={2: SECOND, 1: FIRST}) == ([1], [SECOND], [])
+
+
+async def test_a_revision_that_was_never_stored_remains_listed():
+    stores, owner = PreparedStores(), component(uid="uid-earlier", status={"history": [{"revision": 1}]})
+    await stores.history.write(owner, StoredManifests([], None, "home"), {}, Revision(revision=2), DEADLINE)
+    assert await restore(stores.get_secret(FIRST)) == ([1, 2], [], [])
