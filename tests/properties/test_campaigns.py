@@ -80,7 +80,7 @@ def test_every_planted_fault_targets_existing_code_and_every_deletion_guard_has_
 
 
 @pytest.mark.sample(4)
-@pytest.mark.parametrize("seed", [*range(1, 19), 21, 24, 27, 31, 223])  # from 21 on: `transitions` and `releases`
+@pytest.mark.parametrize("seed", [*range(1, 19), 21, 24, 30, 31, 223])  # from 21 on: the other variants
 def test_components_survive_faults(seed):
     assert_passes("component", seed)
 

@@ -1,4 +1,4 @@
-"""Faults that the variants `component`, `transitions` and `releases` must notice. Each takes out one guard."""
+"""Faults that the variant `component` and the variants that it runs must notice. Each takes out one guard."""
 
 from __future__ import annotations
 
@@ -155,5 +155,46 @@ RELEASE_FAULTS = {
         always(False),
         seed=5,
         finding="the restore has restarted the Pods",
+    ),
+}
+INCIDENT_FAULTS = {
+    "every unready workload holds back the pruning": PlantedFault(
+        "component.engine.decide.past_readiness:has_been_ready",
+        always(False),
+        seed=20,
+        finding="(Service|Deployment|NetworkPolicy) [^ ]+ remains",
+    ),
+    "no unready workload holds back the pruning": PlantedFault(
+        "component.engine.decide.past_readiness:has_been_ready",
+        always(True),
+        seed=1,
+        finding="deleted before its successor has been ready",
+    ),
+    "a dropped admission rule waits for the Pods that it refuses": PlantedFault(
+        "component.engine.decide.admission_rules:prune_admission_rules",
+        always(()),
+        seed=22,
+        finding="policy-[0-9]+ remains|is rolled back, although its commit works",
+    ),
+    "a dropped quota does not wait for its replacement": PlantedFault(
+        "component.engine.decide.admission_rules:_may_replace",
+        always(False),
+        seed=1,
+        finding="deleted before its successor exists",
+    ),
+    "a dry run finds no invalid object": PlantedFault(
+        "component.engine.act.wave_check:is_invalid_manifest",
+        always(False),
+        seed=25,
+        finding="an invalid object stops its wave",
+    ),
+    "an upgrade is blamed for an older fault": PlantedFault(
+        "component.engine.decide.past_readiness:has_older_fault",
+        always(False),
+        seed=9,
+        finding="is rolled back, although its commit works",
+    ),
+    "spec.wait passes no object": PlantedFault(
+        "component.engine.decide.not_waiting:can_be_passed", always(False), seed=9, finding="lacks version"
     ),
 }

@@ -8,6 +8,7 @@ from hooks.component.names import NAMESPACE
 from tests.properties.component_campaign.careless_user import MAIN_ACTIONS, CarelessUser
 from tests.properties.component_campaign.chaos import ComponentChaos
 from tests.properties.component_campaign.clusters import Clusters
+from tests.properties.component_campaign.incidents import seeds as incidents
 from tests.properties.component_campaign.order_observer import OrderObserver
 from tests.properties.component_campaign.releases import seeds as releases
 from tests.properties.component_campaign.system import check_reapply, component_system
@@ -19,13 +20,15 @@ from tests.support.component.running import ComponentSystem
 
 
 async def run_seed(seed: int) -> Result:
-    """From seed 21 on, every third seed runs `transitions`, and every sixth `releases`.
+    """From seed 21 on, the variants `transitions`, `incidents` and `releases` each get every sixth seed.
 
     Of the others, even seeds have a `CarelessUser`. Odd seeds alternate between `UpgradingUser` and `User`, who tests
     the inventory, the order and the permissions.
     """
-    if seed >= 21 and seed % 3 == 0:
+    if seed >= 21 and seed % 6 == 0:
         return await transitions.run_seed(seed)
+    if seed >= 21 and seed % 6 == 3:
+        return await incidents.run_seed(seed)
     if seed >= 21 and seed % 6 == 1:
         return await releases.run_seed(seed)
     result, rng = Result(seed), seeded_random(seed)

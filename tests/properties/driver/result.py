@@ -51,8 +51,10 @@ class Result:
         return f"seed {self.seed} {self.name}: {outcome} ({self.statistics}, trace {self.digest})"
 
 
-async def until_no_problem(find_problem: Callable[[], Any], every: float | None = None) -> None:
-    """Waits until `find_problem` returns no text. After `SETTLE_TIMEOUT`, the last text is a violation."""
+async def until_no_problem(
+    find_problem: Callable[[], Any], every: float | None = None, within: float = SETTLE_TIMEOUT
+) -> None:
+    """Waits until `find_problem` returns no text. After `within` seconds, the last text is a violation."""
     problem = None
 
     async def is_solved() -> bool:
@@ -63,7 +65,7 @@ async def until_no_problem(find_problem: Callable[[], Any], every: float | None 
     def fail() -> None:
         raise ViolationError(problem)
 
-    await until(is_solved, SETTLE_TIMEOUT, every or (lambda waited: max(0.5, waited / 10)), fail)
+    await until(is_solved, within, every or (lambda waited: max(0.5, waited / 10)), fail)
 
 
 async def run_concurrently(*coroutines: Any) -> None:

@@ -47,6 +47,7 @@ VARIANTS = {
     "component": Variant("component_campaign.seeds", "component_campaign.planted:FAULTS"),
     "transitions": Variant("component_campaign.transitions.seeds", "component_campaign.planted:TRANSITION_FAULTS"),
     "releases": Variant("component_campaign.releases.seeds", "component_campaign.planted:RELEASE_FAULTS"),
+    "incidents": Variant("component_campaign.incidents.seeds", "component_campaign.planted:INCIDENT_FAULTS"),
 }
 
 
