@@ -235,12 +235,12 @@ async def test_the_command_says_each_thing_once_and_names_the_object_that_it_bri
     assert "Deployment default/web is not ready" in printed
 
 
-async def test_a_finished_rollback_stays_finished_when_an_object_is_not_ready(user) -> None:
+async def test_a_finished_rollback_stays_finished_and_reports_a_lasting_outage_as_an_error(user) -> None:
     await deploy_versions(user, count=2)
     await roll_back(user)
     await user.set_status("Deployment", "web", availableReplicas=0)
     await asyncio.sleep(800)
-    message = await until_rolled_back(user, state="Pending")
+    message = await user.until_status("Error/Timeout", "Rolled back to revision 1, as requested")
     assert "Not everything is ready: Deployment default/web is not ready" in message
     version = (await user.live("Component", "app"))["metadata"]["resourceVersion"]
     await asyncio.sleep(100)
@@ -259,6 +259,7 @@ async def test_the_command_does_not_wait_for_an_object_that_was_broken_before(us
     await asyncio.sleep(60)
     printed = " ".join((await Commands(user)("component rollback app --timeout 15s")).split())
     assert "Rolled back to revision 1, as requested. Not everything is ready: Deployment default/other" in printed
+    await user.mark_deployment_ready("other")
     await assert_holds(user)
 
 

@@ -27,8 +27,8 @@ def report(outcome, stage):
 @pytest.mark.parametrize("outcome", [WAITING, FAILED._replace(has_only_older_faults=True)])
 def test_a_finished_rollback_says_so_and_names_what_is_not_ready(outcome):
     result = report(outcome, "Done")
-    assert (result.state, result.reason) == (State.PENDING, Reason.ROLLED_BACK)
-    assert (result.waits_for_objects, result.resets_timeout) == (False, True)
+    assert (result.state, result.reason) == (outcome.state, Reason.ROLLED_BACK)
+    assert not result.resets_timeout
     expected = f"Rolled back to revision 1, as requested. Not everything is ready: It is not ready. {REMOVED}"
     assert result.message.cause.startswith(expected)
 

@@ -63,18 +63,18 @@ def _report_finished(outcome: Outcome, rollback: Rollback, component: Component)
     before = sentences(_describe_failure(rollback), result)
     advice = explain("Correct the source or the values to upgrade again", _advise_undo(rollback, component))
     after = sentences(_describe_removed(outcome, rollback, component), advice)
-    if outcome.state is State.READY:
+    is_ready = outcome.state is State.READY
+    if is_ready:
         message = sentences(before, after, outcome.kept_data)
         outcome = outcome._replace(message=message, requeue_after=component.requeue_interval.total_seconds())
     else:
         unready = outcome.message.with_cause(f"Not everything is ready: {outcome.message.cause}")
         outcome = outcome._replace(message=unready).with_sentences(before=before, after=after)
-    return outcome._replace(
-        state=State.ERROR if rollback.is_automatic else State.PENDING,
-        reason=Reason.ROLLED_BACK,
-        waits_for_objects=False,
-        resets_timeout=True,
-    )
+    outcome = outcome._replace(reason=Reason.ROLLED_BACK)
+    if not (is_ready or rollback.is_automatic):  # the timeout applies, so that a lasting outage becomes an error
+        return outcome
+    state = State.ERROR if rollback.is_automatic else State.PENDING
+    return outcome._replace(state=state, waits_for_objects=False, resets_timeout=True)
 
 
 def _describe_failure(rollback: Rollback) -> str:

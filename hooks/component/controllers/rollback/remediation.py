@@ -7,7 +7,7 @@ from hooks.common.kube_types.results import or_failure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading, keeps_failing, rollback_operation
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome, failed, with_waiting_removals
+from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome
 from hooks.component.engine.report.status import stored_message
 from hooks.component.model.messages import describe_rolling_back, sentences
 from hooks.component.model.status import Item, Operation, Phase, Reason, State
@@ -56,13 +56,9 @@ def _quote_failure(component: Component, outcome: Outcome) -> str:
 
     The sentence about the removals that waited for the upgrade is left out. The rollback names those objects itself.
     """
-    inventory = component.status.inventory
-    wanted = {item.key for item in inventory if item.is_needed}
-    without_cause = failed(outcome.message.with_cause(""))
-    removals = with_waiting_removals(without_cause, inventory, wanted).message.cause
     cause = stored_message(component).cause
-    if removals:
-        cause = cause.replace(f". {removals}", "")
+    if outcome.waiting_removals:
+        cause = cause.replace(f". {outcome.waiting_removals}", "")
     return cause[:_MAX_FAILURE_LENGTH]
 
 

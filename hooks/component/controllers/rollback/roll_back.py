@@ -30,6 +30,7 @@ from hooks.component.engine.decide.history import (
     without_rejected,
 )
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.handover import ready_reason
 from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, failed, fault_result
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
@@ -69,7 +70,7 @@ async def roll_back(
         note = problem.with_cause(f"The current version cannot be applied: {problem.cause}")
         delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if is_finished else outcome.requeue_after
         return outcome.with_sentences(after=note)._replace(requeue_after=delay)
-    was_finished = any(condition.reason == Reason.ROLLED_BACK for condition in component.status.conditions)
+    was_finished = ready_reason(component.raw) in (Reason.ROLLED_BACK, Reason.TIMEOUT)
     if is_finished and not was_finished and _compares_manifests(operation):
         return outcome._replace(requeue_after=REQUEUE_NOW)  # the rollback may have changed what the templates look up
     return outcome

@@ -38,7 +38,6 @@ from hooks.component.model.status import (
 REQUEUE_NOW = 0.01
 """The delay in seconds before a pass that only needs the stored status. Metacontroller ignores 0."""
 _MAX_STATE_LENGTH = 400
-_WAITING_REMOVALS = "Not removed until the other objects are ready"
 _CANNOT_IMPERSONATE = 'cannot impersonate resource "serviceaccounts"'
 """Only these words of the API server tell the operator's missing permission from one of the ServiceAccount."""
 RETRY_DELAY = 10.0
@@ -89,8 +88,10 @@ class Outcome(NamedTuple):
     """The fingerprint of the seed that the render used; None to keep the stored fingerprint."""
     kept_data: Message = Message()
     """The part of the message about data that is kept, although the manifests no longer ask for it."""
+    waiting_removals: str = ""
+    """The sentence of the message that names the other objects that are still to be pruned."""
     unconfirmed: tuple[str, ...] = ()
-    """The tokens that the message offers for the deletion of such data."""
+    """The tokens that the message offers for the deletion of data."""
     waits: Waits | None = None
     error_code: int = 0
     """The status code of the Kubernetes API, if its answer is the cause of an error."""
@@ -226,7 +227,7 @@ def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: C
     """Names the objects that the manifests have dropped, for an outcome that ends before the pruning has begun."""
     dropped = (item for item in inventory if item.key not in wanted and item.phase is not Phase.DELETING)
     pruned = {item.key for item in dropped if item.lastAppliedAt and not item.deletePolicy.keeps(False)}
-    return _with_removals(outcome, _WAITING_REMOVALS, pruned)
+    return _with_removals(outcome, "Not removed until the other objects are ready", pruned)
 
 
 def _with_removals(outcome: Outcome, lead: str, keys: Iterable[Key]) -> Outcome:
@@ -234,12 +235,8 @@ def _with_removals(outcome: Outcome, lead: str, keys: Iterable[Key]) -> Outcome:
     names = sorted(str(key) for key in keys if key.object_name not in outcome.message.objects)
     if not names or not (outcome.waits_for_objects or outcome.state is State.ERROR):
         return outcome
-    return outcome.with_sentences(after=f"{lead}: {list_first(names)}")
-
-
-def without_waiting_removals(cause: str) -> str:
-    """Returns the cause of a failed upgrade for its rollback to quote, after which nothing waits any more."""
-    return cause.partition(f". {_WAITING_REMOVALS}")[0]
+    sentence = f"{lead}: {list_first(names)}"
+    return outcome.with_sentences(after=sentence)._replace(waiting_removals=sentence)
 
 
 def _describe_kept_data(plan: Plan) -> Message:
