@@ -19,7 +19,7 @@ from tests.e2e.incidents.results import Result, Verdict, compare
 from tests.e2e.incidents.run import Observation
 from tests.e2e.incidents.sides import Components, Kustomizations
 
-PACE = Pace(timeout=30, at_once=24)
+PACE = Pace(timeout=30, at_once=16)
 """Flux raises a shorter timeout to 30 seconds."""
 
 
@@ -70,7 +70,7 @@ def _format_cell(result: Result | None) -> str:
 
 
 def _format_observation(observation: Observation) -> str:
-    text = observation.text if observation.is_met else f"NOT {observation.text}"
+    text = observation.text if observation.is_met else f"NO: {observation.text}"
     return text if observation.is_compared else f"({text})"
 
 

@@ -19,6 +19,10 @@ class Condition(NamedTuple):
     text: str
     is_met: Callable[[DrillNamespace, Side], Awaitable[bool]]
 
+    def qualified(self, words: str) -> Condition:
+        """Returns the condition with a longer text, which tells two observations of one state apart."""
+        return self._replace(text=f"{self.text} {words}")
+
 
 def serves(app: str, tag: str = "1") -> Condition:
     """The workload has a ready Pod with this image."""

@@ -18,8 +18,10 @@ from tests.e2e.incidents.manifests import CLUSTER_SCOPED, in_namespace, manifest
 from tests.support.types import Object
 from tests.support.waiting import REAL_TIMEOUT, until
 
-POLL_INTERVAL = 0.3
-"""Seconds between two reads. Many drills poll at once, in the process that also serves the webhooks."""
+
+def poll_pause(waited: float) -> float:
+    """Returns the seconds until the next read. Many drills poll at once, in the process that serves the webhooks."""
+    return min(0.3 + waited / 5, 2.0)
 
 
 class DrillNamespace:
@@ -94,7 +96,7 @@ class DrillNamespace:
             live = await self.get(manifest("apps/v1", "Deployment", app))
             return not live["status"].get("availableReplicas")
 
-        await until(is_unavailable, every=POLL_INTERVAL, describe=lambda: f"{app} is still available")
+        await until(is_unavailable, every=poll_pause, describe=lambda: f"{app} is still available")
 
     async def set_finalizer(self, obj: Object, *, present: bool) -> None:
         """Adds or removes the finalizer of a controller that is not running."""
@@ -127,7 +129,7 @@ class DrillNamespace:
         async def find_running() -> list[Object]:
             return [pod for pod in await self.pods(app) if pod["status"]["phase"] == "Running"]
 
-        return list(await until(find_running, every=POLL_INTERVAL, describe=lambda: f"{app} has no running Pod"))
+        return list(await until(find_running, every=poll_pause, describe=lambda: f"{app} has no running Pod"))
 
     async def _write_status(self, pod: Object, status: Object) -> None:
         path = self._path(_pod(pod["metadata"]["name"]))

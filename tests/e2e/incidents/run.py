@@ -10,8 +10,8 @@ Drills use these kinds of step:
 | `expect_of_ours` | as `expect` does, but only for a Component | yes | no |
 | `note_held` | no | yes, and a Component must not have the state | no |
 
-`check` and `note_held` show that something does not happen. They follow a `wait_for` of the tool's result, and their
-states are true or false at all times, so a slow machine cannot change them.
+`check` and `note_held` show that something does not happen, so they follow a wait for the tool's result. Use them only
+for states that must not change during the whole step. A slow machine then cannot make them fail.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ import yaml
 
 from tests.e2e.incidents.conditions import APP, Condition, has_result, is_ready
 from tests.e2e.incidents.manifests import in_namespace
-from tests.e2e.incidents.namespace import POLL_INTERVAL, DrillNamespace
+from tests.e2e.incidents.namespace import DrillNamespace, poll_pause
 from tests.e2e.incidents.repository import DrillRepository
 from tests.e2e.incidents.sides import Components, Options, Side
 from tests.support.types import Object
@@ -103,9 +103,9 @@ class Run:
         for condition in conditions:
             await self._observe(condition, is_expected=is_expected)
 
-    async def note_held(self, condition: Condition, when: str) -> None:
+    async def note_held(self, condition: Condition) -> None:
         """Records a state that a Component holds back by design, so that the table shows the difference."""
-        await self._observe(condition._replace(text=f"{condition.text} {when}"), is_expected=False, is_compared=False)
+        await self._observe(condition, is_expected=False, is_compared=False)
 
     async def _observe_eventually(self, conditions: Sequence[Condition], *, is_compared: bool) -> None:
         end = time.monotonic() + self._patience
@@ -129,7 +129,7 @@ class Run:
         async def fail() -> None:
             raise _NotReached(f"gave up waiting until {condition.text}\n{await self._read_messages()}")
 
-        await until(lambda: condition.is_met(self.namespace, self.side), every=POLL_INTERVAL, describe=fail, **limit)
+        await until(lambda: condition.is_met(self.namespace, self.side), every=poll_pause, describe=fail, **limit)
 
     async def _read_messages(self) -> str:
         lines = []

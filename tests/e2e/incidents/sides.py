@@ -16,7 +16,7 @@ from hooks.component.model.names import API_VERSION, RECONCILE_AT, WOKEN
 from tests.e2e.controlplane.processes import run_plugin
 from tests.e2e.incidents.environment import Environment
 from tests.e2e.incidents.manifests import manifest
-from tests.e2e.incidents.namespace import POLL_INTERVAL, DrillNamespace
+from tests.e2e.incidents.namespace import DrillNamespace, poll_pause
 from tests.e2e.incidents.repository import REQUESTED_AT, DrillRepository
 from tests.support.checks import condition
 from tests.support.component.user import whole_message
@@ -117,7 +117,7 @@ class Side(ABC):
             status = (await self._namespace.get(identity))["status"]
             return status.get("lastHandledReconcileAt") == "now" and not self._is_reapplying(status)
 
-        await until(is_handled, every=POLL_INTERVAL, describe=lambda: f"{name} has not handled {annotation}")
+        await until(is_handled, every=poll_pause, describe=lambda: f"{name} has not handled {annotation}")
 
     def _message(self, live: Object) -> str:
         return str(condition(live, "Ready").get("message", ""))
@@ -153,7 +153,7 @@ class Components(Side):
             since = parse_time(ready["lastTransitionTime"])
             return ready["status"] == "False" and datetime.now(UTC) >= since + grace
 
-        await until(is_due, every=POLL_INTERVAL, describe=lambda: f"{name} does not keep failing")
+        await until(is_due, every=poll_pause, describe=lambda: f"{name} does not keep failing")
         await self._start_pass(name)
         await self._start_pass(name)  # the second pass begins when the result of the first is stored
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.e2e.incidents.conditions import (
+    APP,
     are_unwritten,
     exists,
     has_pod,
@@ -46,7 +47,7 @@ async def immutable_edit_with_removal(run: Run) -> None:
     await run.install(deployment("web"), deployment("other"), binding, rollback="automatic")
     web = await run.namespace.get(deployment("web"))
     await run.commit_and_wait(deployment("web", "2"), with_other_selector(deployment("other")))
-    await run.side.until_remediated("app")
+    await run.side.until_remediated(APP)
     await run.check(are_unwritten(web), exists(binding))
     await run.expect_of_ours(is_not_rolled_back(), message_names("contractor"))
 
@@ -97,5 +98,5 @@ DRILLS = (
     Drill(missing_crd_reverted),
     Drill(revert_to_empty_spec),
     Drill(new_crd_field_and_its_use),
-    Drill(hook_deletes_immutable_workload, min_timeout=60, only_ours=True),
+    Drill(hook_deletes_immutable_workload, only_ours=True),
 )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.e2e.incidents.conditions import (
+    APP,
     has_result,
     is_ready,
     is_removed,
@@ -29,7 +30,7 @@ async def removal_after_reconcile(run: Run) -> None:
     """Applying the crashing workload again must not make it count as one that has never been ready."""
     await run.install(deployment("other"), *RETIRED)
     await run.namespace.crash("other")
-    await run.side.reconcile("app")
+    await run.side.reconcile(APP)
     await run.commit(deployment("other"))
     await run.expect(*map(is_removed, RETIRED))
 
@@ -44,7 +45,7 @@ async def removal_behind_stuck_object(run: Run) -> None:
     await run.commit(crd, binding)
     await run.wait_for(is_terminating(stuck))
     await run.commit_and_wait(crd)
-    await run.note_held(is_removed(binding), "while the Widget is stuck")
+    await run.note_held(is_removed(binding).qualified("while the Widget is stuck"))
     await run.expect_of_ours(message_names("Widget"), message_names("contractor"))
     await run.namespace.set_finalizer(stuck, present=False)
     await run.expect(is_removed(binding), is_ready())
@@ -54,7 +55,7 @@ async def siblings_of_broken_child(run: Run) -> None:
     """One commit retires a child application and repairs another, while a third child is broken."""
     blog, shop, wiki = (run.side.application(name, Options()) for name in ("blog", "shop", "wiki"))
     await run.commit(blog, shop, wiki, blog=[deployment("blog")], shop=[deployment("shop")], wiki=[deployment("wiki")])
-    await run.create_application("app")
+    await run.create_application(APP)
     broken = [deployment("blog", BAD)]
     await run.commit(blog, shop, wiki, blog=broken, shop=[deployment("shop")], wiki=[deployment("wiki")])
     await run.wait_for(has_result("blog"))

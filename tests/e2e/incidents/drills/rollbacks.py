@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.e2e.incidents.conditions import (
+    APP,
     are_unwritten,
     exists,
     has_result,
@@ -19,14 +20,14 @@ from tests.e2e.incidents.manifests import config_map, default_deny, deployment, 
 from tests.e2e.incidents.run import Run
 from tests.e2e.incidents.sides import HISTORY
 
-ROLLBACK_TIMEOUT = 25
+ROLLBACK_TIMEOUT = 30
 """Seconds. A healthy rollout that takes twice as long is rolled back, so a busy machine needs this much."""
 
 
 async def readme_after_rollback(run: Run) -> None:
     """The second version passes its probes, so only a person can tell that it is bad."""
     await _install_two_versions(run)
-    await run.side.roll_back("app")
+    await run.side.roll_back(APP)
     await run.wait_for(serves("web"), has_result())
     web = await run.namespace.get(deployment("web"))
     await run.commit_readme("Do not deploy version 2.")
@@ -40,7 +41,7 @@ async def rollback_after_readmes(run: Run) -> None:
     for number in range(HISTORY):
         await run.commit_readme(f"Edition {number}")
         await run.wait_for(is_ready())
-    await run.side.roll_back("app")
+    await run.side.roll_back(APP)
     await run.expect(serves("web"))
 
 
@@ -54,7 +55,7 @@ async def hotfix_beside_crash_is_kept(run: Run) -> None:
     await run.install(deployment("web"), deployment("other"), rollback="automatic")
     await run.namespace.crash("other")
     await run.commit_and_wait(deployment("web", "2"), deployment("other"))
-    await run.side.until_remediated("app")
+    await run.side.until_remediated(APP)
     await run.wait_for(has_result())
     await run.check(serves("web", "2"))
     await run.expect_of_ours(is_not_rolled_back())

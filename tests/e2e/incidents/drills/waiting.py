@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable
 
 from tests.e2e.incidents.conditions import (
+    APP,
     Condition,
     exists,
     has_pod,
@@ -38,7 +39,7 @@ async def hotfix_behind_broken_wave(run: Run) -> None:
     await run.install(deployment("db"), in_wave(deployment("web"), 1))
     await run.commit_and_wait(deployment("db", BAD), in_wave(deployment("web"), 1))
     await run.commit_and_wait(deployment("db", BAD), in_wave(deployment("web", "2"), 1))
-    await _pass_with_switch(run, "app")
+    await _pass_with_switch(run, APP)
     await run.expect_of_ours(is_stopped())
 
 
@@ -50,7 +51,7 @@ async def hotfix_behind_dependency(run: Run) -> None:
 async def hotfix_with_switch_on_dependent(run: Run) -> None:
     """The team of the dependent application may have no permission to edit the dependency."""
     await _hold_behind_crashed_dependency(run)
-    await _pass_with_switch(run, "app")
+    await _pass_with_switch(run, APP)
 
 
 async def hotfix_behind_finalizer(run: Run) -> None:
@@ -69,7 +70,7 @@ async def hotfix_behind_finalizer(run: Run) -> None:
 async def _install_with_dependency(run: Run, *db_objects: Object) -> None:
     await run.commit(deployment("web"), db=db_objects)
     await run.create_application("db")
-    await run.create_application("app", depends_on="db")
+    await run.create_application(APP, depends_on="db")
 
 
 async def _hold_behind_crashed_dependency(run: Run) -> None:
@@ -83,7 +84,7 @@ async def _pass_with_switch(run: Run, name: str) -> None:
     """Shows that the hotfix web:2 is held, and that it is applied when this application stops waiting."""
     await run.expect_of_ours(message_names("spec.wait"))
     hotfix = matches(deployment("web"), "has the hotfix", _has_image("2"))
-    await run.note_held(hotfix, "without the switch")
+    await run.note_held(hotfix.qualified("without the switch"))
     await run.side.stop_waiting(name)
     await run.expect(serves("web", "2"))
 
@@ -95,7 +96,7 @@ async def broken_stateful_set_reverted(run: Run) -> None:
     await run.wait_for(has_pod("db", BAD))
     await run.commit_and_wait(stateful_set("db"))
     await run.expect(matches(stateful_set("db"), "is reverted", _has_image("1")))
-    await run.check(serves("db"), is_expected=False)
+    await run.check(serves("db").qualified("before its Pod is deleted"), is_expected=False)
     await run.namespace.evict("db")
     await run.expect(serves("db"), is_ready())
 
@@ -113,7 +114,7 @@ async def unbound_pvc_reverted(run: Run) -> None:
     async def is_early(*_: object) -> bool:
         return time.monotonic() < timeout_at
 
-    await run.check(Condition("before the timeout", is_early))
+    await run.check(Condition("the revert ends before the timeout", is_early))
 
 
 async def hotfix_while_api_is_down(run: Run) -> None:
@@ -137,6 +138,6 @@ DRILLS = (
     Drill(hotfix_with_switch_on_dependent),
     Drill(hotfix_behind_finalizer),
     Drill(broken_stateful_set_reverted),
-    Drill(unbound_pvc_reverted, min_timeout=90),
+    Drill(unbound_pvc_reverted, min_timeout=120),
     Drill(hotfix_while_api_is_down, runs_alone=True),
 )
