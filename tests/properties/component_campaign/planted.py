@@ -62,7 +62,7 @@ FAULTS = {
     "an API group that is down counts as absent": PlantedFault(
         "component.render.helm.functions:unavailable_groups",
         always([]),
-        seed=44,
+        seed=92,
         finding="-optional, which is still wanted",
     ),
     "a new random key counts as confirmed": PlantedFault(  # for a Component that has lost its release
