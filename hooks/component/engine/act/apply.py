@@ -45,6 +45,8 @@ class ApplyResult:
     """What must happen before a step can be executed."""
     faults: list[Message] = field(default_factory=list)
     """What the API server refused."""
+    refused: set[Key] = field(default_factory=set)
+    """The objects of those faults."""
     error_code: int = 0
 
 
@@ -322,6 +324,7 @@ def _record_result(applied: ApplyResult, step: Step, result: StepResult) -> None
         refusal = result if isinstance(result, RefusedWrite) else RefusedWrite(result, Message())
         cause = f"cannot {step.action.value} {key}: {refusal.message.cause.rstrip('.')}"
         applied.faults.append(about(key, cause, refusal.message.with_cause("")))
+        applied.refused.add(key)
         applied.error_code = applied.error_code or refusal.failure.code
     elif isinstance(result, Kept):
         applied.items[key] = step.item.model_copy(

@@ -178,8 +178,8 @@ class Rollout(NamedTuple):
             related.note_writes(applied.live)
             snapshot = snapshot.with_live(_merge_live(snapshot.live, applied))._replace(nothing_written=False)
             write_counts.update((step.item.key, step.action) for step in steps)
-            if planned.prunes_ahead and steps is planned.steps and applied.faults:  # the pruning will report them
-                snapshot = snapshot._replace(undeletable=snapshot.undeletable | {step.item.key for step in steps})
+            if planned.prunes_ahead and steps is planned.steps and applied.faults:  # they are reported in their turn
+                snapshot = snapshot._replace(refused_ahead=snapshot.refused_ahead | applied.refused)
                 continue
             faults = (*applied.faults, *_describe_reverted(write_counts))
             if faults or applied.waits:

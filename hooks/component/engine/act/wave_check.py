@@ -36,14 +36,13 @@ class WaveChecker:
         refused = [(step, failure) for step in plan.changes if (failure := self._refusals.get(step.item.key))]
         if invalid := [step for step, failure in refused if is_invalid_manifest(failure)]:
             changed = {step.item.key for step in plan.changes}
-            repairs = (step for step in plan.steps if step.item.is_needed and step.item.key not in changed)
+            repairs = () if plan.prunes_ahead else (step for step in plan.steps if step.item.key not in changed)
             return (*repairs, *(step._replace(priority=_LAST_PRIORITY) for step in invalid))
         refusals = (failure.server_message for _, failure in refused)
         return find_corrections(refusals, plan, snapshot) or plan.steps
 
     async def _try_changes(self, plan: Plan) -> None:
-        removals = [step for step in plan.steps if not step.item.is_needed]
-        if len(plan.changes) + len(removals) < 2:  # a single write is its own check
+        if len(plan.changes) < 2 and not plan.prunes_ahead:  # a single write is its own check
             return
         untried = [step for step in plan.changes if step.item.key not in self._refusals]
         reserve = self._writer.remaining_seconds / 2

@@ -8,20 +8,23 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.decide.object_steps import ObjectPlanner
 from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_WHILE_UNREADY
 from hooks.component.engine.decide.order import WEBHOOK_KINDS
 from hooks.component.engine.decide.protection import loses_data
 from hooks.component.engine.decide.pruning import PrunePlanner, find_dropped
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.status import Item, Key, Phase
 
 _GROUP = "admissionregistration.k8s.io"
 _POLICY = (_GROUP, "ValidatingAdmissionPolicy")
 _BINDING = (_GROUP, "ValidatingAdmissionPolicyBinding")
-_RULE_KINDS = WEBHOOK_KINDS | {
-    ("", "LimitRange"),
-    ("", "ResourceQuota"),
+_LIMIT_KINDS = frozenset({("", "LimitRange"), ("", "ResourceQuota")})
+_RULE_KINDS = {
+    *WEBHOOK_KINDS,
+    *_LIMIT_KINDS,
     _POLICY,
     _BINDING,
     (_GROUP, "MutatingAdmissionPolicy"),
@@ -31,7 +34,10 @@ _NAME_IN_REFUSAL = re.compile(r"""(?:webhook "|ValidatingAdmissionPolicy ')([^"'
 
 
 def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tuple[Step, ...]:
-    """Returns the deletions of the dropped rules that have no unwritten replacement, and guard no dropped data."""
+    """Returns the deletions of the dropped rules that have no unwritten replacement, and guard no dropped data.
+
+    A quota or LimitRange needs no server, so a replacement of these kinds is written ahead of its wave too.
+    """
     if snapshot.deleting or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_WHILE_UNREADY:
         return ()
     rules = [item for item in inventory if item.key[:2] in _RULE_KINDS]
@@ -39,15 +45,20 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
         return ()
     dropped = find_dropped(inventory, snapshot)
     has_data = any(loses_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped)
+    records = {item.key: item for item in inventory}
     due = []
+    limits = {}
     for item in dropped:
-        if item.key[:2] not in _RULE_KINDS or item.key in snapshot.undeletable:
+        if item.key[:2] not in _RULE_KINDS or item.key in snapshot.refused_ahead:
             continue
-        if any(_may_replace(other, item, snapshot) for other in rules):
-            continue
-        if not (has_data and _may_refuse_deletions(snapshot.live[item.key], snapshot)):
+        replacements = [other.key for other in rules if _may_replace(other, item, snapshot)]
+        if item.key[:2] in _LIMIT_KINDS:
+            limits |= {key: snapshot.dependents[key] for key in replacements if key[:2] in _LIMIT_KINDS}
+        if not replacements and not (has_data and _may_refuse_deletions(snapshot.live[item.key], snapshot)):
             due.append(item.key)
-    return PrunePlanner({item.key: item for item in inventory}, snapshot).plan_ahead(due)
+    untried = (dependent for key, dependent in limits.items() if key not in snapshot.refused_ahead)
+    writes = ObjectPlanner(dict(records), snapshot).plan_each(untried)
+    return (*writes, *PrunePlanner(records, snapshot).plan_ahead(due))
 
 
 def _may_replace(other: Item, dropped: Item, snapshot: Snapshot) -> bool:
@@ -60,7 +71,8 @@ def _may_replace(other: Item, dropped: Item, snapshot: Snapshot) -> bool:
         return False
     if other.namespace and dropped.namespace and other.namespace != dropped.namespace:
         return False
-    return other.key not in snapshot.live or other.key[:2] == dropped.key[:2]
+    live = snapshot.live.get(other.key)
+    return live is None or (other.key[:2] == dropped.key[:2] and applied_digest(live) != other.digest)
 
 
 def _may_refuse_deletions(rule: Raw, snapshot: Snapshot) -> bool:

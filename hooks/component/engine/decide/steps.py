@@ -116,8 +116,8 @@ class Snapshot(NamedTuple):
     """The cluster still has what the last finished operation has applied."""
     waits: bool = True
     """The Component's `spec.wait`."""
-    undeletable: frozenset[Key] = frozenset()
-    """The admission rules whose deletion ahead of the waves the API server has refused in this pass."""
+    refused_ahead: frozenset[Key] = frozenset()
+    """The admission rules whose write ahead of the waves the API server has refused in this pass."""
 
     def with_live(self, live: Mapping[Key, Raw]) -> "Snapshot":
         renamed = frozenset(find_successors(live, self.dependents, self.policies.kinds))
@@ -136,7 +136,7 @@ class Plan(NamedTuple):
     changes: tuple[Step, ...] = ()
     """All writes of new manifests in the current wave, also those that are not among the steps yet."""
     prunes_ahead: bool = False
-    """The steps delete admission rules ahead of the waves. If that is refused, the waves are still applied."""
+    """The steps delete or replace admission rules ahead of the waves. A refusal does not stop the waves."""
     waits: tuple[Message, ...] = ()
     """What must happen before the next step."""
     faults: tuple[Message, ...] = ()

@@ -67,8 +67,8 @@ def _plan_writes(planner: _WavePlanner, records: dict[Key, Item], snapshot: Snap
     unfinished = planner.plan_next_wave()
     if unfinished and (unfinished.faults or unfinished.must_store):
         return unfinished
-    if deletions := prune_admission_rules(tuple(records.values()), snapshot):
-        return (unfinished or planner.build())._replace(steps=deletions, waits=(), prunes_ahead=True)
+    if steps := prune_admission_rules(tuple(records.values()), snapshot):
+        return (unfinished or planner.build())._replace(steps=steps, waits=(), prunes_ahead=True)
     if unfinished:
         precedes_hooks = snapshot.last_wave is not None and snapshot.last_wave < 0
         if unfinished.steps or precedes_hooks:

@@ -6,6 +6,7 @@ import pytest
 
 from hooks.component.engine.decide.admission_rules import find_corrections
 from hooks.component.engine.decide.handover import OFFER_TIME
+from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, web
 
@@ -57,7 +58,7 @@ def test_the_deletion_of_a_component_keeps_its_order():
 
 def test_a_rule_whose_deletion_was_refused_does_not_stop_the_waves():
     app = Rollouts(web(), QUOTA)
-    app.commit(web("bad"), undeletable=frozenset(app.live))
+    app.commit(web("bad"), refused_ahead=frozenset(app.live))
     assert app.writes == ["update web"]
 
 
@@ -65,17 +66,40 @@ def test_a_rule_whose_deletion_was_refused_does_not_stop_the_waves():
     ("before", "after", "write"),
     [
         ([], [obj("ResourceQuota", "new", apply_order="1")], "create new"),
-        ([], [webhook("new") | {"metadata": obj(WEBHOOK, "new", apply_order="1")["metadata"]}], "create new"),
-        ([obj("ResourceQuota", "kept")], [obj("ResourceQuota", "kept", "2", apply_order="1")], "update kept"),
+        ([], [obj("LimitRange", "new")], "create new"),
+        ([obj("ResourceQuota", "kept")], [obj("ResourceQuota", "kept", "2")], "update kept"),
     ],
     ids=["renamed", "other-kind", "merged"],
 )
-def test_a_rule_is_kept_until_its_replacement_is_written(before, after, write):
-    app = Rollouts(QUOTA, *before)
-    app.commit(web("bad"), *after)
-    assert "quota" in app.names
-    app.commit(web(), *after, web("bad", "last", apply_order="2"))
-    assert app.writes == ["update web", write, "delete quota", "create last"]
+def test_a_quota_is_replaced_without_a_gap_before_the_hooks_and_waves(before, after, write):
+    app = Rollouts(web(), QUOTA, *before)
+    app.commit(web("2"), *after, last_wave=-1)
+    assert app.writes == [write, "delete quota"]
+
+
+def test_a_quota_is_kept_while_its_replacement_is_refused():
+    app = Rollouts(web(), QUOTA)
+    refused = frozenset({Key("", "ResourceQuota", "home", "new")})
+    app.commit(web("bad"), obj("ResourceQuota", "new", apply_order="1"), refused_ahead=refused)
+    assert app.writes == ["update web"]
+
+
+def test_a_replacement_counts_although_the_reply_of_its_pass_was_lost():
+    app = Rollouts(QUOTA, obj("ResourceQuota", "kept"))
+    stored = app.inventory
+    app.commit(QUOTA, obj("ResourceQuota", "kept", "2"))
+    app.inventory = stored
+    app.commit(obj("ResourceQuota", "kept", "2"), last_wave=-1)
+    assert app.writes == ["delete quota"]
+
+
+@pytest.mark.parametrize(("old", "new"), [(WEBHOOK, WEBHOOK), (WEBHOOK, "LimitRange"), ("LimitRange", BINDING)])
+def test_any_other_rule_is_kept_until_the_wave_of_its_replacement(old, new):
+    app = Rollouts(obj(old, "old"))
+    app.commit(web("bad"), obj(new, "new", apply_order="1"))
+    assert app.writes == ["create web"]
+    app.commit(web(), obj(new, "new", apply_order="1"), web("bad", "last", apply_order="2"))
+    assert app.writes == ["update web", "create new", "delete old", "create last"]
 
 
 @pytest.mark.parametrize(
