@@ -154,7 +154,14 @@ class IncidentObserver:
             self.problems.append(f"{' '.join(key)} is rolled back, although its commit works")
 
     def _check_wave(self, key: Key, version: int) -> None:
-        """A version may be written only for a commit without an invalid object in the same or an earlier wave."""
+        """A version may be written only for a commit without an invalid object in the same or an earlier wave.
+
+        A rule that replaces another is the exception, because it is written before the hooks and the waves.
+        """
+        rules = [other for other in self.objects if other[0] in ADMISSION_RULES]
+        has_dropped_rule = any(rule not in request.commit for rule in rules for request in self._requests_in_flight())
+        if key[0] in ADMISSION_RULES and has_dropped_rule:
+            return
         commits = (request.commit for request in self._requests)
         with_version = [commit for commit in commits if key in commit and commit[key].version == version]
         if all(_is_stopped(commit[key].wave, commit) for commit in with_version):
