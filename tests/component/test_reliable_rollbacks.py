@@ -45,7 +45,7 @@ ROLLME = deployment("web", ready_after="0s").replace(
 )
 BINDING = manifest("RoleBinding", "leaver").replace("apiVersion: v1", "apiVersion: rbac.authorization.k8s.io/v1")
 BINDING += "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: admin}\n"
-KEPT_BINDING = "Removed from the source, but kept by the rollback: RoleBinding default/leaver"
+KEPT_BINDING = "Removed from the source, but restored or kept by the rollback: RoleBinding default/leaver"
 
 
 def release(text: str, **templates: str) -> Object:

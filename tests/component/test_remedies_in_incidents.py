@@ -4,8 +4,9 @@ import asyncio
 
 import pytest
 
-from tests.support.component.app import advised_commands, deployment, manifest
-from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, claim, config_map_text, until_rolled_back
+from tests.support.component.app import advised_commands, deployment, job, manifest
+from tests.support.component.commands import Commands
+from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, claim, config_map_text, roll_back, until_rolled_back
 from tests.support.component.user import blueprint, component, config_map
 from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_with_status
 
@@ -120,7 +121,7 @@ async def test_the_switch_of_either_component_lets_a_hotfix_pass_a_dependency_th
     await user.install(config_map("a", text="old"), dependencies=[{"name": "base"}])
     await crash(user)
     await user.set_manifests(config_map("a", text="new"))
-    await user.until_status("Pending", "set spec.wait to false in Component default/app")
+    await user.until_status("Pending", "spec.wait")
     await user.patch("Component", switched, NOT_WAITING)
     await user.until_status("Ready", within=5)
     assert await config_map_text(user) == "new"
@@ -132,8 +133,41 @@ async def test_a_dependency_whose_own_upgrade_fails_needs_the_switch_itself(user
     await user.apply(blueprint("base", web("2", "other", "never")))
     await user.until_status("Pending")
     await user.set_manifests(config_map("a", text="new"))
-    await user.until_status("Pending", "set spec.wait to false in Component default/base")
+    await user.until_status("Pending", "spec.wait")
     assert "component.core.cs.sap.com/base" in advised_commands(await user.status())["stop-waiting"]
     await user.patch("Component", "base", NOT_WAITING)
     await user.until_status("Ready", within=5)
     assert (await user.live("Component", "base"))["status"]["state"] != "Ready"
+
+
+async def test_a_hotfix_passes_a_dependency_that_is_rolled_back(user):
+    manual = {"rollback": {"history": 3, "automatic": False}}
+    await user.install(web(), **manual)
+    await user.apply(blueprint("shop", config_map("a", text="old")), component("shop", dependencies=[{"name": "app"}]))
+    await user.until_state("Ready", "shop")
+    await user.install(web("2"), as_revision=2, **manual)
+    await roll_back(user)
+    await user.apply(blueprint("shop", config_map("a", text="new")))
+    await user.until_state("Pending", "shop", "spec.wait")
+    await user.patch("Component", "shop", NOT_WAITING)
+    await user.until_state("Ready", "shop")
+    assert await config_map_text(user) == "new"
+
+
+@pytest.mark.quick
+async def test_the_switch_does_not_end_a_rollback(user):
+    await user.install(config_map("a", text="good"), **WITH_QUICK_ROLLBACK)
+    await user.install(config_map("a", text="bad"), as_revision=2, **WITH_QUICK_ROLLBACK)
+    await roll_back(user)
+    await user.patch("Component", "app", NOT_WAITING)
+    await asyncio.sleep(10)
+    assert await config_map_text(user) == "good"
+
+
+async def test_why_does_not_blame_a_dependency_that_the_component_has_passed(user):
+    await user.apply(blueprint("base", web(takes="never")), component("base", timeout="20s", wait=False))
+    await user.deploy(job("migrate", ready_after="failed"), dependencies=[{"name": "base"}], timeout="20s")
+    await user.until_status("Error/Timeout")
+    printed = await Commands(user)("component why app")
+    assert "Job default/migrate" in printed
+    assert "default/base" not in printed

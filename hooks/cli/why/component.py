@@ -21,7 +21,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
-from hooks.component.engine.decide.dependencies import is_ready
+from hooks.component.engine.decide.dependencies import unmet_reason
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading
 from hooks.component.engine.decide.parents import has_rendered, parent_of
 from hooks.component.engine.read.component import Component, read_component
@@ -179,7 +179,7 @@ async def _dependency_causes(context: SearchContext, obj: ObjectView) -> list[Ca
             causes.append(await context.diagnose_missing(key, "spec.dependencies", obj.subject))
         elif isinstance(found, KubeFailure):
             causes += [unreadable_diagnosis(key, found)] * _may_wait_for(obj, key)
-        elif not is_ready(found):
+        elif unmet_reason(obj.raw, found, None):
             causes.append(Candidate(key, found))
     return causes
 

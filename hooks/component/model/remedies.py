@@ -67,7 +67,7 @@ STOP_WAITING = Remedy(
     "An object or a dependency has not been ready for a long time, and holds back later changes. With `spec.wait: "
     "false`, the operator applies them anyway. Remove the field after the incident, because it also ends the wait that "
     "keeps a renamed workload serving.",
-    "If it is urgent to {goal}, set spec.wait to false in {target}",
+    "To {goal} now, with spec.wait set to false",
     _MERGE,
     edits_spec=True,
 )
@@ -386,6 +386,5 @@ SHARE_SOURCE = Remedy(
 MANIFEST_EDITS = (
     *(ANNOTATE_MANIFEST, SET_UPDATE_POLICY, SET_ORDER, ADOPT, TAKE_OWNERSHIP, KEEP_OWN_NAMESPACE, CHANGE_WAVE),
     *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS, NAME_PREDECESSOR, KEEP_RELEASE_NAME, REPEAT_RENAME),
-    STOP_WAITING,
 )
 """The advice that a rollback omits: a stored revision cannot be edited, and a patch would end the rollback instead."""

@@ -16,7 +16,7 @@ WAITING = Outcome(
     State.PROCESSING, Reason.PROCESSING, Message("It is not ready"), inventory=(UNREADY,), waits_for_objects=True
 )
 FAILED = WAITING._replace(state=State.ERROR, reason=Reason.ERROR, waits_for_objects=False)
-REMOVED = "Removed from the source, but kept by the rollback: Deployment home/web"
+REMOVED = "Removed from the source, but restored or kept by the rollback: Deployment home/web"
 
 
 def report(outcome, stage):

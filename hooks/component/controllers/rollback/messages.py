@@ -85,7 +85,7 @@ def _describe_removed(outcome: Outcome, rollback: Rollback, component: Component
     """Names what the source has removed in vain. It may be a firewall rule or a permission that must not remain."""
     inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
     names = existing_removed(rollback, inventory)
-    return f"Removed from the source, but kept by the rollback: {list_first(names)}" if names else ""
+    return f"Removed from the source, but restored or kept by the rollback: {list_first(names)}" if names else ""
 
 
 def _advise_undo(rollback: Rollback, component: Component) -> Message:

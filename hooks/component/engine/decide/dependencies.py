@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from hooks.common.advice import ObjectName
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.component import waits_for_readiness
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import OBJECT_NAME
@@ -79,11 +79,11 @@ def has_applied_version(component: Raw) -> bool:
     """Says whether the Component has written its current version, and has run its Jobs and hooks.
 
     That is so after its operation has finished, even if an object has failed since. With `spec.wait: false`, it is also
-    so while objects are still starting.
+    so while objects are still starting. The version of a rollback counts too.
     """
     meta, status = component["metadata"], component.get("status") or {}
     operation = status.get("operation") or {}
-    if status.get("observedGeneration") != meta.get("generation") or operation.get("rollback"):
+    if status.get("observedGeneration") != meta.get("generation"):
         return False
     if operation.get("processingDigest") != status.get("processingDigest"):
         return False
@@ -105,9 +105,17 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
     same_source = artifact and qualified_source(dependency) == qualified_source(component)
     if artifact and same_source and attempted != (artifact.digest, artifact.revision):
         return f"is not synced: it uses the same source and must apply revision {artifact.revision} first"
-    both_wait = waits_for_readiness(component) and waits_for_readiness(dependency)
-    is_met = is_ready(dependency) or (not both_wait and has_applied_version(dependency))
-    return None if is_met else NOT_READY
+    return None if is_ready(dependency) or _can_pass(component, dependency) else NOT_READY
+
+
+def _can_pass(component: Raw, dependency: Raw) -> bool:
+    """Says whether `spec.wait: false` of either Component ends the wait.
+
+    A dependency that is rolled back lacks what the source has, so only the waiting Component can accept that.
+    """
+    is_rolled_back = dig(dependency, "status", "operation", "rollback") is not None
+    lets_others_pass = not waits_for_readiness(dependency) and not is_rolled_back
+    return (lets_others_pass or not waits_for_readiness(component)) and has_applied_version(dependency)
 
 
 def qualified_source(component: Raw) -> Raw:

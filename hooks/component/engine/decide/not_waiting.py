@@ -45,14 +45,14 @@ def advise_not_waiting(unready: Sequence[Item], goal: str, snapshot: Snapshot) -
 
 
 def advise_passing_dependency(component: Component, dependency: Raw) -> Message:
-    """Returns the advice to set `spec.wait`, if a change waits for a dependency whose objects are overdue.
+    """Returns the advice to set `spec.wait`, if a change waits for a dependency that is overdue or rolled back.
 
-    The Component's own field is enough if the dependency has finished its last upgrade. Otherwise the dependency must
-    pass its own objects first.
+    The Component's own field is enough if the dependency has finished its last operation. Otherwise the dependency
+    must pass its own objects first.
     """
     status, operation = component.status, component.status.operation
     has_change = operation is not None and operation.processingDigest != status.processingDigest
-    if not has_change or ready_reason(dependency) != Reason.TIMEOUT:
+    if not has_change or ready_reason(dependency) not in (Reason.TIMEOUT, Reason.ROLLED_BACK):
         return Message()
     goal = f"apply the change of {component.name}"
     if has_applied_version(dependency):

@@ -144,7 +144,9 @@ def dependency(wait=None, reason="Timeout", generation=1, **operation):
         (False, dependency(wait=False, stage="Objects"), False),
         (False, dependency(processingDigest="older"), False),
         (False, dependency(generation=2), False),
-        (False, dependency(rollback={"to": 1}), False),
+        (False, dependency(rollback={"to": 1}), True),
+        (False, dependency(rollback={"to": 1}, stage="Objects"), False),
+        (None, dependency(wait=False, rollback={"to": 1}), False),
     ],
 )
 def test_the_switch_passes_a_dependency_that_has_applied_its_version(wait, base, is_met):
@@ -159,7 +161,8 @@ def test_the_switch_passes_a_dependency_that_has_applied_its_version(wait, base,
         ("old", dependency(), None),
         ("new", dependency(reason="Processing"), None),
         ("new", dependency(wait=False, stage="Objects"), None),
-        ("new", dependency(rollback={"to": 1}), None),
+        ("new", dependency(reason="RolledBack", rollback={"to": 1}), "app"),
+        ("new", dependency(rollback={"to": 1}, stage="Objects"), None),
     ],
 )
 def test_a_change_that_waits_for_an_overdue_dependency_names_the_component_that_needs_the_switch(
@@ -168,4 +171,4 @@ def test_a_change_that_waits_for_an_overdue_dependency_names_the_component_that_
     operation = {"type": "Install", "revision": 1, "stage": "Done", "processingDigest": "old"}
     waiting = component(status={"processingDigest": version, "operation": operation})
     advice = advise_passing_dependency(waiting, base).advice
-    assert [f"Component home/{advised}" in str(step) for step in advice] == ([True] if advised else [])
+    assert [f"component.core.cs.sap.com/{advised}" in step.command for step in advice] == ([True] if advised else [])
