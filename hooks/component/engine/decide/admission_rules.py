@@ -15,6 +15,7 @@ from hooks.component.engine.decide.protection import loses_data
 from hooks.component.engine.decide.pruning import PrunePlanner, find_dropped
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.read.annotations import applied_digest
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.status import Item, Key, Phase
 
@@ -47,7 +48,7 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
     has_data = any(loses_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped)
     records = {item.key: item for item in inventory}
     due = []
-    limits = {}
+    limits: dict[Key, Dependent] = {}
     for item in dropped:
         if item.key[:2] not in _RULE_KINDS or item.key in snapshot.refused_ahead:
             continue
