@@ -105,23 +105,20 @@ class DependentWriter:
                 break
         return applied
 
-    @property
-    def remaining_seconds(self) -> float:
-        return self.deadline.remaining(self.clock.monotonic())
-
-    async def try_step(self, step: Step, reserved_seconds: float) -> KubeFailure | None:
-        """Sends the manifest of a step as a dry run, and returns the refusal. Without time left, it sends nothing."""
+    async def try_step(self, step: Step, deadline: Deadline) -> KubeFailure | None:
+        """Sends the manifest of a step as a dry run, and returns the failure. After the deadline, it sends nothing."""
         resource = _find_resource(step, self.resources)
-        if step.dependent is None or resource is None or self.throttled or self.remaining_seconds < reserved_seconds:
+        is_late = not deadline.remaining(self.clock.monotonic())
+        if step.dependent is None or resource is None or self.throttled or is_late:
             return None
         owned = step.dependent._replace(body=self._with_ownership(step.dependent))
         if step.action is WriteAction.UPDATE and step.live:
             update = owned._replace(body=without_displaced(owned.body, step.live))
-            result = await try_update(update, step.live, resource, self.client, self.deadline)
+            result = await try_update(update, step.live, resource, self.client, deadline)
         elif step.live or owned.update in (UpdatePolicy.REPLACE, UpdatePolicy.RECREATE):
-            result = await self.client.try_create(resource, owned.body, self.deadline)
+            result = await self.client.try_create(resource, owned.body, deadline)
         else:
-            result = await apply_with_null_retry(self.client.try_apply, resource, owned.body, self.deadline)
+            result = await apply_with_null_retry(self.client.try_apply, resource, owned.body, deadline)
         if not isinstance(result, KubeFailure):
             return None
         if result.throttled:
@@ -139,7 +136,7 @@ class DependentWriter:
         self.throttled = max(self.throttled or throttle, throttle, key=lambda failure: failure.retry_after or 0)
 
     async def _execute(self, step: Step) -> StepResult:
-        if self.remaining_seconds < RESERVED_SECONDS:
+        if self.deadline.remaining(self.clock.monotonic()) < RESERVED_SECONDS:
             return OUT_OF_TIME
         key = step.item.key
         resource = _find_resource(step, self.resources) or await self._rediscover(step)

@@ -9,6 +9,7 @@ refusal has the usual explanation, and a false alarm only changes the order of t
 
 from collections.abc import Sequence
 
+from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.advice import is_denied_by_admission
 from hooks.component.engine.act.apply import DependentWriter
@@ -21,10 +22,16 @@ from hooks.kube.dynamic import HELD_BY_PREDECESSOR
 _SCHEMA_ERROR = "failed to create typed patch"
 """The API server reports an unknown field or a wrong type in a server-side apply with the code 500."""
 _LAST_PRIORITY = 100
+_NO_VERDICT = (0, 502, 503, 504)
+"""The codes of a request whose response was lost, or that has not reached the API server."""
+_ATTEMPTS = 3
 
 
 class WaveChecker:
-    """Tries each change once in a pass. It uses at most half of the remaining time, so that a large wave advances."""
+    """Tries each change once in a pass.
+
+    It uses at most half of the remaining time, so that a large wave advances, and a webhook that hangs is still pruned.
+    """
 
     def __init__(self, writer: DependentWriter) -> None:
         self._writer = writer
@@ -45,9 +52,19 @@ class WaveChecker:
         if len(plan.changes) < 2 and not plan.prunes_ahead:  # a single write is its own check
             return
         untried = [step for step in plan.changes if step.item.key not in self._refusals]
-        reserve = self._writer.remaining_seconds / 2
-        results = await run_concurrently(self._writer.try_step(step, reserve) for step in untried)
+        now, deadline = self._writer.clock.monotonic(), self._writer.deadline
+        halfway = deadline.within(now, deadline.remaining(now) / 2)
+        results = await run_concurrently(self._try_step(step, halfway) for step in untried)
         self._refusals.update(zip((step.item.key for step in untried), results, strict=True))
+
+    async def _try_step(self, step: Step, deadline: Deadline) -> KubeFailure | None:
+        """Repeats a dry run that has no verdict. If that lasts, the wave continues, because it may repair the cause."""
+        failure = None
+        for _ in range(_ATTEMPTS):
+            failure = await self._writer.try_step(step, deadline)
+            if failure is None or failure.code not in _NO_VERDICT:
+                break
+        return failure
 
 
 def is_invalid_manifest(failure: KubeFailure) -> bool:

@@ -37,11 +37,17 @@ def has_been_ready(item: Item, snapshot: Snapshot) -> bool:
     if snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_WHILE_UNREADY:
         return _was_last_seen_ready(item)
     live = snapshot.live.get(item.key)
-    if item.phase is Phase.SCHEDULED_FOR_APPLICATION and (live is None or applied_digest(live) != item.digest):
+    if awaits_write(item, snapshot) or (live is not None and _awaits_restart(item, live, snapshot)):
         return False
-    if live is not None and _awaits_restart(item, live, snapshot):
-        return False
-    return last_ready_digest(item) == item.digest[:_DIGEST_LENGTH]
+    if last_ready_digest(item) == item.digest[:_DIGEST_LENGTH]:
+        return True
+    return live is not None and not _is_unready(live, snapshot)  # the waves may not have reached its record
+
+
+def awaits_write(item: Item, snapshot: Snapshot) -> bool:
+    """Says whether the object lacks its current manifest. After a revert, a scheduled object may still have it."""
+    live = snapshot.live.get(item.key)
+    return item.phase is Phase.SCHEDULED_FOR_APPLICATION and (live is None or applied_digest(live) != item.digest)
 
 
 def as_after_success(item: Item) -> Item:
@@ -59,8 +65,7 @@ def with_older_fault_noted(item: Item, snapshot: Snapshot) -> Item:
     live = snapshot.live.get(item.key)
     if live is None or str(applied_digest(live))[:_DIGEST_LENGTH] != last_ready_digest(item):
         return item
-    found = snapshot.readiness(live, snapshot.now)
-    is_unready = not isinstance(found, HintFault) and not found.ready
+    is_unready = _is_unready(live, snapshot)
     return item if is_unready == item.wasUnready else item.model_copy(update={"wasUnready": is_unready})
 
 
@@ -70,6 +75,11 @@ def has_older_fault(item: Item, snapshot: Snapshot) -> bool:
     An unchanged object that was ready before does count against the upgrade, because a new policy may have broken it.
     """
     return item.wasUnready and has_been_ready(item, snapshot)
+
+
+def _is_unready(live: Raw, snapshot: Snapshot) -> bool:
+    found = snapshot.readiness(live, snapshot.now)
+    return isinstance(found, HintFault) or not found.ready
 
 
 def _was_last_seen_ready(item: Item) -> bool:

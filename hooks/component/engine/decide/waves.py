@@ -20,7 +20,7 @@ from hooks.component.engine.decide.jobs import has_run
 from hooks.component.engine.decide.not_waiting import advise_not_waiting, can_be_passed, has_unfinished_job
 from hooks.component.engine.decide.object_steps import ObjectPlanner
 from hooks.component.engine.decide.order import WaveStage, apply_key, is_within_waves
-from hooks.component.engine.decide.past_readiness import has_older_fault
+from hooks.component.engine.decide.past_readiness import awaits_write, has_older_fault
 from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
 from hooks.component.engine.decide.records import update_records, without_rollback_marks
@@ -218,7 +218,7 @@ class _WavePlanner(ObjectPlanner):
 
     def _describe_held_back(self, later: Sequence[Dependent], order: int) -> Message:
         """Names the next objects that are still unwritten, because the unready objects may be waiting for them."""
-        unwritten = [obj for obj in later if self._is_scheduled(obj.key)]
+        unwritten = [obj for obj in later if awaits_write(self._records[obj.key], self._snapshot)]
         if not unwritten:
             return Message()
         first = unwritten[0]

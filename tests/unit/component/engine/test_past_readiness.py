@@ -71,8 +71,14 @@ def test_a_reverted_change_that_was_never_written_holds_back_no_removal():
     app = broken(web(), later, POLICY)
     app.commit(web(), obj("ConfigMap", "later", "2", apply_order="1"))
     assert "policy" in app.names
-    app.commit(web(), later)
+    assert not app.commit(web(), later).held_back
     assert "policy" not in app.names
+
+
+def test_a_quota_that_was_written_ahead_of_its_wave_holds_back_no_removal():
+    app = broken(web(), obj("ResourceQuota", "old"), POLICY)
+    app.commit(web(), obj("ResourceQuota", "new", apply_order="1"))
+    assert app.names == {"web", "new"}
 
 
 def test_a_broken_rename_keeps_the_old_workload_through_later_commits_and_reapplies():

@@ -2,10 +2,12 @@
 
 import pytest
 
+from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.wave_check import WaveChecker
 from hooks.component.engine.decide.records import has_applied_changes
 from tests.unit.component.engine.manifests import crd, widget
+from tests.unit.component.engine.prepared_cluster import PreparedCluster
 from tests.unit.component.engine.rollouts import Rollouts, obj, restarting_web, web
 
 
@@ -19,16 +21,20 @@ INVALID = refusal(422, "field is immutable")
 class DryRuns:
     """Stands in for the writer. It refuses the objects with the given names."""
 
-    remaining_seconds = 10.0
+    clock = PreparedCluster()
+    deadline = Deadline(10.0)
 
-    def __init__(self, **refusals):
+    def __init__(self, lost=0, **refusals):
         self.refusals = refusals
+        self.lost = lost
+        """The number of dry runs of each object that get no response."""
         self.tried = []
 
-    async def try_step(self, step, reserved_seconds):
-        assert reserved_seconds == self.remaining_seconds / 2
+    async def try_step(self, step, deadline):
+        assert deadline.at == 5.0
         self.tried.append(step.item.name)
-        return self.refusals.get(step.item.name)
+        is_lost = self.tried.count(step.item.name) <= self.lost
+        return KubeFailure("no response") if is_lost else self.refusals.get(step.item.name)
 
 
 def settings(text):
@@ -58,6 +64,12 @@ async def test_only_the_own_validation_of_the_api_server_stops_a_wave(failure, i
     app = Rollouts(settings("old"), web())
     names = await first_writes(app, [settings("new"), web("2")], DryRuns(web=failure))
     assert names == (["web"] if is_invalid else ["settings", "web"])
+
+
+@pytest.mark.parametrize(("lost", "first"), [(2, ["web"]), (100, ["settings", "web"])])
+async def test_a_dry_run_without_a_response_is_repeated_but_does_not_block_the_wave_for_good(lost, first):
+    app = Rollouts(settings("old"), web())
+    assert await first_writes(app, [settings("new"), web("2")], DryRuns(lost, web=INVALID)) == first
 
 
 async def test_a_workload_that_follows_its_configuration_is_checked_before_that_is_written():
