@@ -29,8 +29,8 @@ def last_ready_digest(item: Item) -> str | None:
 def has_been_ready(item: Item, snapshot: Snapshot) -> bool:
     """Says whether a needed object has its current manifest, and has been ready with it.
 
-    The files of a child Component count as a part of its manifest, and so does the configuration of a workload with a
-    restart policy.
+    A child Component must become ready again when its files change. A workload with a restart policy must become ready
+    again when its ConfigMaps or Secrets change.
     """
     if item.key[:2] == COMPONENT_KIND:
         return _was_last_seen_ready(item) or _is_unchanged_child(item, snapshot)
