@@ -16,6 +16,7 @@ from unittest.mock import patch
 from hooks.aruba.engine.report.reply import build_reply
 from hooks.common.http import Request, Response
 from hooks.common.webhook_api.replies import SyncReply
+from hooks.component.stored.release import pack_json
 from hooks.fakes.loopback import Loopback
 from hooks.fakes.metacontroller.webhook_client import WebhookClient
 from hooks.kube.transport import KubeTransport
@@ -57,6 +58,10 @@ class _Cipher:
         status = self.hide(json.loads(self.restore(json.dumps(reply.status))), in_status=True)
         return reply.model_copy(update={"status": status})
 
+    def pack_json(self, value: Any) -> bytes:
+        """The index of a history is a sealed copy of a part of the status. Once sealed, it cannot be restored."""
+        return pack_json(json.loads(self.restore(json.dumps(value))))
+
     def restore(self, text: str) -> str:
         texts = list(self._numbers) if "Xq" in text else []
         return _WORD.sub(lambda word: json.dumps(texts[int(word[1])])[1:-1], text)
@@ -97,4 +102,5 @@ def recorded_writes(*, nonsense: bool) -> Iterator[list[str]]:
         if nonsense:
             stack.enter_context(patch.object(WebhookClient, "call", call_with_nonsense))
             stack.enter_context(patch("hooks.aruba.engine.reconcile.build_reply", cipher.build_reply))
+            stack.enter_context(patch("hooks.component.controllers.stores.revisions.pack_json", cipher.pack_json))
         yield writes

@@ -17,7 +17,9 @@ TUTORIAL = "docs/apps/tutorial.md"
 GET_IMAGE = "kubectl get deployment myapp -o jsonpath='{.spec.template.spec.containers[0].image}'"
 LIST_ALL_OBJECTS = (
     "kubectl get aruba,components,blueprints,blueprintversions,deployments,services,pvc,secrets --all-namespaces"
+    " --field-selector metadata.name!=component-operator-random"
 )
+"""Omits the operator's key, which belongs to no application."""
 FAKE_CHART_DOWNLOAD = """
 cp -r myapp podinfo
 perl -pi -e s/Values.replicas/Values.replicaCount/ podinfo/templates/web.yaml
