@@ -19,6 +19,7 @@ from tests.e2e.metacontroller import METACONTROLLER_BINARY
 from tests.support import skips
 from tests.support.component import (
     scenarios,
+    scenarios_argo,
     scenarios_daily,
     scenarios_edits,
     scenarios_limits,
@@ -141,6 +142,11 @@ async def test_a_refused_change_of_a_pvc_loses_nothing(cluster: ControlPlane, tm
 async def test_ordinary_edits_are_applied_or_come_with_advice(cluster: ControlPlane, tmp_path: Path) -> None:
     async with real_components(cluster, tmp_path) as user:
         await run_concurrently(user, scenarios_edits.SCENARIOS)
+
+
+async def test_an_application_is_taken_over_from_argo_cd(cluster: ControlPlane, tmp_path: Path) -> None:
+    async with real_components(cluster, tmp_path) as user:
+        await run_concurrently(user, scenarios_argo.SCENARIOS)
 
 
 async def test_rollbacks_and_ignored_fields_work_while_webhooks_are_killed(

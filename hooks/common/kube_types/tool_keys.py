@@ -7,6 +7,9 @@ HELM_RELEASE = ("meta.helm.sh/release-namespace", "meta.helm.sh/release-name")
 MANAGED_BY = "app.kubernetes.io/managed-by"
 ARGO_TRACKING_ID = "argocd.argoproj.io/tracking-id"
 ARGO_INSTANCE = "argocd.argoproj.io/instance"
+ARGO_INSTALLATION = "argocd.argoproj.io/installation-id"
+APP_INSTANCE = "app.kubernetes.io/instance"
+"""Argo CD 2 tracks objects with this label by default. Many manifests set it too."""
 TOOL_KEYS = frozenset(
     (COMPONENT_OWNER, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, *HELM_RELEASE, ARGO_TRACKING_ID, ARGO_INSTANCE)
 )

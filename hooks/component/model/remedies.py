@@ -102,7 +102,7 @@ RESTORE_FILES = Remedy(
 )
 MATCH_RELEASE = Remedy(
     "match-release",
-    "A Component is about to take over from Helm or Flux, but its manifests differ from the installed objects.",
+    "A Component is about to take over from another tool, but its manifests differ from the installed objects.",
     "To change nothing, correct {inputs}. `aruba-hooks plan` shows the differences",
 )
 IMPORT_FLUX = Remedy(
@@ -249,7 +249,7 @@ CONFIRM_MOVE = Remedy(
 )
 CONFIRM_TAKEOVER = Remedy(
     "confirm-takeover",
-    "A Component is about to take over from Helm or Flux, and would change the installed objects.",
+    "A Component is about to take over from another tool, and would change the installed objects.",
     "To apply the differences",
     annotations=_CONFIRMATION,
     once=True,

@@ -12,6 +12,8 @@ MIN_HASH_LENGTH = 7
 _MAX_SHORT_LENGTH = 100
 _LONG_HASH = re.compile(r"(?<![0-9a-f])([0-9a-f]{8})[0-9a-f]{24,}")
 _COMMIT = re.compile(r"(?:^|@)sha1:([0-9a-f]{40})$")
+_ORIGIN_COMMIT = re.compile(r"(?:^|[:/])([0-9a-f]{40})$")
+"""The builder of an OCI artifact chooses the form: `main@sha1:HASH`, `main/HASH`, or the hash alone."""
 _HASH = re.compile(r"(?:^|[:/])([0-9a-f]{32,})$")
 
 
@@ -40,9 +42,13 @@ def short_revision(revision: str) -> str:
     return one_line(_LONG_HASH.sub(r"\1", revision), _MAX_SHORT_LENGTH).replace(" ", "_")
 
 
-def commit_of(revision: str) -> str:
-    """Returns the hash of a Git commit, or an empty text for a revision of another type."""
-    found = _COMMIT.search(revision)
+def origin_revision(status: Raw) -> str:
+    return str(dig(status, "sourceRef", "originRevision") or "")
+
+
+def attempted_commit(status: Raw) -> str:
+    """Returns the hash of the Git commit that the operator has read last, directly or as an OCI artifact, if any."""
+    found = _ORIGIN_COMMIT.search(origin_revision(status)) or _COMMIT.search(status.get("lastAttemptedRevision") or "")
     return found[1] if found else ""
 
 

@@ -308,7 +308,7 @@ class ComponentSpec(ApiModel):
     """Whether the Component takes ownership of objects that already exist.
 
     Default: IfUnowned, which adopts an object unless another Component owns it.
-    A takeover from Helm or Flux may need a confirmation.
+    A takeover from Helm, Flux or Argo CD may need a confirmation.
     """
     updatePolicy: UpdatePolicy | None = None
     """How existing objects are updated.

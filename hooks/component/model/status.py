@@ -290,6 +290,8 @@ class SourceStatus(ApiModel):
     """The artifact of that version."""
     digest: str | None = None
     """Digest of the source reference."""
+    originRevision: str | None = None
+    """The commit from which an OCI artifact was built, if the artifact names it."""
 
 
 class SourceWait(ApiModel):

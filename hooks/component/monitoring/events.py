@@ -69,7 +69,7 @@ class ComponentEventRecorder:
         if wants_event and not self.outbox.put(event, uid):
             self._counters.count_event("component", "dropped")
         if announcement is not None:
-            self.notifications.record(component, event, lead + content.message, announcement)
+            self.notifications.record(component, status, event, lead + content.message, announcement)
 
     def record_repair(self, component: Raw, content: EventContent) -> None:
         """Records a repair. A program that repeats its edit causes only one Event in `REPEAT_AFTER` seconds."""

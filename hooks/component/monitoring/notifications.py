@@ -11,13 +11,15 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.telemetry.log import Log
 from hooks.component.engine.report.announcements import Announcement
 from hooks.component.model.names import GROUP
-from hooks.component.model.source_revisions import commit_of
-from hooks.component.model.status import Reason
+from hooks.component.model.source_revisions import attempted_commit, origin_revision
+from hooks.component.model.status import State
 from hooks.component.monitoring.counters import Counters
 from hooks.component.sources.untrusted_http import REQUEST_ERRORS
 from hooks.kube.send_queue import SendQueue
 
 FLUX_PREFIX = "event.toolkit.fluxcd.io/"
+COMMIT_KEY = f"{FLUX_PREFIX}commit"
+ORIGIN_KEY = f"{GROUP}/originRevision"
 MAX_METADATA_LENGTH = 4096
 """Characters of all annotations with this prefix that a notification repeats."""
 QUEUE_LENGTH = 20
@@ -41,18 +43,20 @@ class FluxNotifier:
         self._last_fault = ""
         self.outbox = SendQueue(self._send, QUEUE_LENGTH)
 
-    def record(self, component: Raw, event: Raw, message: str, announcement: Announcement) -> None:
+    def record(self, component: Raw, status: Raw, event: Raw, message: str, announcement: Announcement) -> None:
         """Queues the notification for an Event. `message` is its text in full length."""
         if not self._address():
             return
-        metadata = _commit_metadata(event, announcement) | _flux_metadata(component)
+        metadata = _commit_metadata(status, announcement) | _flux_metadata(component) | event["metadata"]["annotations"]
+        if not announcement.is_failure and status.get("state") != State.READY:
+            metadata = _without_commit(metadata, status)
         payload = {
             "involvedObject": event["involvedObject"],
             "severity": "error" if announcement.is_failure else "info",
             "timestamp": event["lastTimestamp"],
             "message": message,
             "reason": event["reason"],
-            "metadata": metadata | event["metadata"]["annotations"],
+            "metadata": metadata,
             "reportingController": event["reportingComponent"],
             "reportingInstance": socket.gethostname(),
         }
@@ -83,16 +87,27 @@ class FluxNotifier:
             return f"did not answer ({describe_connection_error(error)})", True
 
 
-def _commit_metadata(event: Raw, announcement: Announcement) -> dict[str, str]:
-    """Returns the keys by which Flux selects the providers.
+def _commit_metadata(status: Raw, announcement: Announcement) -> dict[str, str]:
+    """Returns the keys by which Flux selects the providers, and finds the commit.
 
-    A chat does not get an update of the commit status. A Git provider gets only such updates, errors, and the
-    notifications that name a commit.
+    A chat does not get an update of the commit status. In version 1.8 of the receiver, a Git provider gets nothing
+    without the key `commit`, not even an error.
     """
-    if announcement.only_for_commit:
-        return {f"{GROUP}/commit_status": "update"}
-    commit = commit_of(event["metadata"]["annotations"][f"{GROUP}/revision"])
-    return {f"{FLUX_PREFIX}commit": commit} if commit and event["reason"] == Reason.READY else {}
+    metadata = {
+        COMMIT_KEY: attempted_commit(status),
+        ORIGIN_KEY: origin_revision(status),
+        f"{GROUP}/commit_status": "update" if announcement.only_for_commit else "",
+    }
+    return {name: value for name, value in metadata.items() if value}
+
+
+def _without_commit(metadata: dict[str, str], status: Raw) -> dict[str, str]:
+    """Removes each key in which Flux would find a commit, because it marks that commit as successful for any `info`."""
+    hidden = {COMMIT_KEY, ORIGIN_KEY, f"{FLUX_PREFIX}originRevision", f"{FLUX_PREFIX}revision"}
+    remaining = {name: value for name, value in metadata.items() if name not in hidden}
+    if attempted_commit(status):
+        remaining[f"{GROUP}/attemptedRevision"] = remaining.pop(f"{GROUP}/revision")
+    return remaining
 
 
 def _flux_metadata(component: Raw) -> dict[str, str]:

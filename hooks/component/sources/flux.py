@@ -12,6 +12,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked
+from hooks.common.text import one_line
 from hooks.component.model.faults import Fault, missing, refused
 from hooks.component.model.names import SOURCE_USERS
 from hooks.component.model.remedies import SHARE_SOURCE
@@ -30,6 +31,8 @@ SOURCE_IGNORE = ".sourceignore"
 """Lists the files that Flux leaves out of an artifact."""
 NOT_OBSERVED = -1
 """The default of `status.observedGeneration`."""
+_ORIGIN_REVISION = "org.opencontainers.image.revision"
+_MAX_ORIGIN_LENGTH = 300
 _CHART_VERSION = re.compile(r"(?:pulled|packaged) '[^']*' chart with version '([^']+)'")
 
 
@@ -160,7 +163,9 @@ def read_version(source: FluxSource, live: Raw, last: SourceStatus | None = None
 
 def _source_status(artifact: Artifact, live: Raw) -> SourceStatus:
     meta = live["metadata"]
-    return source_status(artifact, meta["uid"], meta.get("generation"), _effective_annotations(live) or None)
+    status = source_status(artifact, meta["uid"], meta.get("generation"), _effective_annotations(live) or None)
+    origin = dig(live, "status", "artifact", "metadata", _ORIGIN_REVISION)
+    return status.model_copy(update={"originRevision": one_line(str(origin), _MAX_ORIGIN_LENGTH)}) if origin else status
 
 
 def _effective_annotations(live: Raw) -> Raw:

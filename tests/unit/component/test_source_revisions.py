@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.component.model.source_revisions import commit_of, matches_revision, short_revision, source_revisions
+from hooks.component.model.source_revisions import attempted_commit, matches_revision, short_revision, source_revisions
 
 HASH = "132f4e719209eb10b9485302f8593fc0e680f4fc"
 GIT, OCI = f"main@sha1:{HASH}", f"v1.2.0@sha256:{HASH}{HASH[:24]}"
@@ -20,7 +20,7 @@ GIT, OCI = f"main@sha1:{HASH}", f"v1.2.0@sha256:{HASH}{HASH[:24]}"
     ],
 )
 def test_a_revision_is_one_short_word(revision, short, commit):
-    assert (short_revision(revision), commit_of(revision)) == (short, commit)
+    assert (short_revision(revision), attempted_commit({"lastAttemptedRevision": revision})) == (short, commit)
 
 
 @pytest.mark.parametrize("wanted", [GIT, HASH, HASH[:7], HASH.upper(), "main@sha1:132f4e71", "sha1:132f4e71", "main"])

@@ -414,7 +414,8 @@ spec:
                     - secretRef
                 adoptionPolicy:
                   description: 'Whether the Component takes ownership of objects that already exist. Default: IfUnowned,
-                    which adopts an object unless another Component owns it. A takeover from Helm or Flux may need a confirmation.'
+                    which adopts an object unless another Component owns it. A takeover from Helm, Flux or Argo CD may need
+                    a confirmation.'
                   type: string
                   enum:
                     - Never
@@ -1320,6 +1321,9 @@ spec:
                           type: string
                     digest:
                       description: Digest of the source reference.
+                      type: string
+                    originRevision:
+                      description: The commit from which an OCI artifact was built, if the artifact names it.
                       type: string
                 sourceWait:
                   description: Set while the source's server throttles the operator. The operator sends it no requests during

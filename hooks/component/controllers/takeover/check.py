@@ -1,4 +1,4 @@
-"""Enforces that a takeover from Helm or Flux changes nothing, unless the user has confirmed the differences.
+"""Enforces that a takeover from Helm, Flux or Argo CD changes nothing, unless the user has confirmed the differences.
 
 The check runs before the objects enter the inventory, and so before the first write and the first hook. The API server
 computes each update in a dry run, because only it knows the defaults and the admission rules.
@@ -10,14 +10,14 @@ from collections.abc import Mapping
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
-from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, FLUX_RELEASE, HELM_RELEASE, MANAGED_BY
+from hooks.common.kube_types.tool_keys import APP_INSTANCE, ARGO_INSTALLATION, MANAGED_BY, TOOL_KEYS
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.takeover.replaced import Loss
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.rollout import NewDependents, Rollout
 from hooks.component.engine.decide.drift import without_fields_of_controllers
 from hooks.component.engine.decide.ignored_fields import with_live_values
-from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
+from hooks.component.engine.decide.managed_fields import is_managed_by_argo, is_managed_by_other_tool
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.observe.concurrency import gather_or_fail
@@ -35,8 +35,10 @@ from hooks.component.model.names import OWNER_ID, PREFIX
 from hooks.component.model.status import Key, Operation, OperationStage, Phase, Reason, State, Takeover
 from hooks.component.render.process import RenderResult
 
-_TOOL_METADATA = frozenset((*HELM_RELEASE, *FLUX_KUSTOMIZATION, *FLUX_RELEASE, MANAGED_BY))
-"""The labels and annotations with which Helm and Flux mark their objects. A takeover removes them."""
+_TOOL_METADATA = TOOL_KEYS | {MANAGED_BY, ARGO_INSTALLATION}
+"""The labels and annotations with which the tools mark their objects. A takeover removes them."""
+_ARGO = "Argo CD"
+_HELM_OR_FLUX = "Helm or Flux"
 _MAX_ERROR_LENGTH = 300
 
 
@@ -63,7 +65,8 @@ async def check_takeover(
     if losses or any(differences):
         confirmation = Confirmation("takeover", [rendered.inputs, _confirmation_facts(compared), *losses])
         if not confirmation.is_given(component):
-            return _blocked_outcome(component, losses, differences, confirmation, is_chart=rendered.crds is not None)
+            tool = _ARGO if any(map(is_managed_by_argo, compared.values())) else _HELM_OR_FLUX
+            return _blocked_outcome(component, losses, differences, confirmation, tool, rendered.crds is not None)
     if not any(differences):
         return _with_finished_jobs(component, missing) if compared and _is_unchanged(operation) else component
     return (_restart_as_upgrade(operation) if first_apply else None) or component
@@ -112,15 +115,18 @@ async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents,
         raise RequestFailed(KubeFailure(f"{key} changed during the takeover check"))
     if isinstance(after, KubeFailure) and after.permanent:
         return f"fail to update {key} ({one_line(after.text, _MAX_ERROR_LENGTH)})"
-    fields = changed_fields(_without_tool_metadata(live), _without_tool_metadata(checked(after)))
+    marks = _TOOL_METADATA
+    if is_managed_by_argo(live) and APP_INSTANCE not in labels:
+        marks |= {APP_INSTANCE}
+    fields = changed_fields(_without_marks(live, marks), _without_marks(checked(after), marks))
     return f"change {key} in {list_first(fields)}" if fields else ""
 
 
-def _without_tool_metadata(obj: Raw) -> Raw:
+def _without_marks(obj: Raw, marks: frozenset[str]) -> Raw:
     meta = obj["metadata"]
 
     def is_kept(name: str) -> bool:
-        return name not in _TOOL_METADATA and not name.startswith(PREFIX)
+        return name not in marks and not name.startswith(PREFIX)
 
     parts = {part: meta.get(part) or {} for part in ("labels", "annotations")}
     cleaned = {part: {name: values[name] for name in filter(is_kept, values)} for part, values in parts.items()}
@@ -149,9 +155,16 @@ def _with_finished_jobs(component: Component, missing: list[Dependent]) -> Compo
 
 
 def _blocked_outcome(
-    component: Component, losses: list[Loss], differences: list[str], confirmation: Confirmation, is_chart: bool
+    component: Component,
+    losses: list[Loss],
+    differences: list[str],
+    confirmation: Confirmation,
+    tool: str,
+    is_chart: bool,
 ) -> Outcome:
-    inputs = "the source, the values or spec.postBuild" + ("" if is_chart else " (its syntax Flux builds as Flux does)")
+    inputs = "the source, the values or spec.postBuild"
+    if tool == _HELM_OR_FLUX and not is_chart:
+        inputs += " (its syntax Flux builds as Flux does)"
     changes = join_messages(filter(None, (*(loss.effect for loss in losses), *differences)))
     advice = component.advisor.for_component(remedies.MATCH_RELEASE, inputs=inputs)
     if losses:
@@ -159,7 +172,7 @@ def _blocked_outcome(
         values = {"flux_namespace": namespace, "resource": f"{kind.lower()}/{name}"}
         advice = component.advisor.for_component(remedies.IMPORT_FLUX, None, **values)
     message = explain(
-        f"Nothing was written, because the takeover from Helm or Flux would {changes}",
+        f"Nothing was written, because the takeover from {tool} would {changes}",
         advice,
         confirmation.advise(component, remedies.CONFIRM_TAKEOVER),
     )

@@ -16,6 +16,7 @@ from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd,
 from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement, has_removed_version, try_update
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.act.stored_versions import forget_stored_versions, is_refused_for_stored_version
+from hooks.component.engine.decide.admitted_values import is_reapply, with_admitted_values
 from hooks.component.engine.decide.exclusive_fields import without_displaced
 from hooks.component.engine.decide.managed_fields import prepare_managed_fields
 from hooks.component.engine.decide.steps import Step, WriteAction
@@ -59,6 +60,8 @@ class StaleObject(NamedTuple):
 StepResult = Raw | None | Blocked | Kept | StaleObject | RefusedWrite | KubeFailure
 OUT_OF_TIME = Blocked("not all objects fit into one reconciliation; the next one starts immediately")
 THROTTLED = Blocked("the Kubernetes API is throttling requests (429): waiting before the next attempt")
+_REFUSAL_CODES = (400, 403, 422)
+"""The codes with which the API server or a validating webhook refuses a change of an immutable field."""
 RESERVED_SECONDS = 3.0
 """Nothing is written in the last seconds of a pass, so that the status is stored in time."""
 
@@ -168,16 +171,31 @@ class DependentWriter:
             return await VolumeResizer(self.client, self.owner, self.deadline).replace(step.growth, step.live, resource)
         if step.action is WriteAction.UPDATE:
             assert step.dependent is not None
-            result = await self._update(step.dependent, step.live, resource)
-            if is_refused_for_stored_version(result):
-                live = await forget_stored_versions(step.dependent.body, resource, self.client, self.deadline)
-                return await self._update(step.dependent, live, resource) if live else result
-            replaces = step.item.updatePolicy is UpdatePolicy.REPLACE
-            if replaces and isinstance(result, KubeFailure) and DUPLICATE_KEY_ERROR in result.server_message:
-                # Drift is corrected with server-side apply, which rejects such a manifest.
-                return await self._update(step.dependent._replace(update=UpdatePolicy.REPLACE), step.live, resource)
-            return result
+            return await self._update_or_adapt(step.dependent, step.item, step.live, resource)
         return await self._delete_or_patch(step, step.live, resource)
+
+    async def _update_or_adapt(self, dependent: Dependent, item: Item, live: Raw, resource: ApiResource) -> WriteResult:
+        """Updates the object. Some refusals are answered with a second request that has the same intent."""
+        result = await self._update(dependent, live, resource)
+        if not isinstance(result, KubeFailure):
+            return result
+        if is_refused_for_stored_version(result):
+            changed = await forget_stored_versions(dependent.body, resource, self.client, self.deadline)
+            return await self._update(dependent, changed, resource) if changed else result
+        if item.updatePolicy is UpdatePolicy.REPLACE and DUPLICATE_KEY_ERROR in result.server_message:
+            # Drift is corrected with server-side apply, which rejects such a manifest.
+            return await self._update(dependent._replace(update=UpdatePolicy.REPLACE), live, resource)
+        if result.code in _REFUSAL_CODES and is_reapply(dependent, live):
+            return await self._reapply_as_admitted(dependent, live, resource)
+        return result
+
+    async def _reapply_as_admitted(self, dependent: Dependent, live: Raw, resource: ApiResource) -> WriteResult:
+        """Reads the object first, because the plan has only the metadata of some kinds."""
+        key = dependent.key
+        complete = checked(await self.client.get(resource, key.namespace, key.name, self.deadline))
+        if complete and (admitted := with_admitted_values(dependent, live, complete)):
+            return await self._update(admitted, complete, resource)
+        return Stale(f"{key} has changed")
 
     async def _keep(self, step: Step, live: Raw, resource: ApiResource) -> StepResult | Stale:
         result = await self._delete_or_patch(step, live, resource) if step.metadata_patch else live

@@ -8,6 +8,7 @@ Dry runs could tell too, but would cost a request for each object and pass.
 
 import json
 import re
+from collections.abc import Iterable, Iterator
 from datetime import timedelta
 from functools import reduce
 from typing import Any
@@ -15,10 +16,9 @@ from typing import Any
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.exclusive_fields import FieldPath
 from hooks.component.engine.decide.managed_fields import (
-    FLUX_MANAGER,
-    HELM_MANAGERS,
     KUBECTL_PREFIX,
     ROLLOUT_MANAGER,
+    TOOL_MANAGERS,
     is_own_entry,
     merge_fields,
     reclaim_fields,
@@ -89,7 +89,7 @@ def _without_notes(paths: list[FieldPath]) -> list[FieldPath]:
 def fills_in_fields(entry: Raw) -> bool:
     """Narrower than `is_controller`, because a reapply is meant to undo what people and scripts have applied."""
     manager, subresource = str(entry.get("manager", "")), entry.get("subresource")
-    if manager.startswith(KUBECTL_PREFIX) or manager in (SAP_OPERATOR_NAME, FLUX_MANAGER, *HELM_MANAGERS):
+    if manager.startswith(KUBECTL_PREFIX) or manager in (SAP_OPERATOR_NAME, *TOOL_MANAGERS):
         return False
     return subresource == "scale" or (not subresource and bool(_FILLING_MANAGERS.search(manager)))
 
@@ -146,18 +146,24 @@ class _DriftDetector:
         return {name: value for name, value in values.items() if value is not _FOREIGN_FIELD}
 
     def _compare_item(self, wanted: Any, live: list[Any], own: Raw, foreign: Raw, at: FieldPath) -> Any:
-        """Compares an item of a list whose items have keys. A manifest may leave out a key that has a default."""
-        for step in (*own, *foreign) if isinstance(wanted, dict) else ():
-            key = json.loads(step[2:]) if step.startswith("k:") else {}
-            if key and all(wanted.get(name, value) == value for name, value in key.items()):
-                found: Raw = next((item for item in live if is_subset(key, item)), {})
-                key_fields = {name: wanted[name] for name in key if name in wanted}
-                owners = own.get(step) or {}, foreign.get(step) or {}
-                return key_fields | self._compare_map(wanted, found, *owners, (*at, step))
+        """Compares an item of a list, by its key if the items have keys."""
+        for step, key in item_keys(wanted, (*own, *foreign)):
+            found: Raw = next((item for item in live if is_subset(key, item)), {})
+            key_fields = {name: wanted[name] for name in key if name in wanted}
+            owners = own.get(step) or {}, foreign.get(step) or {}
+            return key_fields | self._compare_map(wanted, found, *owners, (*at, step))
         if not any(is_subset(wanted, item) for item in live):
             has_name = isinstance(wanted, dict) and "name" in wanted
             self.drifted.append((*at, f"k:{json.dumps({'name': wanted['name']})}") if has_name else at)
         return wanted
+
+
+def item_keys(item: Any, steps: Iterable[str]) -> Iterator[tuple[str, Raw]]:
+    """Yields the steps of `fieldsV1` that name a list item, with their keys. The item may lack a key with a default."""
+    for step in steps if isinstance(item, dict) else ():
+        key = json.loads(step[2:]) if step.startswith("k:") else {}
+        if key and all(item.get(name, value) == value for name, value in key.items()):
+            yield step, key
 
 
 def is_subset(wanted: Any, live: Any) -> bool:

@@ -1,4 +1,4 @@
-"""The rules for Jobs that are not Helm hooks (docs/reference/component-operator/applying.md#jobs).
+"""The rules for Jobs that are not Helm hooks (docs/apps/order.md#jobs).
 
 A Job cannot be updated and runs only once, so a correction or a retry has to replace it. A *temporary* Job has a purge
 order or a TTL. It is treated like a Helm hook, because its object is deleted anyway when it has done its work.
@@ -8,8 +8,9 @@ from datetime import datetime, timedelta
 
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.read.gitops_annotations import ARGO_HOOK
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import JOB, has_ttl
+from hooks.component.model.kinds import JOB, RUN_KINDS, has_ttl
 from hooks.component.model.names import PURGE_ORDER
 from hooks.component.model.status import Item, Key, Phase
 
@@ -25,17 +26,22 @@ def is_temporary_job(live: Raw) -> bool:
     return Key.of(live)[:2] == JOB and (has_ttl(live) or PURGE_ORDER in annotations_of(live))
 
 
+def runs_for_each_version(live: Raw) -> bool:
+    """Says whether a new manifest replaces the object. Argo CD does that with its hooks by default."""
+    return is_temporary_job(live) or (Key.of(live)[:2] in RUN_KINDS and ARGO_HOOK in annotations_of(live))
+
+
 def is_failed_job(live: Raw) -> bool:
     return Key.of(live)[:2] == JOB and _has_condition(live, "Failed")
 
 
 def may_finish_first(item: Item, live: Raw, timeout: timedelta, now: datetime) -> bool:
-    """Says whether a temporary Job keeps running before its successor starts, because it could be a migration.
+    """Says whether a Job keeps running before its successor starts, because it could be a migration.
 
     A Job whose Pods cannot start must not delay the corrected Job, and neither must one that hangs.
     """
     has_ended = _has_condition(live, "Complete") or _has_condition(live, "Failed")
-    is_running = is_temporary_job(live) and not has_ended and bool(dig(live, "status", "ready"))
+    is_running = runs_for_each_version(live) and not has_ended and bool(dig(live, "status", "ready"))
     return is_running and item.lastAppliedAt is not None and now < item.lastAppliedAt + timeout
 
 

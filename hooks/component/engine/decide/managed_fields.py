@@ -1,9 +1,9 @@
 """Takes over the fields that other ways of writing left behind in `managedFields`.
 
-Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, of Helm and
-Flux, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. The exceptions
-are protections, the instructions to other operators, restarts, and the keys that kubectl has added to a Secret: no
-update removes those that the manifests have not set.
+Server-side apply only removes fields that the same manager has applied. So fields of `kubectl edit`, of Helm, Flux
+and Argo CD, and those that the operator wrote with PUT or POST, first become part of the operator's own entry. The
+exceptions are protections, the instructions to other operators, restarts, and the keys that kubectl has added to a
+Secret: no update removes those that the manifests have not set.
 
 The operator also takes fields that conflict with the new manifest (`exclusive_fields`), from any manager.
 """
@@ -20,7 +20,7 @@ from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION, HELM_RELEASE, KEPT_MANAGER
 from hooks.component.engine.decide.exclusive_fields import FieldPath, find_displaced
 from hooks.component.engine.observe.ownership import has_owner
-from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.annotations import applied_digest, own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import PROTECTING_KEYS, requires_confirmation
 from hooks.component.model.kinds import SECRET
@@ -34,7 +34,9 @@ ROLLOUT_MANAGER = "kubectl-rollout"
 """The manager of `kubectl rollout restart`. Removing its annotation would restart the Pods again."""
 HELM_MANAGERS = ("helm", "helm-controller")
 FLUX_MANAGER = "kustomize-controller"
-"""Helm and Flux lose their fields when a Component adopts the object, whatever its update policy is."""
+ARGO_MANAGERS = ("argocd-controller", "argocd-application-controller")
+TOOL_MANAGERS = (*HELM_MANAGERS, FLUX_MANAGER, *ARGO_MANAGERS)
+"""These tools lose their fields when a Component adopts the object, whatever its update policy is."""
 _, RELEASE_NAME = HELM_RELEASE
 """Marks an object of a Helm release. On any other, Helm's fields are kept, as with SAP's operator."""
 PROTECTION_MANAGER = KEPT_MANAGER
@@ -116,14 +118,21 @@ def without_path(fields: Raw, path: FieldPath) -> Raw:
 
 
 def is_managed_by_other_tool(live: Raw) -> bool:
-    """Says whether Helm or Flux manages the object. A takeover removes their labels together with their fields."""
+    """Says whether Helm, Flux or Argo CD manages the object. A takeover removes their labels with their fields."""
     return any(_is_of_other_tool(entry, live) for entry in live["metadata"].get("managedFields") or ())
+
+
+def is_managed_by_argo(live: Raw) -> bool:
+    entries = live["metadata"].get("managedFields") or ()
+    return any(entry.get("manager") in ARGO_MANAGERS and _is_of_other_tool(entry, live) for entry in entries)
 
 
 def _is_of_other_tool(entry: Raw, live: Raw) -> bool:
     manager, meta = entry.get("manager"), live["metadata"]
     if entry.get("subresource"):
         return False
+    if manager in ARGO_MANAGERS:
+        return not has_owner(live)
     if manager == FLUX_MANAGER:  # the label of an earlier Component stays when Flux gets the object back
         return not has_owner(live) or FLUX_NAME_LABEL in (meta.get("labels") or {})
     return manager in HELM_MANAGERS and RELEASE_NAME in (meta.get("annotations") or {})
@@ -139,16 +148,16 @@ def foreign_metadata(
 ) -> dict[str, str]:
     """Returns the protections and instructions among the `labels` or `annotations` that an update must keep.
 
-    In a takeover, an instruction of Helm or Flux that the manifest has too belongs to the manifest from then on.
+    In a takeover, an instruction of the other tool that the manifest has too belongs to the manifest from then on.
     """
     values, kept = live["metadata"].get(part) or {}, {}
     for name, value in values.items():
         protects = is_protection(part, name, value)
         if protects or name.startswith(instructions):
             managers = {entry.get("manager") for entry in _entries_with(live, part, name)}
-            tools = {FLUX_MANAGER} if protects else set()
+            tools = {FLUX_MANAGER, *ARGO_MANAGERS} if protects else set()
             if not protects and manifest and name in manifest["metadata"][part]:
-                tools = {FLUX_MANAGER, *HELM_MANAGERS}
+                tools = set(TOOL_MANAGERS)
             if not managers or managers - tools - {SAP_OPERATOR_NAME}:
                 kept[name] = value
     return kept
@@ -187,10 +196,10 @@ def is_protection(part: str, name: str, value: str) -> bool:
 
 def reclaim_fields(live: Raw, dependent: Dependent) -> list[Raw] | None:
     """Returns the new `managedFields`, or None if nothing must be taken over."""
-    entries, policy = live["metadata"].get("managedFields") or [], dependent.update
+    entries = live["metadata"].get("managedFields") or []
     if is_managed_by_other_tool(live):
         entries = _preserve_scale_and_restart(entries, live)
-    reclaimed = [entry for entry in entries if _should_reclaim(entry, policy, live)]
+    reclaimed = [entry for entry in entries if _should_reclaim(entry, dependent, live)]
     if not reclaimed:
         return None
     own = next((entry for entry in entries if is_own_entry(entry)), None)
@@ -272,13 +281,16 @@ def is_own_entry(entry: Raw) -> bool:
     return is_own_apply and not entry.get("subresource")
 
 
-def _should_reclaim(entry: Raw, policy: UpdatePolicy, live: Raw) -> bool:
+def _should_reclaim(entry: Raw, dependent: Dependent, live: Raw) -> bool:
     manager = str(entry.get("manager", ""))
     if entry.get("subresource") or is_own_entry(entry):
         return False
     if manager == SAP_OPERATOR_NAME or _is_of_other_tool(entry, live):
         return True
-    return reclaims_from_kubectl(policy) and manager.startswith(KUBECTL_PREFIX)
+    if manager in ARGO_MANAGERS:
+        # An earlier release has adopted the object and left these fields. Only a new manifest may remove them.
+        return reclaims_from_kubectl(dependent.update) and applied_digest(live) != dependent.digest
+    return reclaims_from_kubectl(dependent.update) and manager.startswith(KUBECTL_PREFIX)
 
 
 def reclaims_from_kubectl(policy: UpdatePolicy | None) -> bool:

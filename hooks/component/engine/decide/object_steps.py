@@ -8,7 +8,14 @@ from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.children import with_rollback_label
 from hooks.component.engine.decide.drift import due_correction, is_controller, without_fields_of_controllers
 from hooks.component.engine.decide.ignored_fields import drops_stored_version
-from hooks.component.engine.decide.jobs import PURGE_PHASES, has_run, is_failed_job, is_temporary_job, may_finish_first
+from hooks.component.engine.decide.jobs import (
+    PURGE_PHASES,
+    has_run,
+    is_failed_job,
+    is_temporary_job,
+    may_finish_first,
+    runs_for_each_version,
+)
 from hooks.component.engine.decide.kept_fields import with_kept_fields
 from hooks.component.engine.decide.managed_fields import has_manual_instructions, is_managed_by_other_tool
 from hooks.component.engine.decide.order import apply_key
@@ -328,10 +335,10 @@ def may_recreate(
 ) -> Verdict:
     """Decides whether to delete the object before it is written. An adopted, kept or reapplied object is updated.
 
-    A Job needs no update policy if it is temporary or has failed. A requested reapply runs a failed Job again.
+    A Job needs no update policy if it runs for each version, or has failed. A requested reapply retries a failed Job.
     """
     has_failed = is_failed_job(live)
-    recreates = dependent.update is UpdatePolicy.RECREATE or is_temporary_job(live) or has_failed
+    recreates = dependent.update is UpdatePolicy.RECREATE or runs_for_each_version(live) or has_failed
     is_due = applied_digest(live) != dependent.digest or (has_failed and item.due)
     if not recreates or not is_due or not is_owned_by(live, owner) or is_managed_by_other_tool(live):
         return Verdict.NO

@@ -14,7 +14,7 @@ from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.report.outcome import DELETED, Outcome
 from hooks.component.model.helm import TEST
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.source_revisions import commit_of, short_revision
+from hooks.component.model.source_revisions import attempted_commit, short_revision
 from hooks.component.model.status import Key, Phase, Reason, State
 
 PENDING_GRACE = timedelta(minutes=1)
@@ -60,7 +60,7 @@ def find_announcement(stored: Raw, status: Raw) -> Announcement | None:
     is_failure = status.get("state") == State.ERROR or dig(status, "conditions", 0, "reason") in _FAILURE_REASONS
     if after["reported"] != _with_changes(stored, status).get("reported"):
         return Announcement("The Component is suspended" if after["reported"] == Reason.SUSPENDED else "", is_failure)
-    is_new_commit = after.get("reportedFor") != before.get("reportedFor") and commit_of(after.get("reportedFor", ""))
+    is_new_commit = after.get("reportedFor") != before.get("reportedFor") and attempted_commit(status)
     return Announcement(is_failure=True, only_for_commit=True) if is_failure and is_new_commit else None
 
 
@@ -76,7 +76,7 @@ def _announce_ready(stored: Raw, status: Raw) -> Announcement | None:
         return Announcement(f"Ready again with {short_revision(revision)}")
     if any(status.get(field) and field not in record.get("notices", ()) for field in _NOTICES):
         return Announcement()
-    is_new_commit = revision != stored.get("lastAppliedRevision") and commit_of(revision)
+    is_new_commit = revision != stored.get("lastAppliedRevision") and attempted_commit(status)
     return Announcement(only_for_commit=True) if is_new_commit else None
 
 
