@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import re
 from pathlib import Path
 
@@ -11,10 +12,10 @@ from hooks.component.render.helm.functions import template_functions
 from hooks.component.render.job import RenderContext
 from hooks.fakes.kubernetes import kubeconfig
 from tests.support.component import remote
-from tests.support.component.app import deployment
+from tests.support.component.app import deployment, manifest
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.scenarios_rendering import lookups, until_rendered_text
-from tests.support.component.user import config_map, secret
+from tests.support.component.user import config_map, crd_manifest, secret
 from tests.support.rendering import config_map_template, in_folder
 from tests.support.sops import age_key, encrypted
 
@@ -78,6 +79,30 @@ async def test_the_kubeconfig_of_a_lookup_may_not_name_a_local_file_or_command(u
     await user.until_status("Error", text)
 
 
+@pytest.mark.quick
+@pytest.mark.parametrize(("after", "seconds"), [("45s", 45), ("0", 120), ("1ms", 1)])
+async def test_a_template_can_make_the_component_wait(user, after, seconds) -> None:
+    wait = f'{{{{ if not (lookup "v1" "Namespace" "" "db") }}}}{{{{ failRetriable "{after}" "no db" }}}}{{{{ end }}}}'
+    await user.deploy(wait + config_map("a"), retryInterval="2m")
+    await user.until_status("Pending/Retrying", "no db")
+    await asyncio.sleep(0.3)  # for the pass that the new status causes
+    await user.apply(manifest("Namespace", "db"))
+    start = user.clock.monotonic()
+    await user.until_ready(within=200)
+    assert seconds - 0.9 < user.clock.monotonic() - start < seconds * 1.1 + 2
+
+
+@pytest.mark.quick
+async def test_the_local_functions_describe_the_cluster_of_the_component(cluster, user) -> None:
+    far = remote.add_cluster(cluster)
+    await user.install_crd(crd_manifest("home.example"))
+    await user.apply(secret("far", value=remote.kubeconfig()))
+    serves = '(toJson {} | contains "home.example")'
+    pipeline = f"list {serves.format('localApiResources')} {serves.format('apiResources')} localKubernetesVersion.Major"
+    await user.install(config_map_template(pipeline), kubeConfig=remote.KUBECONFIG_REF)
+    assert (await far.live("ConfigMap", "shown"))["data"] == {"text": "[true false 1]"}
+
+
 @pytest.mark.component_scenario(39)
 async def test_variables_are_replaced(user) -> None:
     text = "${A} ${B} ${B:=d} $${A} ${C}"
@@ -128,7 +153,8 @@ async def test_encrypted_files_are_applied_only_with_the_right_key(user) -> None
 
 async def test_the_manual_has_a_correct_example_of_each_template_function(cluster, user) -> None:
     results = dict(re.findall(r"^\| `([^`]+)` \| `([^`]+)` \|", TEMPLATES_PAGE.read_text(), re.MULTILINE))
-    assert set(template_functions(RenderContext({}), {})) - set(re.findall(r"\w+", " ".join(results))) == set()
+    without_example = set(template_functions(RenderContext({}), {})) - set(re.findall(r"\w+", " ".join(results)))
+    assert without_example == {"failRetriable", "httpGet", "httpRequest"}  # they always fail
     files = {f"{number}.yaml": config_map_template(example, f"n{number}") for number, example in enumerate(results)}
     url = str(cluster.client.base_url)
     await user.apply(secret("db") | {"metadata": {"name": "db", "labels": {"team": "shop"}}})

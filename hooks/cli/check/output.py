@@ -12,7 +12,7 @@ from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, Seve
 from hooks.common.text import one_line
 
 MAX_MESSAGE_LENGTH = 2000
-_GITHUB_LEVELS = {Severity.ERROR: "error", Severity.UNCHECKED: "notice"}
+_GITHUB_LEVELS = {Severity.ERROR: "error", Severity.WARNING: "warning", Severity.UNCHECKED: "notice"}
 
 
 class LocatedFinding(NamedTuple):
@@ -47,12 +47,14 @@ class CheckReport(NamedTuple):
             by_reason[item.finding.text].append(item)
         for first, *others in by_reason.values():
             yield first, first.message + f" (and {len(others)} more)" * bool(others)
-        yield from ((item, item.message) for item in self.of(Severity.ERROR))
+        for severity in (Severity.WARNING, Severity.ERROR):
+            yield from ((item, item.message) for item in self.of(severity))
 
     @property
     def summary(self) -> str:
-        errors, skipped = (len(self.of(severity)) for severity in Severity)
-        return f"Objects: {self.objects}, Components: {self.components}, errors: {errors}, not checked: {skipped}"
+        errors, warnings, skipped = (len(self.of(severity)) for severity in Severity)
+        text = f"Objects: {self.objects}, Components: {self.components}, errors: {errors}, not checked: {skipped}"
+        return f"{text}, warnings: {warnings}" if warnings else text
 
 
 def as_text(report: CheckReport) -> Iterator[str]:
@@ -67,9 +69,11 @@ def as_json(report: CheckReport) -> Iterator[str]:
         identity = {"object": subject.key._asdict()} if isinstance(subject, CheckedObject) else {}
         return {**item.places[0]._asdict(), "message": item.message, **identity}
 
-    errors, skipped = (list(map(entry, report.of(severity))) for severity in Severity)
+    errors, warnings, skipped = (list(map(entry, report.of(severity))) for severity in Severity)
     counts = {"objects": report.objects, "components": report.components}
-    yield json.dumps({"errors": errors, "notChecked": skipped, **counts}, indent=2, ensure_ascii=False)
+    yield json.dumps(
+        {"errors": errors, "warnings": warnings, "notChecked": skipped, **counts}, indent=2, ensure_ascii=False
+    )
 
 
 def as_github(report: CheckReport) -> Iterator[str]:

@@ -43,6 +43,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import is_inside
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
+from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.sources.blueprints import blueprint_of
 from hooks.component.sources.secrets import referenced_objects
 
@@ -197,7 +198,9 @@ class RepositoryReader:
             report, cause = (unchecked, "its lookups find nothing here, and ") if looks_up else (error, "")
             return [], [report(f"{cause}{text}", component) for text in _describe(result)]
         origin = FileOrigin(path_of_component(component.raw), component)
-        return [CheckedObject(raw, origin, Key.of(raw) in result.shared) for raw in result.objects], []
+        objects = [CheckedObject(raw, origin, Key.of(raw) in result.shared) for raw in result.objects]
+        warnings = (str(describe_warnings([warning])) for warning in result.warnings)
+        return objects, [CheckFinding(Severity.WARNING, text, component) for text in warnings]
 
 
 def inputs_of(component: CheckedObject) -> Iterator[Key]:

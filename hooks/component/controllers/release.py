@@ -43,6 +43,7 @@ from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.messages import explain, sentences
 from hooks.component.model.names import MOVED
 from hooks.component.model.status import HOOKS_PENDING, HookResult, Key, Operation, OperationStage, State
+from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.stored.release import digest_of, pack_hooks
 
 
@@ -73,7 +74,7 @@ async def roll_out(
     result = await or_failure(_run_operation(component, desired, rollout, writer))
     await offers.wake_givers()  # also after a failure, because objects may have been taken over before it
     outcome = checked(result)
-    if warning := desired.rendered.describe_unset_variables():
+    if warning := describe_warnings(desired.rendered.warnings):
         outcome = outcome.with_sentences(after=warning)
     if outcome.inventory is None:
         return outcome

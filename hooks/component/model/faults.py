@@ -35,6 +35,8 @@ class Fault(NamedTuple):
     objects: tuple[ObjectName, ...] = ()
     code: int = 0
     """The status code of the Kubernetes API, if its answer is the cause."""
+    retry_after: float | None = None
+    """Seconds until the next attempt, if a template has chosen them."""
 
     @property
     def message(self) -> Message:

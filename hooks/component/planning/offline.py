@@ -51,6 +51,7 @@ from hooks.component.render.job import Answer, Query, health_check_job
 from hooks.component.render.process import RenderResult
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted
+from hooks.component.render.text_warnings import TextWarning
 from hooks.component.sources.blueprint_archive import STILL_UNPACKING
 from hooks.component.sources.blueprints import BlueprintFiles, read_all_files
 from hooks.component.sources.http import check_repository
@@ -80,6 +81,7 @@ class Preview(NamedTuple):
     """Why the objects may be different in a cluster."""
     shared: frozenset[Key] = frozenset()
     """The objects that another Component may render too: a chart's CRDs, and Helm hooks that do not stay."""
+    warnings: tuple[TextWarning, ...] = ()
 
 
 def intended_kind(group: str, kind: str) -> str | None:
@@ -157,13 +159,12 @@ class OfflineComponent(NamedTuple):
             for obj in assumed
             if (obj.group, obj.kind) not in default_kinds().related
         ]
-        notes += filter(None, [str(result.describe_unset_variables())])
         if ("seed",) in result.queries:
             notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
         objects = [_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, post)]
         chart_crds = {obj.key for obj in dependents if obj.is_chart_crd}
         kept_hooks = {hook.key for event in (pre, post) for hook in hooks.get(event, ()) if _stays(hook)}
-        return Preview(objects, notes, frozenset(chart_crds | (hook_objects.keys() - kept_hooks)))
+        return Preview(objects, notes, frozenset(chart_crds | (hook_objects.keys() - kept_hooks)), result.warnings)
 
     def _check_sizes(self, dependents: Sequence[Dependent], hooks: HooksByEvent) -> Fault | None:
         """The status must have room for the records, and a Secret for the hooks of a chart with delete hooks."""
@@ -201,10 +202,10 @@ class OfflineComponent(NamedTuple):
                 return self.component
             case ("seed",):
                 return self.facts.seed
-            case ("version",):
+            case ("version", *_):
                 major, minor, _ = self.facts.kube_version[1:].split(".", 2)
                 return {"gitVersion": self.facts.kube_version, "major": major, "minor": minor}
-            case ("resources",):
+            case ("resources", *_):
                 return self.cluster.api_resources()
         return self.cluster.look_up(*query[:-1])  # also with the kubeconfig of another cluster
 

@@ -36,6 +36,7 @@ from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObs
 from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
 from hooks.component.planning.sources import UnknownResultError
 from hooks.component.render.process import RenderResult
+from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.stored.manifests import StoredManifests
 
 MAX_PASSES = 100
@@ -229,7 +230,7 @@ class ComponentRun:
             planned.data_pruned_later = await self._find_data(pruned, observed.target)
         planned.notes += filter(None, [outcome.kept_data])
         if outcome.state is State.READY and observed.rendered:  # otherwise the message of the outcome has it
-            planned.notes += filter(None, [observed.rendered.describe_unset_variables()])
+            planned.notes += filter(None, [describe_warnings(observed.rendered.warnings)])
         unready = {key: text for key, text in observed.unready.items() if not is_explained(key)}
         planned.obstacles += _describe_waits(planned.changes, unready)
         planned.acting_as = self._describe_identity()

@@ -40,10 +40,13 @@ class UndefinedVariable(BadInput):
         self.name = name
 
 
-def expand(text: str, variables: Mapping[str, str], unset: list[str] | None = None) -> str:
+def expand(
+    text: str, variables: Mapping[str, str], unset: list[str] | None = None, escapes: list[int] | None = None
+) -> str:
     """Returns the expanded text. Raises BadInput, which quotes neither text nor values.
 
-    An unknown variable is empty. Unless it has a default, its name is added to `unset`.
+    An unknown variable is empty. Unless it has a default, its name is added to `unset`. The offsets of the escape
+    characters that were removed outside of expressions are added to `escapes`, except for the deliberate `$${`.
     """
     if "$" not in text and "\\" not in text:
         return text
@@ -51,6 +54,8 @@ def expand(text: str, variables: Mapping[str, str], unset: list[str] | None = No
     expanded = expander.expand()
     if unset is not None:
         unset += expander.unset
+    if escapes is not None:
+        escapes += (offset for offset in expander.escapes if not text.startswith("$${", offset))
     return expanded
 
 
@@ -67,6 +72,7 @@ class _Expander:
         self._position = 0
         self._open_positions: list[int] = []
         self.unset: list[str] = []
+        self.escapes: list[int] = []
 
     def expand(self) -> str:
         parts = []
@@ -77,7 +83,10 @@ class _Expander:
     def _read_part(self, literal: re.Pattern[str], escapes: re.Pattern[str] | None = None) -> str:
         """Reads either one expression or one run of literal text."""
         if not self._skip("${"):
+            start = self._position
             text = self._expect(literal, "is incomplete")
+            if escapes and not self._open_positions:
+                self.escapes += (start + found.start() for found in escapes.finditer(text))
             return escapes.sub(lambda found: found[0][1], text) if escapes else text
         self._open_positions.append(self._position)
         if len(self._open_positions) > MAX_DEPTH:

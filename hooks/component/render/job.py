@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 from hooks.component.render.fault import BadInput
 from hooks.component.render.generated.calls import GeneratedValues
 from hooks.component.render.generated.seeds import Seeds
+from hooks.component.render.text_warnings import TextWarning
 
 Query = tuple[str, ...]
 """A worker's request to the webhook server: a subject such as `object` or `version`, and its arguments."""
@@ -18,7 +19,7 @@ AskServer = Callable[[Query], Answer | None]
 Checks = tuple[list[dict[str, str]], list[tuple[int, str]]]
 """The entries of `spec.healthCheckExprs`; and for each object, the index of its entry and its JSON."""
 LOCAL_CLUSTER = "home"
-"""Replaces the kubeconfig of a lookup to mean the Component's own cluster. An empty text means the target cluster."""
+"""Means the Component's own cluster: in place of the kubeconfig of a lookup, or after `version` or `resources`."""
 RESOURCES: Query = ("resources",)
 """Asks for all kinds that the cluster serves, by API version."""
 UNAVAILABLE = "Unavailable"
@@ -155,7 +156,9 @@ class RenderContext:
         self.inputs = self.values = ""
         self.crds: list[str] | None = None
         self.notes = ""
-        self.unset_variables: set[str] = set()
+        self.warnings: set[TextWarning] = set()
+        self.retry_after: float | None = None
+        """The seconds that a template has passed to `failRetriable`."""
         self.secrets: list[str] = []
         """For the redactor: the secret values that the server cannot find in the result."""
         self.seeds = Seeds({})

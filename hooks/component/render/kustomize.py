@@ -22,6 +22,7 @@ from hooks.component.render.kustomize_paths import (
     KUSTOMIZATION_FILES,
     FileCollector,
     LoadFiles,
+    UsedFiles,
     check_patches,
     kustomization_in,
 )
@@ -38,32 +39,42 @@ BATCH_SIZE = 400
 """Names of objects for one run with patches. Kustomize compares each object with all others."""
 
 
-def build(tree: Mapping[str, bytes], folder: str, load: LoadFiles, trace: bool) -> list[dict[str, Any]]:
+def build(
+    tree: Mapping[str, bytes], folder: str, load: LoadFiles, trace: bool, used: UsedFiles | None = None
+) -> list[dict[str, Any]]:
     """Returns the objects of a folder. If there is no kustomization in it or below it, kustomize does not run."""
     if kustomization_in(tree, folder) is None:
         paths = [posixpath.join(folder, name) for name in find_resources(files_below(tree, folder))]
         if not all(path in tree for path in paths):
-            return build(with_kustomization(dict(tree), folder), folder, load, trace)
-        objects = read_objects({path: tree[path] for path in paths})
+            return build(with_kustomization(dict(tree), folder), folder, load, trace, used)
+        manifests = {path: tree[path] for path in paths}
+        if used is not None:
+            used.contents.update(manifests)
+        objects = read_objects(manifests)
         if any(obj["apiVersion"].startswith("kustomize.config.k8s.io/") for obj in objects):
             raise BadInput(
                 f"a kustomization cannot be applied as an object: rename its file to {KUSTOMIZATION_FILES[0]}, or "
                 "leave it out"
             )
         return objects
-    file, collected = _collect_files(tree, folder, load)
+    file, collected = _collect_files(tree, folder, load, used)
     _write_trace(trace)
     return _build_objects(collected, folder, file)
 
 
 def build_as_flux(
-    tree: Mapping[str, bytes], folder: str, load: LoadFiles, changes: dict[str, Any], trace: bool
+    tree: Mapping[str, bytes],
+    folder: str,
+    load: LoadFiles,
+    changes: dict[str, Any],
+    trace: bool,
+    used: UsedFiles | None = None,
 ) -> list[dict[str, Any]]:
     """Returns the objects of a folder as Flux builds it: always with kustomize, and with `changes` in that run."""
     generated, components = kustomization_in(tree, folder) is None, changes.get("components", ())
     if generated and not components and not find_resources(files_below(tree, folder), flux=True):
         return []
-    file, collected = _collect_files(with_kustomization(dict(tree), folder, flux=True), folder, load, components)
+    file, collected = _collect_files(with_kustomization(dict(tree), folder, flux=True), folder, load, used, components)
     check_patches("spec.postBuild", changes)
     collected[file] = _to_yaml(_add_post_build(read_map(file, collected[file]), changes))
     _write_trace(trace)
@@ -71,12 +82,12 @@ def build_as_flux(
 
 
 def _collect_files(
-    tree: Mapping[str, bytes], folder: str, load: LoadFiles, components: Sequence[str] = ()
+    tree: Mapping[str, bytes], folder: str, load: LoadFiles, used: UsedFiles | None, components: Sequence[str] = ()
 ) -> tuple[str, dict[str, bytes]]:
     """Returns the path of the folder's kustomization, and the tree with all files that it needs."""
     file = kustomization_in(tree, folder)
     assert file is not None, "the caller has found or generated it"
-    collector = FileCollector(dict(tree), load, _run_kustomize)
+    collector = FileCollector(dict(tree), load, _run_kustomize, used or UsedFiles({}, set()))
     collector.collect(file)
     collector.collect_added(file, "spec.postBuild.components", components)
     return file, collector.tree

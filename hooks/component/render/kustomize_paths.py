@@ -66,18 +66,28 @@ def check_patches(origin: str, content: Any, fields: tuple[str, ...] = _PATCH_FI
         check_aliases(f"{origin}, {field}", patch)
 
 
+class UsedFiles(NamedTuple):
+    """Collects the files that a build reads."""
+
+    contents: dict[str, bytes]
+    generator_inputs: set[str]
+    """The paths whose whole text, including comments, becomes part of a ConfigMap or a Secret."""
+
+
 class FileCollector(NamedTuple):
     """Adds files to `tree`. `run` returns the output of kustomize for a tree, a folder, and a name for errors."""
 
     tree: dict[str, bytes]
     load: LoadFiles
     run: Callable[[Mapping[str, bytes], str, str], bytes]
+    used: UsedFiles
 
     def collect(self, first: str, parents: tuple[str, ...] = ()) -> None:
         """Follows a kustomization and all its bases. Raises BadInput."""
         files = [first]
         for file in files:
             content = read_map(file, self.tree[file])
+            self.used.contents[file] = self.tree[file]
             self.tree[file] = normalize_bytes(self.tree[file])  # kustomize must see the text that is checked here
             if any(key.casefold().startswith("helmchart") and value for key, value in content.items()):
                 raise BadInput(f"{file}: helmCharts is not supported: install the chart with a Component of its own")
@@ -164,8 +174,12 @@ class FileCollector(NamedTuple):
             problem = "is neither a file nor a folder with a kustomization, or .component-ignore leaves it out"
         else:
             is_data = field.endswith(_GENERATOR_FIELDS)
-            if path in self.tree and not is_data:
-                check_aliases(path, self.tree[path])
+            if path in self.tree:
+                self.used.contents[path] = self.tree[path]
+                if is_data:
+                    self.used.generator_inputs.add(path)
+                else:
+                    check_aliases(path, self.tree[path])
             return path
         rows = enumerate(as_text(self.tree[file]).split("\n"), 1)
         line = next((number for number, row in rows if entry in row), None)

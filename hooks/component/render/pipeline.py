@@ -29,11 +29,13 @@ from hooks.component.render.generated.trials import TrialBudget
 from hooks.component.render.helm.charts import chart_files, find_pending_apis, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import AskServer, Checks, RenderContext, RenderJob, values_digest
+from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import suggest_folder
 from hooks.component.render.renewal import renew_triggers
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted, check_values_decrypted
 from hooks.component.render.substitution import substitute
 from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
+from hooks.component.render.text_warnings import TextWarning
 
 MAX_FAULT_LENGTH = 2000
 _LITERAL_LIST = re.compile(rb'\b(?:list|tuple)((?: +"[^"\n]*")+)')
@@ -57,11 +59,11 @@ def run_job(
         details: dict[str, Any] = {"blank": context.blank, "unavailable": context.unavailable}
         details |= {"inputs": context.inputs, "crds": context.crds, "generated": context.generated}
         details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
-        details["unset_variables"] = sorted(context.unset_variables)
+        details["warnings"] = sorted(context.warnings)
         data = reply(objects=objects, values=context.values, notes=context.notes, **details)
     except BadInput as fault:
         text = text if len(text := str(fault)) <= MAX_FAULT_LENGTH else f"{text[:MAX_FAULT_LENGTH]}…"
-        return reply(fault=text, remedy=fault.remedy and fault.remedy.name)
+        return reply(fault=text, remedy=fault.remedy and fault.remedy.name, retry_after=context.retry_after)
     if len(data) > MAX_REPLY_BYTES:
         size = (
             f"the objects take {len(data) / 2**20:.0f} MiB as JSON, but the limit for a Component is "
@@ -89,11 +91,8 @@ def _render_objects(
 
     def render(job: RenderJob, seeds: Seeds) -> list[dict[str, Any]]:
         context.seeds = seeds
-        if is_chart:
-            objects = render_chart(job, used_files, values, context, engine)
-        else:
-            objects = _render_folder(job, values, context, engine, load)
-        objects = _apply_post_build(objects, job, is_chart, context)
+        objects = _render_once(job, used_files if is_chart else None, values, context, engine, load)
+        warnings_by_render[id(objects)] = context.warnings
         budget.note_render()
         return objects
 
@@ -101,6 +100,8 @@ def _render_objects(
         seeds = Seeds(stored)
         return Kept(render(job, seeds), seeds)
 
+    # The number of trial renders depends on the time that is left, so their warnings must not reach the status.
+    warnings_by_render: dict[int, set[TextWarning]] = {}
     stored = read_table(job.calls or {})
     plain = decrypt(dict(job.values_files))
     values = combine_values(job, [(path, plain[path]) for path, _ in job.values_files])
@@ -132,10 +133,29 @@ def _render_objects(
         )
         kept = keep_values(kept, templates, stored, dict(job.found_values))
     objects, drawn = _with_renewed_triggers(kept, partial(render, final_job), final_job.renewal)
+    context.warnings = warnings_by_render[id(kept.objects)]
     context.generated = describe_values(kept, stored, drawn)
     check_objects_decrypted(objects, decrypts=job.keys is not None)
     check_values_decrypted(values, objects)
     return objects
+
+
+def _render_once(
+    job: RenderJob,
+    chart: Mapping[str, bytes] | None,
+    values: dict[str, Any],
+    context: RenderContext,
+    engine: HelmEngine,
+    load: Callable[..., Mapping[str, bytes]],
+) -> list[dict[str, Any]]:
+    """Renders the chart, or else the folder, and applies `spec.postBuild`."""
+    context.warnings = set()
+    if chart is None:
+        objects, files = _render_folder(job, values, context, engine, load)
+    else:
+        objects = render_chart(job, chart, values, context, engine)
+        files = {posixpath.join(job.folder, path): content for path, content in chart.items()}
+    return _apply_post_build(objects, files, job, chart is not None, context)
 
 
 def _render_with_own_apis(
@@ -179,8 +199,9 @@ def _with_renewed_triggers(kept: Kept, render: Render, renewal: int) -> tuple[li
 
 
 def _apply_post_build(
-    objects: list[dict[str, Any]], job: RenderJob, is_chart: bool, context: RenderContext
+    objects: list[dict[str, Any]], files: Mapping[str, bytes], job: RenderJob, is_chart: bool, context: RenderContext
 ) -> list[dict[str, Any]]:
+    """`files` are those that the objects come from, so that a warning can name them."""
     if (is_chart or not job.flux_syntax) and (field := next(filter(job.changes.get, kustomize.BUILD_FIELDS), None)):
         advice = "a chart cannot use it: remove it" if is_chart else "that needs spec.postBuild.syntax: set it to Flux"
         raise BadInput(f"spec.postBuild.{field} is set, but {advice}")
@@ -189,7 +210,7 @@ def _apply_post_build(
             changed = kustomize.apply_post_build(objects, job.changes, job.trace) if is_chart else objects
             objects = substitute_as_flux(changed, job.variables, context.secrets)
         else:
-            substituted = substitute(objects, job.variables, context.unset_variables)
+            substituted = substitute(objects, job.variables, files, context.warnings)
             objects = kustomize.apply_post_build(substituted, job.changes, job.trace)
     except BadInput:  # kustomize can quote a whole object, with its generated passwords
         fields = (obj.get(field) for obj in objects if obj.get("kind") == "Secret" for field in ("data", "stringData"))
@@ -215,14 +236,16 @@ def _render_folder(
     context: RenderContext,
     engine: HelmEngine,
     load: Callable[..., Mapping[str, bytes]],
-) -> list[dict[str, Any]]:
-    templates = FolderRenderer(job, context, engine, load, {}, [])
+) -> tuple[list[dict[str, Any]], dict[str, bytes]]:
+    """Returns the objects, and the rendered files that they were built from."""
+    templates = FolderRenderer(job, context, engine, load, {}, [], {})
+    used = UsedFiles({}, set())
     try:
         tree = templates.render(job.folder, job.files, values)
         if job.flux_syntax:
-            objects = kustomize.build_as_flux(tree, job.folder, templates.load_verbatim, job.changes, job.trace)
+            objects = kustomize.build_as_flux(tree, job.folder, templates.load_verbatim, job.changes, job.trace, used)
         else:
-            objects = kustomize.build(tree, job.folder, templates.load_verbatim, job.trace)
+            objects = kustomize.build(tree, job.folder, templates.load_verbatim, job.trace, used)
     except BadInput as fault:
         if advice := suggest_folder(apply_ignore_file(files_below(job.files, job.folder), IGNORE_FILE), job.folder):
             raise BadInput(f"{advice}. Reading it as a folder of manifests failed: {fault}") from None
@@ -231,7 +254,8 @@ def _render_folder(
             raise BadInput(f"{fault}. List the files of other tools in {ignore}, or set spec.path") from None
         raise
     context.blank = not objects and not templates.is_switched_off()
-    return objects
+    context.warnings.update(templates.find_warnings(used))
+    return objects, used.contents
 
 
 def _continue_operation(job: RenderJob, inputs: str | None) -> RenderJob:

@@ -15,13 +15,14 @@ from tempfile import mkdtemp
 from typing import Any, NamedTuple
 
 import hooks
-from hooks.common.advice import Advice, Message
+from hooks.common.advice import Advice
 from hooks.common.kube_types.objects import Raw
-from hooks.common.text import list_first, one_line
+from hooks.common.text import one_line
 from hooks.component.render import remedies
 from hooks.component.render.framing import LENGTH_PREFIX, MAX_REPLY_BYTES, encode_frame
 from hooks.component.render.generated.calls import GeneratedValues, read_generated
 from hooks.component.render.job import TRACE_FILE, Query
+from hooks.component.render.text_warnings import Change, TextWarning
 
 MAX_IDLE_BYTES = 200 * 2**20
 """A worker that holds more memory after a job is replaced."""
@@ -72,15 +73,9 @@ class RenderResult(NamedTuple):
     """The chart's NOTES.txt. It can contain passwords."""
     api_groups: frozenset[str] | None = None
     """The API groups on whose kinds the objects depend; None if they may depend on any group."""
-    unset_variables: tuple[str, ...] = ()
-    """The variables that the substitution has replaced with an empty text, because they have no value."""
-
-    def describe_unset_variables(self) -> Message:
-        """Returns a warning about those variables, if there are any. As in SAP's operator, they are not an error."""
-        if not self.unset_variables:
-            return Message()
-        cause = f"These variables are not set, and became an empty text: {list_first(self.unset_variables)}"
-        return Message(cause, (remedies.SET_VARIABLE.advise(),))
+    warnings: tuple[TextWarning, ...] = ()
+    retry_after: float | None = None
+    """Set if a template has declared `fault` temporary: the seconds until the next attempt, or 0 for the default."""
 
 
 class WorkerStopped(NamedTuple):
@@ -269,10 +264,16 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
             advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
             result = result._replace(notes=str(message.get("notes", "")))
-            result = result._replace(unset_variables=tuple(map(str, message.get("unset_variables", ()))))
+            result = result._replace(warnings=tuple(_read_warning(*item) for item in message.get("warnings", ())))
+            if (seconds := message.get("retry_after")) is not None:
+                result = result._replace(retry_after=float(seconds))
             if "generated" in message:
                 result = result._replace(generated=read_generated(message["generated"]))
             if (groups := message.get("api_groups")) is not None:
                 result = result._replace(api_groups=frozenset(map(str, groups)))
             return result._replace(secrets=secrets, inputs=inputs, values=values, crds=crds, advice=advice)
     raise ValueError("no reply of a worker")
+
+
+def _read_warning(change: str, subject: str, line: int) -> TextWarning:
+    return TextWarning(Change(change), str(subject), int(line))

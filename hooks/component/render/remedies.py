@@ -13,6 +13,25 @@ SET_VARIABLE = Remedy(
     "A manifest uses a variable that has neither a value nor a default, so it was replaced with an empty text.",
     "Set each one in spec.postBuild.substitute, or with the option --substitute of deploy. An empty value is allowed",
 )
+KEEP_BRACES = Remedy(
+    "keep-braces",
+    "A template printed a missing value, or a file has `{{ }}` that seem meant for another program.",
+    "If no file is meant as a template, set spec.skipTemplates to true. Otherwise set the missing value, add "
+    '| default "" to it, or write {{{{"{{{{"}}}} for a literal {{{{. If the result is right, and no value is '
+    "missing, add an empty .component-config.yaml to the folder",
+)
+KEEP_BACKSLASHES = Remedy(
+    "keep-backslashes",
+    "Substitution has removed the backslash before a slash or before another backslash.",
+    "To keep the backslashes, set spec.postBuild.syntax to Flux, or give the manifest the annotation "
+    f'{DISABLE_SUBSTITUTION}: "true"',
+)
+KEEP_DOLLARS = Remedy(
+    "keep-dollars",
+    "Substitution has changed `$$` to `$`.",
+    f'To keep $$, give the manifest the annotation {DISABLE_SUBSTITUTION}: "true", or move the text into a variable. '
+    "If you mean a single $, write only one",
+)
 BUILD_DEPENDENCIES = Remedy(
     "build-dependencies",
     "A chart declares a subchart that is missing from its `charts` folder.",

@@ -5,16 +5,19 @@ Each key and text is expanded on its own, so the value of a variable cannot reac
 
 import re
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Any
 
 from hooks.common.advice import Remedy
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import ParseFault
+from hooks.common.parsing.text import normalize_text
 from hooks.component.model.names import DISABLE_SUBSTITUTION, FLUX_SUBSTITUTE
 from hooks.component.render import remedies
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
 from hooks.component.render.parser import parse
+from hooks.component.render.text_warnings import Change, TextWarning
 
 ObjectPath = tuple[str | int, ...]
 
@@ -22,19 +25,33 @@ _STRING_FIELDS = frozenset({"name", "namespace", "image"})
 _STRING_MAPS = frozenset({"labels", "annotations", "selector", "matchLabels", "nodeSelector"})
 _STRING_LISTS = frozenset({"args", "command"})
 
+_CONTEXT = 40
+"""The characters on each side of an escape character by which its file is found."""
+_MAY_BE_ENCODED = re.compile(r"[^ -~]")
+"""The characters that a quoted string may write as an escape sequence, such as a line break."""
+_QUOTING = re.compile(r"""[\s"'\\]+""")
+"""The characters that depend on how a file writes a string."""
+
 _NEEDS_QUOTES = re.compile(r"""\A[\s\[\]{},#&*!|>'"%@`]|\n|: | #|[: ]\Z""")
 """Texts that YAML can only write in quotes or as a block. They stay texts, whatever is put into them."""
 _SINGLE_VALUE = re.compile(r"""[-+.\w~]*|\[.*\]|\{.*\}|"([^"\\]|\\.)*"|'([^']|'')*'""")
 
 
-def substitute(objects: list[Raw], variables: Mapping[str, str], unset: set[str]) -> list[Raw]:
+def substitute(
+    objects: list[Raw], variables: Mapping[str, str], files: Mapping[str, bytes], warnings: set[TextWarning]
+) -> list[Raw]:
     """Returns the objects with all expressions expanded, or unchanged if there is no variable. Raises BadInput.
 
-    It adds the variables that have neither a value nor a default to `unset`, in a form that a message may show.
+    It adds to `warnings` the variables that have neither a value nor a default, and those of the `files` whose text
+    has changed outside of expressions.
     """
     if not variables:
         return objects
-    return [obj if has_opted_out(obj) else _Substituter(obj, variables, unset).expand_value(obj, ()) for obj in objects]
+    finder = _FileFinder(files)
+    return [
+        obj if has_opted_out(obj) else _Substituter(obj, variables, finder, warnings).expand_value(obj, ())
+        for obj in objects
+    ]
 
 
 def has_opted_out(obj: Raw) -> bool:
@@ -43,14 +60,35 @@ def has_opted_out(obj: Raw) -> bool:
     return "disabled" in for_flux or bool(dig(obj, "metadata", "annotations", DISABLE_SUBSTITUTION) == "true")
 
 
+class _FileFinder:
+    """Searches the files for the text around an escape character, because an object does not name its file."""
+
+    def __init__(self, files: Mapping[str, bytes]) -> None:
+        self._files = files
+
+    @cached_property
+    def _texts(self) -> dict[str, str]:
+        texts = ((path, normalize_text(content)) for path, content in self._files.items())
+        return {path: _QUOTING.sub("", text) for path, text in texts if "\\" in text or "$$" in text}
+
+    def find(self, text: str, offset: int, object_name: str) -> list[str]:
+        """Returns the files that have the text. If several do, those that also have the object's name are preferred."""
+        before = _MAY_BE_ENCODED.split(text[max(0, offset - _CONTEXT) : offset])[-1]
+        after = _MAY_BE_ENCODED.split(text[offset : offset + _CONTEXT])[0]
+        excerpt = _QUOTING.sub("", before + after)
+        paths = [path for path, content in self._texts.items() if excerpt in content]
+        return [path for path in paths if object_name in self._texts[path]] or paths
+
+
 class _Substituter:
     """Expands one object. Errors use paths and names from before, so that they contain no value of a variable."""
 
-    def __init__(self, obj: Raw, variables: Mapping[str, str], unset: set[str]) -> None:
+    def __init__(self, obj: Raw, variables: Mapping[str, str], finder: _FileFinder, warnings: set[TextWarning]) -> None:
         self._kind = obj.get("kind")
         self._name = dig(obj, "metadata", "name")
         self._variables = variables
-        self._unset = unset
+        self._finder = finder
+        self._warnings = warnings
 
     def expand_value(self, value: Any, path: ObjectPath) -> Any:
         if isinstance(value, dict):
@@ -88,12 +126,18 @@ class _Substituter:
 
     def _expand_text(self, text: str, path: ObjectPath) -> str:
         names: list[str] = []
+        escapes: list[int] = []
         try:
-            expanded = expand(text, self._variables, names)
+            expanded = expand(text, self._variables, names, escapes)
         except BadInput as fault:
             raise self._fault(path, str(fault), remedies.ESCAPE_VARIABLE) from None
-        if names:  # in a Secret, what looks like the name of a variable can be a part of a password
-            self._unset.update([f"a variable in Secret {self._name}"] if self._kind == "Secret" else names)
+        if names and self._kind == "Secret":  # what looks like the name of a variable can be a part of a password
+            names = [f"a variable in Secret {self._name}"]
+        self._warnings.update(TextWarning(Change.UNSET_VARIABLE, name) for name in names)
+        offsets = {Change.DOUBLE_DOLLAR if text[offset] == "$" else Change.BACKSLASH: offset for offset in escapes}
+        for change, offset in offsets.items():
+            subjects = self._finder.find(text, offset, str(self._name)) or [f"{self._kind} {self._name}"]
+            self._warnings.update(TextWarning(change, subject) for subject in subjects)
         return expanded
 
     def _fault(self, path: ObjectPath, problem: str, remedy: Remedy | None = None) -> BadInput:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import posixpath
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from hooks.common.parsing.documents import merge_values
@@ -13,13 +13,15 @@ from hooks.common.parsing.text import as_utf8, decode_text
 from hooks.component.render.documents import find_objects, is_blank, read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, files_below, is_inside, resolve_path
+from hooks.component.render.foreign_templates import differs_only_in_comments, is_foreign_template
 from hooks.component.render.helm.dialect import Dialect
 from hooks.component.render.helm.engine import BadTemplate, HelmEngine
 from hooks.component.render.helm.rewrite import DELIMITERS
 from hooks.component.render.job import RenderContext, RenderJob
 from hooks.component.render.kustomize import with_kustomization
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
+from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, UsedFiles
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, is_hidden, may_be_manifest
+from hooks.component.render.text_warnings import Change, TextWarning
 
 CONFIG_FILE = ".component-config.yaml"
 IGNORE_FILE = ".component-ignore"
@@ -38,6 +40,21 @@ _DOCUMENTATION = re.compile(r"\.(md|markdown|rst|adoc)\Z|(\A|/)README(\.txt)?\Z"
 _TYPE_NAMES = {str: "a text", list: "a list of paths", dict: "an object"}
 
 
+class _Template(NamedTuple):
+    """A file that has been rendered."""
+
+    name: str
+    """The name by which other templates include it."""
+    origin: str
+    """Its path in the source."""
+    text: str
+    is_expected: bool
+    """Its folder has values or a configuration, so somebody has meant it to have templates."""
+    has_usual_delimiters: bool
+    missing_line: int | None
+    """The first line that has printed a missing value, or 0 if `tpl` has printed it."""
+
+
 class FolderRenderer(NamedTuple):
     """Renders a folder. `load` asks the server for files outside `spec.path`, and returns them by their source path."""
 
@@ -49,6 +66,8 @@ class FolderRenderer(NamedTuple):
     """Collects what the templates of manifests rendered."""
     folders: list[str]
     """Collects the folders that were rendered."""
+    templates: dict[str, _Template]
+    """Collects the files with actions, by the path of their result."""
 
     def load_verbatim(self, paths: Iterable[str]) -> Mapping[str, bytes]:
         """Loads files outside the rendered folders. Nothing says that they are meant as templates."""
@@ -61,6 +80,28 @@ class FolderRenderer(NamedTuple):
             posixpath.basename(path) in KUSTOMIZATION_FILES or not find_objects({path: text})[0]
             for path, text in self.outputs.items()
         )
+
+    def find_warnings(self, used: UsedFiles) -> Iterator[TextWarning]:
+        """Yields at most one warning for each template whose text has reached the objects."""
+        callers = "\n".join(template.text for path, template in self.templates.items() if path in used.contents)
+        for path, template in self.templates.items():
+            if path not in used.contents:
+                is_helper = re.search(r"\bdefine\s+[\"`]", template.text) or template.name in callers
+                if is_helper and template.missing_line is not None:
+                    yield TextWarning(Change.MISSING_VALUE, template.origin, template.missing_line)
+                continue
+            if template.missing_line is not None:
+                warning = TextWarning(Change.MISSING_VALUE, template.origin, template.missing_line)
+            elif template.has_usual_delimiters and is_foreign_template(
+                path, template.text, expects_templates=template.is_expected
+            ):
+                warning = TextWarning(Change.FOREIGN_TEMPLATE, template.origin)
+            else:
+                continue
+            if path in used.generator_inputs or not differs_only_in_comments(
+                template.text, as_text(used.contents[path])
+            ):
+                yield warning
 
     def render(
         self, folder: str, files: Mapping[str, bytes], values: dict[str, Any], parents: tuple[str, ...] = ()
@@ -153,17 +194,28 @@ class FolderRenderer(NamedTuple):
                 partial, quoted = f"templates/_{number}", json.dumps(name, ensure_ascii=False)
                 origins[partial] = posixpath.join(folder, name)
                 path = posixpath.relpath(f"/{origins[partial]}", f"/{self.job.folder}")  # stays if the folder moves
-                chart[partial] = dialect.rewrite(path, as_text(files[name]), origins[partial])
+                chart[partial] = _rewrite_within_limit(dialect, path, as_text(files[name]), origins[partial])
                 chart["templates/_names"] += f'{{{{define {quoted}}}}}{{{{template "folder/{partial}" .}}}}{{{{end}}}}'
                 if number in templated:
                     chart[f"templates/{number}"] = f'{{{{template "folder/{partial}" .Values.AsMap}}}}'
             packed = {path: as_bytes(text) for path, text in chart.items()}
             texts = self.engine.render(packed, values, {}, dialect, origins.get)
+            is_expected = bool(values) or CONFIG_FILE in readable
             for number, name in templated.items():
-                if _can_render_object(name.removesuffix(suffix), as_text(files[name]), left):
-                    self.outputs[posixpath.join(folder, name.removesuffix(suffix))] = texts[f"templates/{number}"]
+                origin, text = posixpath.join(folder, name), as_text(files[name])
+                result_path = posixpath.join(folder, name.removesuffix(suffix))
+                if _can_render_object(name.removesuffix(suffix), text, left):
+                    self.outputs[result_path] = texts[f"templates/{number}"]
+                line = dialect.missing_values.get(origin)
+                self.templates[result_path] = _Template(name, origin, text, is_expected, left == DELIMITERS[0], line)
             return {name: as_bytes(texts[f"templates/{number}"]) for number, name in templated.items()}
         return {}
+
+
+def _rewrite_within_limit(dialect: Dialect, path: str, text: str, origin: str) -> str:
+    """Adds the checks for missing values, unless they would make the file too large for the engine."""
+    checked = dialect.rewrite(path, text, origin, check_values=True)
+    return checked if len(as_bytes(checked)) <= MAX_TEMPLATE_BYTES else dialect.rewrite(path, text, origin)
 
 
 def _convert_utf16(name: str, content: bytes, left: bytes) -> bytes:

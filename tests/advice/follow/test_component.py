@@ -16,7 +16,7 @@ from hooks.common.advice import Tool
 from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
-from hooks.component.render.remedies import ESCAPE_VARIABLE, SET_VARIABLE
+from hooks.component.render.remedies import ESCAPE_VARIABLE, KEEP_BACKSLASHES, KEEP_BRACES, KEEP_DOLLARS, SET_VARIABLE
 from hooks.fakes.kubernetes import kubeconfig
 from tests.advice.catalog import REPO_ROOT
 from tests.advice.component import OTHER_CLUSTER, ComponentProblem, Row, as_cases
@@ -361,6 +361,24 @@ async def forgotten_variable(problem: Problem) -> None:
 
 async def set_variable(problem: Problem) -> None:
     await problem.user.patch("Component", "app", {"spec": {"postBuild": {"substitute": {"b": "2"}}}})
+
+
+def changed_text(text: str):
+    """Returns a step that deploys the ConfigMap `a` with this text, as a plain manifest and with a variable."""
+
+    async def deploy(problem: Problem) -> None:
+        problem.has_chart = False
+        await problem.deploy(config_map("a", text=text), postBuild={"substitute": {"a": "1"}})
+
+    return deploy
+
+
+def sets(**spec: object):
+    return lambda problem: problem.user.patch("Component", "app", {"spec": spec})
+
+
+def excludes_from_substitution(text: str):
+    return publishes(with_metadata(config_map("a", text=text), **{DISABLE_SUBSTITUTION: "true"}))
 
 
 async def empty_source(problem: Problem) -> None:
@@ -735,6 +753,24 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
             publishes(with_metadata(config_map("a", text="${!x}"), **{DISABLE_SUBSTITUTION: "true"})),
         ),
         Row(SET_VARIABLE, forgotten_variable, set_variable, has_text("1.2")),
+        Row(KEEP_BRACES, changed_text("a{{ .b }}"), sets(skipTemplates=True), has_text("a{{ .b }}")),
+        Row(KEEP_BRACES, changed_text("a{{ .b }}"), sets(values={"b": "c"}), has_text("ac")),
+        Row(
+            KEEP_BRACES,
+            changed_text("a{{ .b }}"),
+            publishes(config_map("a", text='a{{ .b | default "" }}')),
+            has_text("a"),
+        ),
+        Row(
+            KEEP_BRACES,
+            changed_text("a{{ .b }}"),
+            publishes(config_map("a", text='a{{"{{"}} .b }}')),
+            has_text("a{{ .b }}"),
+        ),
+        Row(KEEP_BACKSLASHES, changed_text(r"a\/b"), sets(postBuild={"syntax": "Flux"}), has_text(r"a\/b")),
+        Row(KEEP_BACKSLASHES, changed_text(r"a\/b"), excludes_from_substitution(r"a\/b"), has_text(r"a\/b")),
+        Row(KEEP_DOLLARS, changed_text("a$$b"), excludes_from_substitution("a$$b"), has_text("a$$b")),
+        Row(KEEP_DOLLARS, changed_text("a$$b"), publishes(config_map("a", text="a$b")), has_text("a$b")),
         Row(remedies.RESTORE_FILES, empty_source, publishes(VOLUME)),
         Row(remedies.RETRY, failed_hook, lambda problem: problem.user.apply(config_map("fixed"))),
         Row(

@@ -31,6 +31,7 @@ class CheckedObject(NamedTuple):
 
 class Severity(StrEnum):
     ERROR = "error"
+    WARNING = "warning"
     UNCHECKED = "not checked"
 
 

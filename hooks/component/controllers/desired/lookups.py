@@ -67,7 +67,7 @@ class QueryResolver(NamedTuple):
         return value, ""
 
     async def _resolve(self, query: Query) -> Any:
-        client = self.target.client
+        client = self.target.local_client if query[1:] == (LOCAL_CLUSTER,) else self.target.client
         match query:
             case ("files", path):
                 return select_path(self.files, path)
@@ -77,9 +77,9 @@ class QueryResolver(NamedTuple):
                 return _without_wake_labels(self.component)
             case ("seed",):
                 return await self.read_seed()
-            case ("version",):
+            case ("version", *_):
                 return await client.version(self.deadline)
-            case ("resources",):
+            case ("resources", *_):
                 served = await client.resources(self.deadline, fresh=True)  # so that all replicas render the same
                 if isinstance(served, KubeFailure):
                     return served

@@ -45,7 +45,7 @@ from hooks.component.engine.read.limits import check_status_size
 from hooks.component.engine.read.validation import DependentDefaults, check_argo_hooks, check_pruning, read_defaults
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
-from hooks.component.model.faults import Fault, invalid
+from hooks.component.model.faults import Fault, invalid, missing
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.names import TEST_AT
 from hooks.component.model.spec import ComponentSpec, PostBuild, SourceRef
@@ -63,6 +63,8 @@ from hooks.component.stored.release import PrivateState
 
 MAX_INLINE_OBJECTS = 500
 """More objects than this are validated in a thread, so that other passes are not blocked."""
+MIN_RETRY_DELAY = 1.0
+"""Seconds. A template that asks for less with `failRetriable` must not keep the operator busy."""
 _PUBLIC_KINDS = frozenset(
     """APIService ClusterRole ClusterRoleBinding CustomResourceDefinition IngressClass MutatingWebhookConfiguration
     Namespace PriorityClass Role RoleBinding ValidatingWebhookConfiguration""".split()
@@ -129,6 +131,9 @@ async def render_and_validate(
 
     stored_writes = request.release.private.own_writes
     rendered, own_writes, unhidden = await render_one_result(component, status, stored_writes, render_in_view)
+    if rendered.fault and rendered.retry_after is not None:
+        delay = max(rendered.retry_after or component.retry_after, MIN_RETRY_DELAY)
+        return missing(rendered.fault)._replace(retry_after=delay)
     if rendered.fault:
         return invalid(Message(rendered.fault, rendered.advice))
     operation = current_operation(status, rendered.inputs, component.parent_is_rolled_back)

@@ -169,7 +169,7 @@ def fault_result(fault: Fault) -> Outcome:
         return failed(fault.message, fault.code)
     if fault.cause is FaultCause.CLUSTER_UNAVAILABLE:
         return failed(fault.message, fault.code)._replace(requeue_after=RETRY_DELAY)
-    return retrying(fault.message, RETRY_DELAY)
+    return retrying(fault.message, fault.retry_after or RETRY_DELAY)
 
 
 def with_stale_source(outcome: Outcome, cause: Message, revision: str, outdated: bool, failing: bool) -> Outcome:

@@ -17,6 +17,7 @@ from hooks.component.render.fault import BadInput
 from hooks.component.render.files import as_bytes
 from hooks.component.render.helm import functions, seeded_random
 from hooks.component.render.helm.gateway import CALL
+from hooks.component.render.helm.missing_values import MissingValueChecks
 from hooks.component.render.helm.rewrite import DELIMITERS, Replacement, rewrite
 from hooks.component.render.job import TRACE_FILE, RenderContext, RenderJob
 
@@ -31,16 +32,24 @@ _HAS_OF_VARIABLE = re.compile(r"\$\w+\.Has")
 
 _CASTS = {"readFile": " | b64dec", "randInt": " | int"}
 """Converts results that JSON cannot carry."""
+_IN_BOX = ' | set ($_box := dict) "arguments"'
 _ARGUMENT_TYPES = {"str": (str, "a text"), "int": (int, "a whole number")}
 
 _HELPERS = """
-{{- define "operator:tpl" }}{{ $text := index . 0 }}
-  {{- if and (contains LEFT $text) (regexMatch WORDS $text) }}{{ $text = list "rewrite" $text CALL }}
+{{- define "operator:tpl" }}{{ $origin := index . 0 }}{{ $text := index . 1 }}
+  {{- $is_checked := and $origin (eq $text (toJson $text | mustFromJson)) }}
+  {{- if and (contains LEFT $text) (or $is_checked (regexMatch WORDS $text)) }}
+    {{- $text = list "rewrite" $text $origin CALL }}
   {{- else if CUSTOM }}{{ $text = replace "{" "{{`{`}}" $text }}{{ end }}
-  {{- tpl $text (index . 1) }}
+  {{- tpl $text (index . 2) }}
 {{- end }}
 {{- define "operator:values" }}{{ $sorted := list }}
   {{- range index .arguments 0 }}{{ $sorted = append $sorted . }}{{ end }}{{ $_ := set . "" $sorted }}
+{{- end }}
+{{- define "operator:selectBy" }}{{ $key := index .arguments 0 }}{{ $value := index .arguments 1 }}
+  {{- range index .arguments 2 }}{{ if and (kindIs "map" .) (deepEqual (index . $key) $value) }}
+    {{- $_ := set $ "" . }}{{ break }}
+  {{- end }}{{ end }}
 {{- end }}
 {{- define "operator:top" }}{{ if and (kindIs "map" .) (kindIs "map" .Template) }}{{ .Template.Name }}{{ end }}{{ end }}
 {{- define "operator:caller" }}
@@ -51,9 +60,11 @@ _HELPERS = """
   {{- end }}{{ end }}
 {{- end }}
 """
-"""`operator:tpl` rewrites texts that become templates only at run time.
+"""`operator:tpl` rewrites texts that become templates only at run time. With the name of the calling file, it
+also adds the checks for missing values, unless JSON would change bytes that are not UTF-8.
 
-`operator:values` stores its result under the empty key, because a template can return only text.
+`operator:values` and `operator:selectBy` store their result under the empty key, because a template can return only
+text. The gateway would change the types of numbers.
 
 `operator:caller` tells the calls of one helper apart: by the file that is being rendered, and by the texts that the
 helper got together with the context, as in `include "password" (dict "key" "admin" "context" $)`.
@@ -76,14 +87,18 @@ class Dialect:
         self._is_chart = files is None
         self._random = seeded_random.RandomFunctions(job, context)
         table = functions.chart_functions(context) if files is None else functions.template_functions(context, files)
-        self._functions = {**table, "rewrite": self._rewrite_text, "trace": _write_trace}
+        self._functions: functions.FunctionTable = {**table, "rewrite": self._rewrite_text, "trace": _write_trace}
+        self._functions["missing"] = self._note_missing
+        self.missing_values: dict[str, int] = {}
+        """For each file that has printed a missing value, the first such line."""
         exported = (name for name in table if name != functions.CHECK_API_FUNCTION)
         self._replacements = {name: Replacement(f'list "{name}"', CALL + _CASTS.get(name, "")) for name in exported}
         revised = datetime.fromtimestamp(int(job.revised), UTC).isoformat()
         self._replacements |= {
-            "tpl": Replacement("list", ' | include "operator:tpl"'),
+            "tpl": Replacement('list ""', ' | include "operator:tpl"'),
+            "selectBy": Replacement("list", f'{_IN_BOX} | include "operator:selectBy" | index $_box'),
             "keys": Replacement("keys", " | sortAlpha"),  # Go returns them in another order each time
-            "values": Replacement("list", ' | set ($_box := dict) "arguments" | include "operator:values" | get $_box'),
+            "values": Replacement("list", f'{_IN_BOX} | include "operator:values" | get $_box'),
             "now": Replacement(f'toDate "2006-01-02T15:04:05Z07:00" "{revised}"'),
         }
         if files is not None:
@@ -92,11 +107,13 @@ class Dialect:
                 "namespace": Replacement(_quote(job.namespace)),
                 "componentDigest": Replacement(_quote(job.digest)),
                 "componentRevision": Replacement(f"int64 {job.revision}"),
-                "kubernetesVersion": self._replacements["kubernetesVersion"]._replace(printed=' | dig "GitVersion" ""'),
                 "fromJson": Replacement("mustFromJson"),
             }
+            for name in ("kubernetesVersion", "localKubernetesVersion"):
+                self._replacements[name] = self._replacements[name]._replace(printed=' | dig "GitVersion" ""')
         names = "|".join((*self._replacements, *seeded_random.FUNCTIONS))
-        self._call_pattern = rf"[^\w.$](?:{names})\b|\.Has\b|APIVersions" if delimiters == DELIMITERS else ""
+        # A name before a colon is a key of the manifest, such as a probe's `httpGet`.
+        self._call_pattern = rf"[^\w.$](?:{names})[^\w:]|\.Has\b|APIVersions" if delimiters == DELIMITERS else ""
 
     @property
     def helpers(self) -> str:
@@ -106,8 +123,14 @@ class Dialect:
         parts = {"LEFT": _quote(left), "WORDS": _quote(self._call_pattern), "CALL": CALL, "CUSTOM": custom}
         return re.sub("|".join(parts), lambda found: parts[found[0]], _HELPERS)
 
-    def rewrite(self, path: str, text: str, origin: str = "") -> str:
-        """Returns a template as Helm's engine needs it. `path` is for random functions, and `origin` for the trace."""
+    def rewrite(self, path: str, text: str, origin: str = "", *, check_values: bool = False) -> str:
+        """Returns a template as Helm's engine needs it.
+
+        `path` is for random functions, and `origin` for the trace and for `missing_values`.
+        """
+        return self._rewrite(path, text, origin, check_values, is_file=True)
+
+    def _rewrite(self, path: str, text: str, origin: str, check_values: bool, is_file: bool) -> str:
         counts: Counter[str] = Counter()
         if self._is_chart and _WHOLE_API_LIST.search(text):
             functions.read_all_apis(self._context)
@@ -122,14 +145,21 @@ class Dialect:
                     head = f'list "{functions.CHECK_API_FUNCTION}"'
                     return Replacement(head, f'{CALL} | print "{SERVED_PREFIX}" | {word}')
                 return Replacement(f'print "{SERVED_PREFIX}"', f" | {word}")
+            if word == "tpl" and check_values:
+                return self._replacements[word]._replace(head=f"list {_quote(origin)}")
             return self._replacements.get(word)
 
         def trace(line: int) -> str:
             return f'list "trace" {_quote(f"{origin}, line {line}")}{CALL}'
 
-        if self._trace and origin:
-            return rewrite(text, replacement_for, self._delimiters, trace)
-        return rewrite(text, replacement_for, self._delimiters) if re.search(self._call_pattern, text) else text
+        def report_missing(line: int) -> str:
+            return f'list "missing" {_quote(origin)} {line if is_file else 0}{CALL}'
+
+        checks = MissingValueChecks(report_missing) if check_values and self._delimiters[0] in text else None
+        is_traced = self._trace and is_file and bool(origin)
+        if not (checks or is_traced or re.search(self._call_pattern, text)):
+            return text
+        return rewrite(text, replacement_for, self._delimiters, trace if is_traced else None, checks)
 
     def call(self, name: str, *arguments: Any) -> Any:
         """Executes a function call from a template."""
@@ -143,8 +173,12 @@ class Dialect:
         except Exception as fault:  # noqa: BLE001 - a template can pass anything, and the engine waits for a response
             raise BadInput(f"{name}: {fault}") from None
 
-    def _rewrite_text(self, text: str) -> str:
-        return self.rewrite(sha256(as_bytes(text)).hexdigest(), text)
+    def _rewrite_text(self, text: str, origin: str) -> str:
+        return self._rewrite(sha256(as_bytes(text)).hexdigest(), text, origin, bool(origin), is_file=False)
+
+    def _note_missing(self, origin: str, line: int) -> str:
+        self.missing_values[origin] = min(line, self.missing_values.get(origin, line))
+        return ""
 
 
 def _write_trace(location: str) -> str:

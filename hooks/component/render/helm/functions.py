@@ -11,14 +11,16 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from ipaddress import IPv4Address
 from textwrap import indent
-from typing import Any
+from typing import Any, NoReturn
 
 from hooks.common.parsing.errors import ParseFault
+from hooks.common.times import parse_duration
 from hooks.component.render.fault import BadInput
 from hooks.component.render.job import (
     LOCAL_CLUSTER,
     RESOURCES,
     UNAVAILABLE,
+    Query,
     RenderContext,
     api_group_of,
     group_down_error,
@@ -40,6 +42,8 @@ def template_functions(context: RenderContext, files: Mapping[str, bytes]) -> Fu
         "component": lambda: _go_component(context.ask("component")),
         "kubernetesVersion": lambda: _go_version(context.ask("version")),
         "apiResources": partial(read_all_apis, context),
+        "localKubernetesVersion": lambda: _go_version(context.ask("version", LOCAL_CLUSTER)),
+        "localApiResources": partial(_read_apis, context, (*RESOURCES, LOCAL_CLUSTER)),
         "listFiles": partial(_list_files, files),
         "existsFile": lambda path: posixpath.normpath(path) in files,
         "readFile": partial(_read_file, files),
@@ -61,6 +65,9 @@ def _common_functions(context: RenderContext) -> FunctionTable:
         "lookupWithKubeConfig": partial(_in_remote_cluster, lookup),
         "mustLookupWithKubeConfig": partial(_in_remote_cluster, must),
         "lookupListWithKubeConfig": partial(_in_remote_cluster, list_all),
+        "failRetriable": partial(_fail_retriable, context),
+        "httpGet": _refuse_http,
+        "httpRequest": _refuse_http,
         "mustFromYaml": _from_yaml,
         "mustFromYamlArray": partial(_parse_array, _from_yaml),
         "mustFromJsonArray": partial(_parse_array, _from_json),
@@ -72,6 +79,19 @@ def _common_functions(context: RenderContext) -> FunctionTable:
         "parseIPv4Address": lambda text: int(IPv4Address(str(text))),
         "formatIPv4Address": lambda number: str(IPv4Address(_unsigned(number))),
     }
+
+
+def _fail_retriable(context: RenderContext, after: str, message: str) -> NoReturn:
+    context.retry_after = parse_duration(after or "0").total_seconds()
+    raise BadInput(message)
+
+
+def _refuse_http(*_arguments: Any) -> NoReturn:
+    """Refuses the call, but not the template, so that a source renders as long as it does not reach the call."""
+    raise BadInput(
+        "this function of SAP's operator is not supported, because templates could reach any address from the "
+        "operator's Pod. Put the content into the source, or into a ConfigMap or Secret that the template looks up"
+    )
 
 
 def _in_target_cluster(read: Callable[..., Any], api_version: str, kind: str, namespace: str, name: str) -> Any:
@@ -137,9 +157,15 @@ def unavailable_groups(context: RenderContext) -> list[str]:
 
 def read_all_apis(context: RenderContext) -> list[Any]:
     """Returns all served APIs, and records the unavailable groups, because the template may depend on any entry."""
-    context.unavailable = unavailable_groups(context)
     context.api_groups = None
-    return _served_groups(context)
+    return _read_apis(context, RESOURCES)
+
+
+def _read_apis(context: RenderContext, query: Query) -> list[Any]:
+    groups = context.ask(*query)
+    down = (group[UNAVAILABLE] for group in groups if UNAVAILABLE in group)
+    context.unavailable = sorted({*context.unavailable, *down})
+    return [group for group in groups if UNAVAILABLE not in group]
 
 
 def _check_api(context: RenderContext, api: str) -> str:

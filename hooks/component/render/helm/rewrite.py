@@ -8,6 +8,8 @@ import re
 from collections.abc import Callable
 from typing import NamedTuple
 
+from hooks.component.render.helm.missing_values import MissingValueChecks
+
 DELIMITERS = ("{{", "}}")
 _SPACE = r"[ \t\r\n]"
 _WORD = r""""(?:[^"\\\n]|\\.)*+"|`[^`]*`|'(?:[^'\\\n]|\\.)*+'|[\w.$]+|."""
@@ -35,6 +37,7 @@ def rewrite(
     find_replacement: FindReplacement,
     delimiters: tuple[str, str] = DELIMITERS,
     trace: Callable[[int], str] | None = None,
+    checks: MissingValueChecks | None = None,
 ) -> str:
     """Returns the template with the usual delimiters and the new calls. The engine reports errors of syntax.
 
@@ -45,7 +48,10 @@ def rewrite(
     token_pattern = re.compile(rf"(?P<trim>{_SPACE}-|){right}|{_WORD}", re.DOTALL)
     parts, position = [], 0
     blocks: list[str] = []
+    line, counted = 1, 0
     while start := opening.search(text, position):
+        line += text.count("\n", counted, start.start())
+        counted = start.start()
         parts += [_escape_literal(text[position : start.start()]), "{{", start[1]]
         tokens, position, end = [], start.end(), ""
         for found in token_pattern.finditer(text, position):
@@ -55,8 +61,9 @@ def rewrite(
                 break
             tokens.append(found[0])
         if trace and _should_trace([token for token in tokens if not token.isspace()], blocks):
-            parts += [trace(text.count("\n", 0, start.start()) + 1), "}}{{"]
-        parts += [_rewrite_action(tokens, find_replacement), end]
+            parts += [trace(line), "}}{{"]
+        action = _rewrite_action(tokens, find_replacement)
+        parts += [checks.add_to(action, tokens, line) if checks and end else action, end]
     return "".join([*parts, _escape_literal(text[position:])])
 
 

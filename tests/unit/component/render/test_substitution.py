@@ -11,11 +11,11 @@ from hooks.component.render.substitution import substitute
 
 
 def with_variable(obj, value):
-    return substitute([obj], {"V": value}, set())[0]
+    return substitute([obj], {"V": value}, {}, set())[0]
 
 
 def test_without_variables_nothing_changes():
-    assert substitute([{"a": "${V} $$ ${"}], {}, set()) == [{"a": "${V} $$ ${"}]
+    assert substitute([{"a": "${V} $$ ${"}], {}, {}, set()) == [{"a": "${V} $$ ${"}]
 
 
 @pytest.mark.parametrize(("annotation", "expected"), [("true", "${V}"), ("false", "x")])
@@ -93,6 +93,8 @@ def test_errors_name_object_and_field_but_no_value(item, problem):
     ],
 )
 def test_the_variables_without_a_value_and_a_default_are_reported(kind, text, expected):
-    unset = set()
-    substitute([{"kind": kind, "metadata": {"name": "a"}, "data": {"text": text}}], {"V": "x", "EMPTY": ""}, unset)
-    assert unset == expected
+    warnings = set()
+    substitute(
+        [{"kind": kind, "metadata": {"name": "a"}, "data": {"text": text}}], {"V": "x", "EMPTY": ""}, {}, warnings
+    )
+    assert {warning.subject for warning in warnings} == expected

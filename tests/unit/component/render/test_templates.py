@@ -112,3 +112,27 @@ def test_a_patch_keeps_strings_that_look_like_other_yaml_types():
     ):
         [patched] = render_objects({"a.yaml": head + text}, postBuild={"patches": [patch]})
         assert patched["data"] == data | {"z": "z"}
+
+
+def test_select_by_returns_the_first_matching_item_unchanged():
+    items = ["name", {"name": 1}, {"name": "b", "size": 2}, {"name": "b", "size": 3}]
+    pipeline = 'list (eq (.items | selectBy "name" "b").size 2.0) (selectBy "name" "c" .items)'
+    [shown] = render_objects({"a.yaml": config_map_template(pipeline)}, values={"items": items})
+    assert shown["data"]["text"] == "[true <nil>]"
+
+
+@pytest.mark.parametrize("call", ['httpGet "https://example.org"', 'httpRequest "GET" "" "" "" dict nil "https://a"'])
+def test_an_http_function_is_refused_by_name_only_if_it_is_called(call):
+    fault = render_error({"a.yaml": config_map_template(call)})
+    assert fault.startswith(f"a.yaml, line 5: {call.split()[0]}: this function of SAP's operator is not supported")
+    assert not render_error(chart(a=f"{{{{ if false }}}}{{{{ {call} }}}}{{{{ end }}}}"))
+
+
+@pytest.mark.parametrize(
+    ("after", "seconds", "message"),
+    [("1m30s", 90, "failRetriable: wait"), ("", 0, "failRetriable: wait"), ("soon", None, "is not a duration")],
+)
+def test_fail_retriable_passes_on_its_delay(after, seconds, message):
+    result = run_render_job(build_render_job({"a.yaml": config_map_template(f'failRetriable "{after}" "wait"')}))
+    assert result.retry_after == seconds
+    assert message in result.fault
