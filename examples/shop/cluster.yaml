@@ -45,4 +45,6 @@ spec:
   serviceAccountName: environments
   sourceRef: {fluxGitRepository: {name: shop}}
   path: environments
+  skipTemplates: true  # keeps {{ }} in the files
+  postBuild: {syntax: Flux}  # keeps backslashes if you add variables
   timeout: 30m
