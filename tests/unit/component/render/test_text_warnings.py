@@ -13,7 +13,7 @@ from hooks.component.render.templates import CONFIG_FILE
 from hooks.component.render.text_warnings import Change, TextWarning, describe_warnings
 from tests.support.rendering import build_render_job, chart, in_folder, run_render_job
 
-VALUES = {"set": "x", "map": {"set": "y"}, "none": []}
+VALUES = {"set": "x", "map": {"inner": "y"}}
 VARIABLES = {"substitute": {"V": "x"}}
 MISSING = TextWarning(Change.MISSING_VALUE, "a.yaml", 6)
 FOREIGN = TextWarning(Change.FOREIGN_TEMPLATE, "a.yaml")
@@ -69,7 +69,7 @@ def test_tpl_keeps_bytes_that_are_not_utf8():
         ("{{ if .x }}{{ .x }}{{ else if .y }}{{ else }}{{ with .x }}{{ . }}{{ end }}{{ end }}", ""),
         ("{{ range .x }}{{ . }}{{ end }}{{ range 2 }}{{ break }}{{ end }}{{/* .x */}}", ""),
         ('{{ toYaml .x }} {{ dict "a" .x | len | quote }} {{ .map | len | print }}', 'null "1" 1'),
-        ('{{ $t := toDate "2006" "2020" }}{{ "06" | $t.Format | quote }}{{ print (.map).set }}', '"20"y'),
+        ('{{ $t := toDate "2006" "2020" }}{{ "06" | $t.Format | quote }}{{ print (.map).inner }}', '"20"y'),
         ('{{ print ($a := 1) $a }}{{ define "e" }}{{ end }}{{ block "b" . }}{{ .set }}{{ end }}{{ .set }}', "1 1xx"),
         ('{{ "{{ range .Alerts }}" }}{{ if eq .set "<no value>" }}{{ end }}', "{{ range .Alerts }}"),
         ("{{ add 1 2 }}", "3"),
