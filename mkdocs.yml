@@ -89,6 +89,7 @@ nav:
           - reference/component-operator/annotations.md
           - reference/component-operator/templates.md
           - reference/component-operator/upgrade-rules.md
+          - reference/component-operator/health-checks.md
           - reference/component-operator/release.md
           - reference/component-operator/kind-descriptions.md
           - reference/component-operator/flux-fields.md

@@ -133,6 +133,7 @@ EXAMPLES = {
     "delete-predecessor": _example(SERVICE, new=SERVICE._replace(name="frontend")),
     "skip-crds": _example(COMPONENT, patch=_json({"spec": {"skipCrds": True}})),
     "overwrite-crds": _example(COMPONENT, patch=_json({"spec": {"adoptionPolicy": "Always"}})),
+    "use-health-checks": _example(COMPONENT, patch=_json({"spec": {"bundledHealthChecks": True}})),
     "stop-waiting": _example(
         COMPONENT, goal="apply the objects that are held back", patch=_json({"spec": {"wait": False}})
     ),

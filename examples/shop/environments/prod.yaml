@@ -12,6 +12,7 @@ spec:
   path: chart
   timeout: 30m
   rollback: {history: 5}
+  bundledHealthChecks: true  # a failed Rollout, route or SealedSecret is an error
   values:
     image: nginx:1.28
     replicas: 2

@@ -315,6 +315,7 @@ def _spec_fields(args: Namespace) -> Raw:
         "rollback": rollback,
         "timeout": timeout,
         "postBuild": post_build,
+        "bundledHealthChecks": args.health_checks,
     }
 
 

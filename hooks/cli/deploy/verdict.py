@@ -9,6 +9,7 @@ from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_undo, is_upgrading
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import JOB
 from hooks.component.model.status import Phase, Readiness, Reason, State
 
@@ -40,7 +41,7 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
         # If no retry or rollback is left, the operator says why after its grace period. Wait for that explanation.
         grace = min(FAILURE_GRACE, component.timeout)
         return not _can_remediate(component) and unchanged_for >= max(2 * grace, _SHORTEST_WAIT)
-    if _has_failed_job(component):
+    if _has_failed_object(component):
         return True
     # An object that still starts may be the webhook that refuses another one.
     starting = any(item.status is Readiness.IN_PROGRESS for item in component.status.inventory)
@@ -61,11 +62,12 @@ def _was_rejected(component: Component) -> bool:
     return digest is not None and not (operation and operation.processingDigest == digest)
 
 
-def _has_failed_job(component: Component) -> bool:
-    """Whether a Job or a Helm hook has failed in this attempt. Waiting cannot resolve such a failure."""
+def _has_failed_object(component: Component) -> bool:
+    """Whether a Job, a Helm hook or a health check has failed in this attempt. Its controller has given up."""
     attempt = component.status.operation.version if component.status.operation else ""
-    jobs = (item for item in component.status.inventory if item.key[:2] == JOB and item.is_needed)
-    written = (item for item in jobs if item.phase is not Phase.SCHEDULED_FOR_APPLICATION)
+    kinds = {JOB, *(kind for kind, rule in rules_of(component.spec).items() if "failed" in rule.expressions)}
+    needed = (item for item in component.status.inventory if item.key[:2] in kinds and item.is_needed)
+    written = (item for item in needed if item.phase is not Phase.SCHEDULED_FOR_APPLICATION)
     has_failed_hook = any(item.failedIn == attempt and not item.is_test for item in component.hooks)
     return has_failed_hook or any(item.status is Readiness.FAILED for item in written)
 

@@ -59,6 +59,11 @@ def add_arguments(parser: ArgumentParser) -> None:
     add_remote_options(parser)
     add_git_options(parser)
     keep_abbreviations(parser)
+    help_text = (
+        "wait for Rollouts, routes and other common custom objects, and fail if they fail (spec.bundledHealthChecks); "
+        "remembered for later runs"
+    )
+    parser.add_argument("--health-checks", action="store_true", help=help_text)
     add_more_value_options(parser)
     help_text = "replace ${NAME} in the objects (spec.postBuild.substitute); repeatable; remembered for later runs"
     parser.add_argument(

@@ -1,7 +1,7 @@
 """`why`: follows waiting and failure from an object to the root causes, and says what to do.
 
 Start with `find_root_causes`. The modules `cloud`, `component`, `service` and `workload` each diagnose one type of
-object.
+object. `health_checks` adds the objects of other operators.
 """
 
 import json

@@ -5,7 +5,7 @@ from hooks.cli.shared.inventory import InventoryEntry, dependencies_of, inventor
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.shared.remedies import EXPLAIN, RECONCILE
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key, parse_object
-from hooks.cli.why import finalizers, remedies, workload
+from hooks.cli.why import finalizers, health_checks, remedies, workload
 from hooks.cli.why.diagnosis import (
     NOT_FOUND,
     Candidate,
@@ -51,9 +51,10 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     if obj.is_healthy and not (steps or causes) and isinstance(component, Component):
         steps = await find_unseen_inputs(context, obj, component)
     diagnosis = diagnosis_of(obj, steps, causes)._replace(summary=summary_of(obj))
-    if not obj.is_healthy:
-        return diagnosis
-    return await context.with_failures_below(obj, diagnosis._replace(is_fine=not (steps or _needs_attention(obj))))
+    if obj.is_healthy:
+        diagnosis = diagnosis._replace(is_fine=not (steps or _needs_attention(obj)))
+        diagnosis = await context.with_failures_below(obj, diagnosis)
+    return diagnosis if obj.deleting else await health_checks.with_checked_objects(context, obj, diagnosis)
 
 
 def _way_out(obj: ObjectView, component: Component, causes: list[Cause]) -> Message | None:
@@ -234,7 +235,9 @@ async def _dependent_cause(context: SearchContext, entry: InventoryEntry, by_exp
         return unreadable_diagnosis(key, found, entry.message.cause)
     if found is None:  # a failed hook may have been deleted by its policy
         return None if entry.phase == Phase.DELETING else Diagnosis(key, NOT_FOUND, message=entry.message)
-    if not _is_healthy(context, key, found):
+    is_of_other_operator = "." in key.group and not context.reader.objects.supports(key)
+    is_explained = by_expression and is_of_other_operator and entry.phase == Readiness.FAILED
+    if not is_explained and not _is_healthy(context, key, found):
         return Candidate(key, found)
     return Diagnosis(key, entry.phase, entry.reason, entry.message) if by_expression else None
 

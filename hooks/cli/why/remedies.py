@@ -19,6 +19,14 @@ DESCRIBE = Remedy(
     "For details",
     "kubectl describe {object}",
 )
+USE_HEALTH_CHECKS = Remedy(
+    "use-health-checks",
+    "`why` finds a failed or unready object of another operator, such as an aborted Rollout. The Component does not "
+    "report that correctly, because it does not use the bundled health checks.",
+    "To make the status of {target} show such problems, with spec.bundledHealthChecks",
+    "kubectl patch {object} --type=merge -p {patch}",
+    edits_spec=True,
+)
 RESUME_ROLLOUT = Remedy(
     "resume-rollout",
     "A Deployment does not become ready, because somebody has paused its rollout.",

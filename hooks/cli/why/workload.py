@@ -32,7 +32,7 @@ from hooks.component.engine.observe.pods import (
     pvcs,
     required_config,
 )
-from hooks.component.engine.observe.readiness import assess_readiness
+from hooks.component.engine.observe.readiness import assess_status
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Readiness
 from hooks.component.sources import flux
@@ -46,9 +46,9 @@ _DENIED = re.compile(r"\b40[13]\b|authoriz|denied", re.IGNORECASE)
 
 
 def readiness_of(context: SearchContext, obj: Candidate) -> ReadinessResult:
-    """Returns the readiness as the operator computes it. The items of a list may lack their kind."""
+    """Returns the readiness as the operator computes it without `always-ready`. Listed items may lack their kind."""
     typed = {"apiVersion": f"{obj.key.group}/v1", "kind": obj.key.kind, **obj.raw}
-    result = assess_readiness(typed, context.reader.objects.cluster.now())
+    result = assess_status(typed, context.reader.objects.cluster.now())
     return result if isinstance(result, ReadinessResult) else in_progress(result.text)
 
 

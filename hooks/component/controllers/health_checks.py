@@ -1,7 +1,6 @@
-"""Evaluates `spec.healthCheckExprs` in the render workers, and caches the results."""
+"""Evaluates the health checks of a Component in the render workers, and caches the results."""
 
 import asyncio
-import json
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import partial
@@ -12,16 +11,22 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.reconcile.ports import PassClock
-from hooks.component.engine.observe.kstatus import ReadinessResult, check_generation
-from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
+from hooks.component.engine.observe.kstatus import ReadinessResult
+from hooks.component.engine.observe.readiness import (
+    ReadinessCheck,
+    assess_readiness,
+    assess_with_check,
+    check_input,
+    check_result,
+)
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.status_hints import HintFault
 from hooks.component.engine.report.outcome import RETRY_DELAY
 from hooks.component.fair_share import NamespaceBusyError
 from hooks.component.model.faults import Fault, refused
-from hooks.component.model.spec import HealthCheck
-from hooks.component.model.status import Key, Readiness
+from hooks.component.model.health_checks import Rule, rules_of
+from hooks.component.model.status import Key
 from hooks.component.render.job import health_check_job
 from hooks.component.render.pool import FAILURE_TTL, WorkerPool
 
@@ -44,53 +49,52 @@ class HealthChecker:
         self, component: Component, deadline: Deadline, live: Mapping[Key, Raw]
     ) -> ReadinessCheck | Fault:
         """Returns the readiness check for these live objects. Even without objects, it validates the syntax."""
-        rules = component.spec.healthCheckExprs if component.spec else None
-        if not rules:
+        rules = rules_of(component.spec)
+        own = [rule for rule in rules.values() if rule.field]
+        checked = {key: rules[key[:2]] for key in live if key[:2] in rules}
+        if not own and not checked:
             return assess_readiness
-        rules_digest = digest([rule.model_dump() for rule in rules])
-        if fault := self._faults.get((component.uid, rules_digest)):
+        own_digest = digest(own)
+        if fault := self._faults.get((component.uid, own_digest)):
             return fault
-        rule_index = {rule.group_kind: index for index, rule in enumerate(rules)}
-        texts = {key: _as_json(obj) for key, obj in live.items() if key[:2] in rule_index}
-        cache_keys = {key: digest([rules_digest, text]) for key, text in texts.items()}
+        texts = {key: check_input(live[key]) for key in checked}
+        cache_keys = {key: digest([checked[key], text]) for key, text in texts.items()}
         found = {key: self._results[name] for key, name in cache_keys.items() if name in self._results}
         uncached = [key for key in texts if key not in found]
-        if uncached or rules_digest not in self._valid_rules:
-            checks = [(rule_index[key[:2]], texts[key]) for key in uncached]
-            results = await self._evaluate(component, rules, checks, deadline)
+        if uncached or own_digest not in self._valid_rules:
+            results = await self._evaluate(component, own, [(checked[key], texts[key]) for key in uncached], deadline)
             if isinstance(results, Fault):
-                self._faults[component.uid, rules_digest] = results
+                self._faults[component.uid, own_digest] = results
                 return results
-            self._valid_rules[rules_digest] = None
+            self._valid_rules[own_digest] = None
             for key, result in zip(uncached, results, strict=True):
                 found[key] = self._results[cache_keys[key]] = result
-        return partial(_assess_cached, found)
+        return partial(_assess_cached, checked, found)
 
     async def _evaluate(
-        self, component: Component, rules: Sequence[HealthCheck], objects: list[tuple[int, str]], deadline: Deadline
+        self, component: Component, own: Sequence[Rule], objects: Sequence[tuple[Rule, str]], deadline: Deadline
     ) -> list[ReadinessResult] | Fault:
-        job = health_check_job(([rule.model_dump(exclude_none=True) for rule in rules], objects), component.namespace)
+        """Sends the bundled rules that are in use. The Component's own rules are always sent, to validate them."""
+        rules = list(own)
+        for rule, _ in objects:
+            if rule not in rules:
+                rules.append(rule)
+        job = health_check_job(rules, [(rules.index(rule), text) for rule, text in objects], component.namespace)
         try:
             async with asyncio.timeout(deadline.remaining(self._clock.monotonic())):
                 result = await self._pool.run(job)
         except (NamespaceBusyError, TimeoutError):
-            text = "the render workers are too busy to evaluate spec.healthCheckExprs"
+            text = "the render workers are too busy to evaluate the health checks"
             raise RequestFailed(KubeFailure(text, RETRY_DELAY / 2)) from None
         if result.fault:
             return refused(result.fault if result.expires is None else TOO_COSTLY)
-        return [ReadinessResult(Readiness(entry["readiness"]), entry["text"]) for entry in result.objects]
+        return [check_result(reply) for reply in result.objects]
 
 
-def _as_json(live: Raw) -> str:
-    return json.dumps({**live, "metadata": {k: v for k, v in live["metadata"].items() if k != "managedFields"}})
-
-
-def _assess_cached(results: Mapping[Key, ReadinessResult], live: Raw, now: datetime) -> ReadinessResult | HintFault:
-    """Returns the expression's result, unless the object is being deleted or its status is older than its spec."""
-    result = results.get(Key.of(live))
-    if result is None:
+def _assess_cached(
+    rules: Mapping[Key, Rule], results: Mapping[Key, ReadinessResult], live: Raw, now: datetime
+) -> ReadinessResult | HintFault:
+    key = Key.of(live)
+    if key not in results:
         return assess_readiness(live, now)
-    status = live.get("status")
-    # In Argo Rollouts, `observedGeneration` is a string.
-    is_numeric = isinstance(status, dict) and isinstance(status.get("observedGeneration"), int)
-    return check_generation(live if is_numeric else {"metadata": live["metadata"]}) or result
+    return assess_with_check(live, rules[key], results[key], now)

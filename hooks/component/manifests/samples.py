@@ -94,6 +94,7 @@ COMPONENTS = {
             "rollback": {"history": 3, "retries": 1, "automatic": True},
             "ignoreFields": [{"kind": "Deployment", "paths": ["/spec/replicas"]}],
             "healthCheckExprs": [{"apiVersion": "example.com/v1", "kind": "Pool", "current": "status.phase == 'Up'"}],
+            "bundledHealthChecks": True,
             "reapplyInterval": "60m",
             "suspend": False,
             "skipHooks": False,

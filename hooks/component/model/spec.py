@@ -239,7 +239,7 @@ class HealthCheck(ApiModel):
     inProgress: Expression | None = None
     """CEL expression that is true if the object is still progressing. It is evaluated first."""
     failed: Expression | None = None
-    """CEL expression that is true if the object has failed. It is evaluated before the expression in current."""
+    """CEL expression that is true if the object has failed, which is an error. It is evaluated before current."""
 
     @property
     def group_kind(self) -> tuple[str, str]:
@@ -338,6 +338,12 @@ class ComponentSpec(ApiModel):
     """
     healthCheckExprs: Annotated[tuple[HealthCheck, ...], Field(max_length=50)] | None = None
     """CEL expressions that replace the built-in readiness rules for a kind."""
+    bundledHealthChecks: bool | None = None
+    """If true, the operator's own health checks decide the readiness of common kinds of other operators.
+
+    These include Argo's Rollout, SealedSecret and the Gateway API's routes. An entry in healthCheckExprs replaces the
+    check for its kind. Default: false.
+    """
     rollback: RollbackSpec | None = None
     """Keeps the last ready revisions, and rolls back if an upgrade fails."""
     reapplyInterval: str | None = None

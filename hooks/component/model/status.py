@@ -245,6 +245,8 @@ class Item(ApiModel):
     """Unless the phase is Ready: short digest of the last manifest with which the object was ready."""
     wasUnready: bool = False
     """With spec.rollback: the object was already not ready before an upgrade wrote anything."""
+    failedBefore: bool = False
+    """The object had failed its health check before the last change was written, and may still recover."""
     carried: CarriedFields | None = None
     """Set while a StatefulSet is replaced."""
     statefulSet: StatefulSetRecord | None = None

@@ -39,6 +39,7 @@ from hooks.component.model.advisor import Advisor
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.faults import Fault, FaultCause, invalid, refused
+from hooks.component.model.health_checks import own_rules
 from hooks.component.model.helm import SUCCEEDED, TEST, annotation_values, annotations_of
 from hooks.component.model.names import HOOK_DELETE_POLICY
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
@@ -125,8 +126,8 @@ class OfflineComponent(NamedTuple):
         result = await self.render(renderer)
         if result.fault:
             return invalid(Message(result.fault, result.advice))
-        rules = [rule.model_dump(exclude_none=True) for rule in self.spec.healthCheckExprs or ()]
-        if rules and (error := (await renderer.pool.run(health_check_job((rules, []), ""))).fault):
+        rules = list(own_rules(self.spec).values())
+        if rules and (error := (await renderer.pool.run(health_check_job(rules, [], ""))).fault):
             return invalid(error)
         digest = self.component["status"]["processingDigest"]
         namespace = self.component["metadata"]["namespace"]

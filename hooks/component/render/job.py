@@ -2,7 +2,7 @@
 
 import hmac
 import json
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from hashlib import sha256
 from typing import Any, NamedTuple
 
@@ -16,8 +16,8 @@ Query = tuple[str, ...]
 Answer = tuple[Any, str]
 """The value, or None and why there is none."""
 AskServer = Callable[[Query], Answer | None]
-Checks = tuple[list[dict[str, str]], list[tuple[int, str]]]
-"""The entries of `spec.healthCheckExprs`; and for each object, the index of its entry and its JSON."""
+Checks = tuple[list[tuple[dict[str, str], str]], list[tuple[int, str]]]
+"""The expressions and the field of each health check; and for each object, the index of its check and its JSON."""
 LOCAL_CLUSTER = "home"
 """Means the Component's own cluster: in place of the kubeconfig of a lookup, or after `version` or `resources`."""
 RESOURCES: Query = ("resources",)
@@ -100,9 +100,12 @@ class RenderJob(NamedTuple):
     """When the pass stops waiting for this job, on the event loop's clock."""
 
 
-def health_check_job(checks: Checks, component_namespace: str) -> RenderJob:
+def health_check_job(
+    rules: Iterable[tuple[dict[str, str], str]], objects: list[tuple[int, str]], component_namespace: str
+) -> RenderJob:
     empty = RenderJob("", {}, "", "", 0, "", 0.0, 0.0, 0.0, (), None, None, {}, {}, {})
-    return empty._replace(component_namespace=component_namespace, checks=checks)
+    plain_rules = [(expressions, field) for expressions, field in rules]  # marshal refuses named tuples
+    return empty._replace(component_namespace=component_namespace, checks=(plain_rules, objects))
 
 
 class UnansweredError(BadInput):

@@ -43,7 +43,7 @@ from tests.component.test_deploy_values import chart  # has the PVC `data` only 
 from tests.component.test_incidents import add_pod  # creates the Pod `pod-0` with an owner and a status
 from tests.support import kinds, shop
 from tests.support.cloud_plans import plan_report
-from tests.support.component import cloud_objects, deploying, pod_states
+from tests.support.component import cloud_objects, deploying, other_operators, pod_states
 from tests.support.component.app import deployment, manifest
 from tests.support.component.cloud_objects import both_operators
 from tests.support.component.commands import Commands
@@ -191,6 +191,16 @@ async def outdated_pod(problem: Problem) -> None:
     await add_pod(problem.user, owner, pod_states.BAD_IMAGE, {"controller-revision-hash": "old"})
 
 
+async def aborted_rollout(problem: Problem) -> None:
+    await other_operators.install_kind(problem.user)
+    await problem.install(other_operators.rollout())
+    await other_operators.report_rollout(problem.user, "Degraded")
+
+
+async def shows_failed_rollout(problem: Problem) -> bool:
+    return other_operators.ABORTED in (await ComponentProblem.message(problem)).cause
+
+
 def is_absent(kind: str, name: str):
     async def solved(problem: Problem) -> bool:
         return await problem.user.get(kind, name) is None
@@ -294,6 +304,7 @@ ROWS = [  # remedy, what produces the problem, and perhaps a manual step and wha
     Row(
         why.DESCRIBE, unready_workload, run=prints_then_repairs("Replicas:", lambda problem: problem.set_manifests(OLD))
     ),
+    Row(why.USE_HEALTH_CHECKS, aborted_rollout, solved=shows_failed_rollout),
     Row(why.RESUME_ROLLOUT, paused_deployment, solved=is_not_paused),
     Row(why.REPLACE_POD, outdated_pod, solved=is_absent("Pod", "pod-0")),
     Row(why.DROP_FINALIZER, finalizer_of("ConfigMap", "a"), solved=Problem.is_gone),

@@ -72,6 +72,7 @@ spec:
     - apiVersion: example.com/v1
       kind: Pool
       current: status.phase == 'Up'
+  bundledHealthChecks: true
   reapplyInterval: 60m
   suspend: false
   skipHooks: false

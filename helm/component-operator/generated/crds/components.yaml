@@ -521,8 +521,8 @@ spec:
                         minLength: 1
                         maxLength: 2000
                       failed:
-                        description: CEL expression that is true if the object has failed. It is evaluated before the expression
-                          in current.
+                        description: CEL expression that is true if the object has failed, which is an error. It is evaluated
+                          before current.
                         type: string
                         minLength: 1
                         maxLength: 2000
@@ -530,6 +530,11 @@ spec:
                       - apiVersion
                       - kind
                       - current
+                bundledHealthChecks:
+                  description: 'If true, the operator''s own health checks decide the readiness of common kinds of other
+                    operators. These include Argo''s Rollout, SealedSecret and the Gateway API''s routes. An entry in healthCheckExprs
+                    replaces the check for its kind. Default: false.'
+                  type: boolean
                 rollback:
                   description: Keeps the last ready revisions, and rolls back if an upgrade fails.
                   type: object
@@ -1199,6 +1204,10 @@ spec:
                         type: string
                       wasUnready:
                         description: 'With spec.rollback: the object was already not ready before an upgrade wrote anything.'
+                        type: boolean
+                      failedBefore:
+                        description: The object had failed its health check before the last change was written, and may
+                          still recover.
                         type: boolean
                       carried:
                         description: Set while a StatefulSet is replaced.

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import or_failure
 from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.failed_objects import rolls_back_only_after_timeout
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading, keeps_failing, rollback_operation
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome
@@ -27,7 +28,10 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
     timed_out = since is not None and now >= since + component.timeout
     if timed_out and _has_advanced(component, outcome):  # after downtime of the operator, a new step gets its full time
         return outcome._replace(resets_timeout=True)
-    has_failed = outcome.state is State.ERROR or (timed_out and outcome.waits_for_objects)
+    has_failed = outcome.state is State.ERROR
+    if outcome.waits_for_objects:
+        must_time_out = rolls_back_only_after_timeout(operation, outcome.inventory or ())
+        has_failed = timed_out or (has_failed and not must_time_out)
     if not has_failed or not keeps_failing(component, now) or has_nothing_to_undo(component, operation):
         return outcome
     processing = outcome._replace(

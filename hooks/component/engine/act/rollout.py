@@ -40,6 +40,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import Fault
+from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import CRD, RUN_KINDS
 from hooks.component.model.messages import about, without_advice
 from hooks.component.model.names import OBJECT_NAME
@@ -154,7 +155,7 @@ class Rollout(NamedTuple):
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
         writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline, component.advisor, kinds)
         pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
-        checked = _kinds_with_health_check(component)
+        checked = snapshot.checked_kinds
         related = RelatedReader({} if for_hooks else dependents, inventory, checked, resources, client, deadline)
         checker = WaveChecker(writer)
         write_counts: Counter[tuple[Key, WriteAction]] = Counter()
@@ -201,7 +202,8 @@ class Rollout(NamedTuple):
         absent = frozenset(self.absent_cache or ())
         if self.absent_cache:
             self.absent_cache.clear()  # if the reply is lost, the next pass must see what this one has created
-        whole = [*_kinds_with_health_check(component), *(READ_WHOLE if policies.rolls_back else ())]
+        checked_kinds = frozenset(rules_of(component.spec))
+        whole = [*checked_kinds, *(READ_WHOLE if policies.rolls_back else ())]
         live = await read_live_objects(
             inventory, dependents, owner, resources, client, deadline, custom_kinds=whole, absent=absent
         )
@@ -227,6 +229,7 @@ class Rollout(NamedTuple):
             is_installing=operation is None or operation.type is OperationType.INSTALL,
             nothing_written=operation is not None and operation.nothingWritten,
             waits=waits_for_readiness(component.raw),
+            checked_kinds=checked_kinds,
         )
         if for_hooks or not policies.rolls_back:
             return snapshot, resources, RollbackManifests(with_reverted_renames(snapshot, inventory), {})
@@ -265,10 +268,6 @@ class Rollout(NamedTuple):
             self.absent_cache.difference_update(live)
             self.absent_cache.update(new.keys() - live.keys())
         return NewDependents(new, live, owner, resources)
-
-
-def _kinds_with_health_check(component: Component) -> list[tuple[str, str]]:
-    return [rule.group_kind for rule in (component.spec and component.spec.healthCheckExprs) or ()]
 
 
 def _with_description_faults(plan: Plan, snapshot: Snapshot) -> Plan:

@@ -265,10 +265,11 @@ def is_superseded(operation: Operation, component: Component, inputs: str, rende
 def _intent_digest(component: Component, automatic: bool, **overrides: object) -> str:
     """Returns a digest of the spec and annotations whose change ends a rollback.
 
-    `spec.suspend` and `spec.wait` do not count, because people change them during the incident. After a rollback that a
-    person requested, only the rollback annotation counts among the annotations.
+    `spec.suspend`, `spec.wait` and `spec.bundledHealthChecks` do not count, because people change them during the
+    incident. After a rollback that a person requested, only the rollback annotation counts among the annotations.
     """
     spec = {"skipHooks": False} | component.raw["spec"] | {"suspend": None} | overrides
     spec.pop("wait", None)
+    spec.pop("bundledHealthChecks", None)
     names = component.annotations.keys() - _IGNORED_ANNOTATIONS if automatic else {ROLLBACK}
     return digest([spec, {name: component.annotations.get(name) for name in names}])[:16]

@@ -7,6 +7,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.children import with_rollback_label
 from hooks.component.engine.decide.drift import due_correction, is_controller, without_fields_of_controllers
+from hooks.component.engine.decide.failed_objects import may_still_recover
 from hooks.component.engine.decide.ignored_fields import drops_stored_version
 from hooks.component.engine.decide.jobs import (
     PURGE_PHASES,
@@ -42,7 +43,7 @@ from hooks.component.engine.decide.shared_crds import (
 )
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
 from hooks.component.engine.decide.volume_growth import carried_fields, handover_patch
-from hooks.component.engine.observe.kstatus import CURRENT, MAX_QUOTE_LENGTH
+from hooks.component.engine.observe.kstatus import CURRENT, MAX_QUOTE_LENGTH, in_progress
 from hooks.component.engine.observe.ownership import (
     NO_PVCS,
     OwnedPvcs,
@@ -79,7 +80,7 @@ class ObjectPlanner(PlanBuilder):
         self._conflicts: list[Raw] = []
         self._unready: list[Item] = []
         """The objects that have their manifest, and whose readiness is waited for."""
-        self._has_failed_job = False
+        self._has_failure = False
         self._failed_waits = 0
         self._crds_of_others: list[Key] = []
 
@@ -209,7 +210,7 @@ class ObjectPlanner(PlanBuilder):
         retry = snapshot.advisor.for_component(remedies.RETRY)
         advice = retry if can_retry else snapshot.advisor.for_dependent(remedies.REPLACE_OBJECT, key)
         self._waits.append(object_wait(key, f"{key} failed: {cause}", cause, *advice.advice))
-        self._has_failed_job = True
+        self._has_failure = True
 
     def _is_retried_on_request(self, key: Key, live: Raw) -> bool:
         """Says whether the command `reconcile` would replace a failed Job that is not temporary."""
@@ -276,12 +277,16 @@ class ObjectPlanner(PlanBuilder):
 
     def _record_readiness(self, live: Raw) -> None:
         key = Key.of(live)
+        item = self._records[key]
         is_late = key in self._snapshot.related.pvcs_awaiting_pod
         found = CURRENT if is_late else self._snapshot.readiness(live, self._snapshot.now)
         if isinstance(found, HintFault):
             self._faults.append(about(key, f"{key}: {found.text}"))
             return
-        self._update_record(key, status=found.readiness, due=False)
+        may_recover = found.has_failed_check and may_still_recover(item, self._records.values(), self._snapshot)
+        if may_recover:
+            found = in_progress(f"it had failed before the last change: {found.text}")
+        self._update_record(key, status=found.readiness, due=False, failedBefore=may_recover)
         if found.ready:
             self._update_record(key, phase=Phase.READY, readyWith=None, wasUnready=False)
             return
@@ -294,7 +299,9 @@ class ObjectPlanner(PlanBuilder):
             # The message lists only the first objects, and the others often wait for a failed one.
             has_failed = found.readiness is Readiness.FAILED
             position = self._failed_waits if has_failed else len(self._waits)
-            self._waits.insert(position, object_wait(key, f"{key} is not ready: {cause}", cause))
+            state = "failed" if found.has_failed_check else "is not ready"
+            self._waits.insert(position, object_wait(key, f"{key} {state}: {cause}", cause))
+            self._has_failure |= found.has_failed_check
             self._failed_waits += has_failed
         self._unready.append(self._records[key])
 

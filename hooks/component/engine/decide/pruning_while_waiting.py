@@ -61,7 +61,7 @@ def _with_pruning(waiting: Plan, snapshot: Snapshot) -> Plan:
         waits=(*waiting.waits, *pruning.waits),
         remarks=(*waiting.remarks, *pruning.remarks),
         held_back=waiting.held_back,
-        has_failed_job=waiting.has_failed_job,
+        has_failure=waiting.has_failure,
         unready=waiting.unready if is_over else (),
         must_store=False,  # data that is postponed waits for the end of the upgrade, and not only for the next pass
         retry_at=None,

@@ -131,6 +131,7 @@ def build_record(dependent: Dependent, previous: Item | None = None, adopts: boo
         changedIn=changed_in if (group, kind) == COMPONENT_KIND else None,
         readyWith=ready_with,
         wasUnready=bool(previous and previous.wasUnready),
+        failedBefore=bool(previous and previous.failedBefore),
         carried=previous.carried if previous else None,
         statefulSet=previous.statefulSet if previous else None,
         adopted=adopts or bool(previous and previous.adopted),

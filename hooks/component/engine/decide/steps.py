@@ -116,6 +116,8 @@ class Snapshot(NamedTuple):
     """The cluster still has what the last finished operation has applied."""
     waits: bool = True
     """The Component's `spec.wait`."""
+    checked_kinds: frozenset[tuple[str, str]] = frozenset()
+    """The kinds that have a health check."""
     refused_ahead: frozenset[Key] = frozenset()
     """The admission rules whose write ahead of the waves the API server has refused in this pass."""
 
@@ -171,8 +173,8 @@ class Plan(NamedTuple):
     """The pruning has begun, or is over."""
     removals: tuple[Key, ...] = ()
     """The objects that the pruning has still to delete, apart from those that wait for a confirmation."""
-    has_failed_job: bool = False
-    """One of the waits is for a Job that has failed, so waiting longer cannot end it."""
+    has_failure: bool = False
+    """One of the waits is for a failed Job, or for an object that has failed its health check."""
     held_back: Message = Message()
     """Says which objects come only after the waits, and why."""
     unready: tuple[Item, ...] = ()

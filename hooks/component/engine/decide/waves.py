@@ -15,6 +15,7 @@ from hooks.common.advice import Message
 from hooks.common.text import list_first
 from hooks.component.engine.decide.admission_rules import prune_admission_rules
 from hooks.component.engine.decide.children import label_children
+from hooks.component.engine.decide.failed_objects import note_earlier_failures
 from hooks.component.engine.decide.handover import POLL_DELAY, find_takeable
 from hooks.component.engine.decide.jobs import has_run
 from hooks.component.engine.decide.not_waiting import advise_not_waiting, can_be_passed, has_unfinished_job
@@ -59,7 +60,7 @@ def plan_waves(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
         return planner.build(store=True)
     if labels := (*label_children(records.values(), snapshot), *_take_offered(records, snapshot)):
         return planner.build()._replace(steps=labels)
-    return _plan_writes(planner, records, snapshot)
+    return note_earlier_failures(_plan_writes(planner, records, snapshot), snapshot)
 
 
 def _plan_writes(planner: _WavePlanner, records: dict[Key, Item], snapshot: Snapshot) -> Plan:
@@ -172,7 +173,7 @@ class _WavePlanner(ObjectPlanner):
         order = reached[-1].apply_order
         if plan.steps:
             plan = plan._replace(changes=self._find_changes(reached, later))
-        plan = plan._replace(held_back=self._describe_held_back(later, order), has_failed_job=self._has_failed_job)
+        plan = plan._replace(held_back=self._describe_held_back(later, order), has_failure=self._has_failure)
         if not self._waits_only_for_readiness:
             return plan
         # Metacontroller cannot cancel a late poll, but merges an early one with the event of a write.

@@ -31,10 +31,16 @@ class ReadinessResult(NamedTuple):
 
     readiness: Readiness
     text: str = ""
+    by_check: bool = False
+    """The expressions of a health check have given this result."""
 
     @property
     def ready(self) -> bool:
         return self.readiness is Readiness.CURRENT
+
+    @property
+    def has_failed_check(self) -> bool:
+        return self.by_check and self.readiness is Readiness.FAILED
 
 
 CURRENT = ReadinessResult(Readiness.CURRENT)

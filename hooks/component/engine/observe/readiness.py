@@ -1,7 +1,8 @@
-"""Decides whether a live object is ready: kstatus, hints from an annotation, and conditions for a few kinds."""
+"""Decides whether a live object is ready: kstatus, hints from an annotation, and the results of health checks."""
 
+import json
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import datetime
 
 from hooks.common.kube_types.conditions import conditions_by_type
@@ -17,6 +18,7 @@ from hooks.component.engine.observe.kstatus import (
 )
 from hooks.component.engine.read.status_hints import HintFault, StatusHints, read_hints
 from hooks.component.engine.read.workloads import value_at, values_at
+from hooks.component.model.health_checks import Rule
 from hooks.component.model.kinds import API_SERVICE, CRD, DAEMON_SET, DEPLOYMENT, JOB, POD
 from hooks.component.model.names import HOOK_RUN, SAP_OPERATOR_NAME, STATUS_HINT
 from hooks.component.model.status import Readiness
@@ -32,8 +34,12 @@ ReadinessCheck = Callable[[Raw, datetime], ReadinessResult | HintFault]
 
 def assess_readiness(obj: Raw, now: datetime) -> ReadinessResult | HintFault:
     """Returns the readiness of a live object, and what the object waits for."""
-    text = dict_at(dict_at(obj, "metadata"), "annotations").get(STATUS_HINT)
-    hints = read_hints(text) if isinstance(text, str) else StatusHints()
+    return CURRENT if _is_always_ready(obj) else assess_status(obj, now)
+
+
+def assess_status(obj: Raw, now: datetime) -> ReadinessResult | HintFault:
+    """Returns the readiness that the object would have without the hint `always-ready`."""
+    hints = _hints_of(obj)
     if isinstance(hints, HintFault):
         return hints
     if group_kind(obj) == POD and HOOK_RUN in dict_at(dict_at(obj, "metadata"), "annotations"):
@@ -52,6 +58,43 @@ def assess_readiness(obj: Raw, now: datetime) -> ReadinessResult | HintFault:
         if condition.get("status") != "True":
             return in_progress(str(StatusCondition(*(condition.get(field) or "" for field in StatusCondition._fields))))
     return found
+
+
+def check_input(live: Raw) -> str:
+    """Returns the object as a health check sees it, in JSON."""
+    meta = {name: value for name, value in live["metadata"].items() if name != "managedFields"}
+    return json.dumps({**live, "metadata": meta})
+
+
+def check_result(reply: Mapping[str, str]) -> ReadinessResult:
+    """Reads what the evaluation of a health check has returned for one object."""
+    return ReadinessResult(Readiness(reply["readiness"]), reply["text"], by_check=True)
+
+
+def assess_with_check(live: Raw, rule: Rule, result: ReadinessResult, now: datetime) -> ReadinessResult | HintFault:
+    """Returns the result of a health check, unless the object is being deleted or its status is older than its spec.
+
+    The Component's own expressions replace the hints that require a status. A bundled rule only adds to those hints,
+    so that turning the bundled rules on never lets a wave start earlier than its manifests ask.
+    """
+    if _is_always_ready(live):
+        return CURRENT
+    is_numeric = isinstance(dict_at(live, "status").get("observedGeneration"), int)
+    if outdated := check_generation(live if is_numeric else {"metadata": live["metadata"]}):
+        return outdated
+    if result.ready and not rule.field and _hints_of(live) != StatusHints():
+        return assess_status(live, now)
+    return result
+
+
+def _hints_of(obj: Raw) -> StatusHints | HintFault:
+    text = dict_at(dict_at(obj, "metadata"), "annotations").get(STATUS_HINT)
+    return read_hints(text) if isinstance(text, str) else StatusHints()
+
+
+def _is_always_ready(obj: Raw) -> bool:
+    hints = _hints_of(obj)
+    return isinstance(hints, StatusHints) and hints.always_ready
 
 
 def without_deletion(live: Raw) -> Raw:

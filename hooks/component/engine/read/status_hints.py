@@ -7,7 +7,9 @@ from hooks.component.model.names import STATUS_HINT
 from hooks.component.model.policies import to_kebab
 
 _MAX_QUOTE_LENGTH = 200
-SYNTAX_ADVICE = "expected a comma-separated list of has-observed-generation, has-ready-condition and conditions=A;B"
+SYNTAX_ADVICE = (
+    "expected a comma-separated list of always-ready, has-observed-generation, has-ready-condition and conditions=A;B"
+)
 
 
 class HintFault(NamedTuple):
@@ -23,6 +25,8 @@ class StatusHints(NamedTuple):
     """The controller sets the condition Ready, so the object is not ready without it."""
     conditions: tuple[str, ...] = ()
     """Conditions that must be True."""
+    always_ready: bool = False
+    """The object is ready whatever its status says."""
 
 
 def check_hints(text: str) -> str | None:
@@ -37,6 +41,8 @@ def read_hints(text: str) -> StatusHints | HintFault:
         name, has_value, value = hint.partition("=")
         conditions = tuple(filter(None, map(str.strip, value.split(";"))))
         match to_kebab(name.strip()), bool(has_value), bool(conditions):
+            case "always-ready", False, _:
+                hints = hints._replace(always_ready=True)
             case "has-observed-generation", False, _:
                 hints = hints._replace(observed_generation=True)
             case "has-ready-condition", False, _:

@@ -287,7 +287,7 @@ def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
     if not plan.waits:
         message = Message("Waiting to confirm that the deleted objects do not reappear")
         return Outcome(state, reason, message, requeue_at=plan.settled_at)
-    if plan.has_failed_job:
+    if plan.has_failure:
         state, reason = State.ERROR, Reason.ERROR
     outcome = Outcome(state, reason, sentences(join_messages(plan.waits)), waits=_divide_waits(plan.waits))
     if plan.throttled:

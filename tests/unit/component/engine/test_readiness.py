@@ -111,7 +111,16 @@ def test_valid_hints(text: str) -> None:
 
 @pytest.mark.parametrize(
     "text",
-    ["ready", "conditions", "conditions=", "conditions=;", f"{OBSERVED_GENERATION}=1", f"{READY_CONDITION}=", "=A"],
+    [
+        "ready",
+        "always-ready=true",
+        "conditions",
+        "conditions=",
+        "conditions=;",
+        f"{OBSERVED_GENERATION}=1",
+        f"{READY_CONDITION}=",
+        "=A",
+    ],
 )
 def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
     fault = assess_readiness(
@@ -119,7 +128,7 @@ def test_invalid_hints_are_a_fault_that_names_the_annotation(text: str) -> None:
     )
     assert fault == HintFault(
         f'the annotation component-operator.cs.sap.com/status-hint contains "{text}": expected a '
-        "comma-separated list of has-observed-generation, has-ready-condition and conditions=A;B"
+        "comma-separated list of always-ready, has-observed-generation, has-ready-condition and conditions=A;B"
     )
     assert check_hints(text) == fault.text
 

@@ -1,0 +1,41 @@
+"""Selects the health check of a kind: the Component's own expressions, or the rule in `health_checks.yaml`."""
+
+from collections.abc import Mapping
+from functools import cache
+from importlib.resources import files
+from typing import NamedTuple
+
+import yaml
+
+from hooks.component.model.descriptions import GroupKind
+from hooks.component.model.spec import ComponentSpec, HealthCheck
+
+
+class Rule(NamedTuple):
+    expressions: dict[str, str]
+    """The CEL expressions by their field, such as `current`."""
+    field: str = ""
+    """The rule's place in the Component's spec, for messages. It is empty for a bundled rule."""
+
+
+def rules_of(spec: ComponentSpec | None) -> Mapping[GroupKind, Rule]:
+    """Returns the rules that decide the readiness of a Component's objects."""
+    if spec and spec.bundledHealthChecks:
+        return {**bundled_rules(), **own_rules(spec)}
+    return own_rules(spec)
+
+
+def own_rules(spec: ComponentSpec | None) -> dict[GroupKind, Rule]:
+    checks = enumerate((spec and spec.healthCheckExprs) or ())
+    return {check.group_kind: _as_rule(check, f"spec.healthCheckExprs[{index}]") for index, check in checks}
+
+
+@cache
+def bundled_rules() -> Mapping[GroupKind, Rule]:
+    text = files(__package__).joinpath("health_checks.yaml").read_text(encoding="utf-8")
+    checks = map(HealthCheck.model_validate, yaml.safe_load(text))
+    return {check.group_kind: _as_rule(check) for check in checks}
+
+
+def _as_rule(check: HealthCheck, field: str = "") -> Rule:
+    return Rule(check.model_dump(exclude={"apiVersion", "kind"}, exclude_none=True), field)
