@@ -76,6 +76,7 @@ async def test_deploy_fails_at_once_and_a_hotfix_passes(user) -> None:
     assert await run("app:3", "Healthy") == 0
 
 
+@pytest.mark.quick
 async def test_a_hotfix_passes_although_the_status_has_no_generation(user) -> None:
     def database(size: int) -> str:
         return manifest("Cluster", "db", "postgresql.cnpg.io/v1", {"instances": size})
@@ -86,7 +87,7 @@ async def test_a_hotfix_passes_although_the_status_has_no_generation(user) -> No
     assert await first == 1
     hotfix = asyncio.create_task(deploy(user, packed_manifests(database(1))))
     await user.until_status("Processing", "it had failed before the last change")
-    await asyncio.sleep(10)
+    await asyncio.sleep(2)
     await write_status(user, "Cluster", "db", phase="Cluster in healthy state")
     assert await hotfix == 0
 
@@ -101,17 +102,6 @@ async def test_a_failed_upgrade_is_rolled_back_long_before_the_timeout(user) -> 
     assert (await user.live("Rollout", "web"))["metadata"]["uid"] == uid
 
 
-async def test_an_upgrade_of_an_older_operator_is_rolled_back_only_after_the_timeout(user) -> None:
-    await install_rollout(user, bundledHealthChecks=True, rollback={"history": 2}, timeout="2m")
-    await user.set_manifests(rollout("app:2"))
-    await user.until_status("Processing", "has not yet seen")
-    await user.set_status("Component", "app", operation={"rulesVersion": 2})
-    await report_rollout(user, "Degraded", "app:2")
-    await asyncio.sleep(90)
-    assert (await user.live("Rollout", "web"))["spec"]["image"] == "app:2"
-    await report_rollout(user, "Healthy", "app:1")
-
-
 async def test_an_older_failure_does_not_roll_back_an_unrelated_change(user) -> None:
     await install_rollout(user, config_map("a"), bundledHealthChecks=True, rollback={"history": 2})
     await report_rollout(user, "Degraded")
@@ -121,6 +111,7 @@ async def test_an_older_failure_does_not_roll_back_an_unrelated_change(user) -> 
     assert (await user.live("ConfigMap", "a"))["data"] == {"text": "new"}
 
 
+@pytest.mark.quick
 async def test_an_own_expression_quotes_the_object_without_its_secrets(user) -> None:
     rules = [
         {"apiVersion": f"{WIDGET_GROUP}/v1", "kind": "Widget", "current": "false", "failed": "has(status.message)"}
@@ -137,6 +128,7 @@ async def test_an_own_expression_quotes_the_object_without_its_secrets(user) -> 
     assert (cause["phase"], "cannot log in" in cause["message"]) == ("Failed", True)
 
 
+@pytest.mark.quick
 async def test_why_finds_the_failed_object_beside_the_workload_that_waits_for_it(user) -> None:
     await install_kind(user, "SealedSecret")
     await user.deploy(manifest("SealedSecret", "login", "bitnami.com/v1"), deployment("web"))
@@ -163,6 +155,7 @@ async def test_why_looks_into_children_and_says_what_it_cannot_read(user) -> Non
 OWN_RULE = {"apiVersion": "argoproj.io/v1", "kind": "Rollout", "current": "true"}
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("hint", "spec"),
     [({"status_hint": "always-ready"}, {}), ({}, {"healthCheckExprs": [OWN_RULE]})],

@@ -143,7 +143,7 @@ async def an_expression_says_when_it_is_ready(user: AppUser, name: str) -> None:
     await user.until_state("Processing", name, "[0].failed cannot be evaluated: the object has no field phase")
     path = f"/apis/{group}/v1/namespaces/default/pools/{name}/status"
     for phase, members_up, state, text in (
-        ("Broken", 2, "Processing", "spec.healthCheckExprs[0].failed is true"),
+        ("Broken", 2, "Error", "spec.healthCheckExprs[0].failed is true"),
         ("Up", 1, "Processing", "spec.healthCheckExprs[0].current is false"),
         ("Up", 2, "Ready", ""),
     ):

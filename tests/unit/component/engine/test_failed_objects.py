@@ -7,14 +7,14 @@ import pytest
 
 from hooks.cli.deploy.verdict import has_failed
 from hooks.component.controllers.health_checks import HealthChecker
-from hooks.component.engine.decide.failed_objects import rolls_back_only_after_timeout
+from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.engine.decide.history import FAILURE_GRACE, _intent_digest
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.report.outcome import rollout_outcome
 from hooks.component.model.kinds import DEPLOYMENT, JOB
-from hooks.component.model.status import Key, Operation, OperationType, Readiness, State
+from hooks.component.model.status import Key, Operation, OperationType, Readiness, Reason, State
 from tests.unit.component.engine.rollouts import Rollouts, obj, web
 
 
@@ -65,6 +65,7 @@ def test_a_failure_by_the_rules_of_kstatus_still_waits_for_the_timeout():
 def test_an_earlier_failure_gets_time_to_end_after_a_change(fix):
     app = CheckedRollouts(web(), settings())
     app.broken.add("web")
+    app.now += FAILURE_GRACE
     assert app.state(*fix) is State.PROCESSING
     assert app.state(*fix) is State.PROCESSING
     assert app.record("web").status is Readiness.IN_PROGRESS
@@ -107,13 +108,21 @@ def test_a_later_wave_passes_a_failed_object_only_without_waiting():
 
 
 @pytest.mark.parametrize(
-    ("kind", "version", "waits"), [("Deployment", 2, True), ("Deployment", 3, False), ("Job", 2, False)]
+    ("kind", "rules_version", "minutes", "acts"),
+    [("Deployment", 3, 1, True), ("Deployment", 2, 1, False), ("Deployment", 2, 11, True), ("Job", 2, 1, True)],
 )
-def test_an_upgrade_of_the_operator_starts_no_rollback(kind, version, waits):
-    app = CheckedRollouts(settings())
-    app.commit(obj(kind, "web", "bad"))
-    operation = Operation(type=OperationType.UPGRADE, revision=2, rulesVersion=version)
-    assert rolls_back_only_after_timeout(operation, app.inventory) is waits
+async def test_an_upgrade_fails_before_its_timeout_unless_an_older_operator_has_begun_it(
+    kind, rules_version, minutes, acts
+):
+    app = CheckedRollouts(obj("Job", "finished"))
+    outcome = rollout_outcome(app.commit(obj("Job", "finished"), obj(kind, "web", "bad")))
+    raw = raw_component(app.inventory, rollback={"history": 1, "retries": 1})
+    operation = Operation(type=OperationType.UPGRADE, revision=2, rulesVersion=rules_version)
+    condition = {"type": "Ready", "status": "False", "lastTransitionTime": app.now}
+    raw["status"] |= {"operation": operation.model_dump(), "processingSince": app.now, "conditions": [condition]}
+    ports = SimpleNamespace(clock=SimpleNamespace(now=lambda: app.now + timedelta(minutes=minutes)))
+    result = await remediate(read_component(raw), outcome._replace(operation=operation), ports, None)
+    assert (result.reason is Reason.RETRYING) is acts
 
 
 @pytest.mark.parametrize(("expressions", "stops"), [({"failed": "true"}, True), ({}, False)])

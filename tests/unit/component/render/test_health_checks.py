@@ -114,6 +114,7 @@ CASES = {
     "SealedSecret": [
         (synced("True"), CURRENT, ""),
         (synced("False", "no key could decrypt secret"), FAILED, "no key could decrypt secret"),
+        (synced("True", generation=1), WAITING, OUTDATED),
         (synced("False", generation=1), WAITING, OUTDATED),
     ],
     **dict.fromkeys(ROUTES, ROUTE_CASES),
@@ -128,6 +129,7 @@ CASES = {
         (conditions(ACCEPTED, PROGRAMMED, listeners=[conditions(NO_CERTIFICATE)]), WAITING, "no Secret"),
         (conditions(INVALID | {"reason": "ListenersNotValid"}), WAITING, "ListenersNotValid"),
         (conditions(ACCEPTED, PROGRAMMED, NO_CERTIFICATE), WAITING, "no Secret"),
+        (conditions(ACCEPTED, PROGRAMMED, condition("Ready", "Unknown")), CURRENT, ""),
         (conditions(INVALID), FAILED, "UnsupportedAddress: no such type"),
         (conditions(INVALID | OLD), WAITING, OUTDATED),
         (conditions(ACCEPTED, PROGRAMMED | OLD), WAITING, "has not reported"),
@@ -201,6 +203,7 @@ BY_CONDITION = "status.conditions.filter(c, c.type == 'Synced').all(c, c.status 
         ("true", {"conditions": [None, 1], "message": {}, "other": [1]}, FAILED, "rule.failed is true"),
         (BY_PHASE, {"phase": "Broken", "observedGeneration": "1"}, WAITING, OUTDATED),
         (BY_PHASE, conditions(BROKEN | OLD, phase="Broken"), WAITING, OUTDATED),
+        (BY_PHASE, conditions(BROKEN | OLD, {"type": "Other"}, phase="Broken"), WAITING, OUTDATED),
         (BY_CONDITION, conditions(IDLE, BROKEN | OLD), WAITING, OUTDATED),
     ],
 )
