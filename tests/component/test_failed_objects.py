@@ -38,7 +38,9 @@ async def test_why_finds_an_aborted_rollout_and_the_choice_makes_it_an_error_unt
     assert await user.until_status("Error/Error", within=2) == f"Rollout default/web failed: {ABORTED}"
     assert (await user.status())["operation"]["revision"] == before[0]["operation"]["revision"]
     assert await user.live("Rollout", "web") == before[1]
-    assert CHOICE not in await kubectl("component why app")
+    text = await kubectl("component why app")
+    assert "because Rollout default/web is Failed" in text
+    assert (text.count(ABORTED), CHOICE in text, "reconcile" in text) == (1, False, False)
 
     await report_rollout(user, "Healthy")
     await user.until_status("Ready", within=11)

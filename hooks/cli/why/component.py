@@ -25,6 +25,7 @@ from hooks.component.engine.decide.dependencies import unmet_reason
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading
 from hooks.component.engine.decide.parents import has_rendered, parent_of
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import JOB
 from hooks.component.model.messages import without_advice
 from hooks.component.model.remedies import UNDO_ROLLBACK
@@ -215,8 +216,7 @@ async def _dependent_causes(context: SearchContext, obj: ObjectView) -> list[Cau
     may_be_about = not obj.message.objects and any(entry.phase == Readiness.FAILED for entry in waiting)
     if not (busy or may_be_about or any(_is_about(obj, entry.key) for entry in waiting)):
         return []
-    rules = dig(obj.raw, "spec", "healthCheckExprs") or ()
-    checked = {(str(rule.get("apiVersion")).rpartition("/")[0], rule.get("kind")) for rule in rules}
+    checked = rules_of(health_checks.spec_of(obj))
     found = [
         await _dependent_cause(context, entry, (entry.key.group, entry.key.kind) in checked)
         for entry in sorted(waiting, key=lambda entry: entry.key)
@@ -225,7 +225,7 @@ async def _dependent_causes(context: SearchContext, obj: ObjectView) -> list[Cau
 
 
 async def _dependent_cause(context: SearchContext, entry: InventoryEntry, by_expression: bool) -> Cause | None:
-    """`by_expression`: spec.healthCheckExprs decide its readiness, and only the operator evaluates those."""
+    """`by_expression`: a health check decides its readiness, so the operator's result is repeated."""
     key = entry.key
     if key.cluster:
         steps = Message(f"It is in the cluster {key.cluster}. Inspect it there.")

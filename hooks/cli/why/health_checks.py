@@ -16,6 +16,7 @@ from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.readiness import assess_with_check, check_input, check_result
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.health_checks import Rule, bundled_rules, own_rules
+from hooks.component.model.spec import ComponentSpec
 
 _PATCH = '{"spec":{"bundledHealthChecks":true}}'
 
@@ -67,10 +68,14 @@ async def _check_objects(context: SearchContext, obj: ObjectView, findings: _Fin
             findings.problems[key] = Diagnosis(key, phase, message=Message(capitalize(found.text)), steps=steps)
 
 
+def spec_of(obj: ObjectView) -> ComponentSpec | None:
+    component = read_component(obj.raw)
+    return component.spec if isinstance(component, Component) else None
+
+
 def _rules_for(obj: ObjectView) -> Mapping[tuple[str, str], Rule]:
     """Leaves out the kinds with the Component's own expressions. Only the operator has a sandbox for those."""
-    component = read_component(obj.raw)
-    own = own_rules(component.spec if isinstance(component, Component) else None)
+    own = own_rules(spec_of(obj))
     return {kind: rule for kind, rule in bundled_rules().items() if kind not in own}
 
 
