@@ -138,8 +138,8 @@ spec:
                         - Ip
                         - SecurityGroup
                     value:
-                      description: A CIDR such as 0.0.0.0/0, one address, or the API path of a security group that the operator
-                        does not manage.
+                      description: A CIDR such as 0.0.0.0/0, one address, or the ID or API path of a security group that
+                        has no object.
                       type: string
                     securityGroupReference:
                       description: The SecurityGroup from or to which traffic is allowed. If you use this field, set target.type

@@ -127,7 +127,7 @@ async def group_missing(system: System) -> str:
 
 
 SHOP = ref("shop")
-GROUP = {"type": "SecurityGroup", "value": "shop"}
+GROUP = {"type": "SecurityGroup", "value": "groups/shop"}
 INVALID_TARGET = {"type": "Ip", "value": "nowhere"}
 RULES: list[tuple[str, str, Setup]] = [
     ("The name is invalid in the cloud", "'net.a'", bad_name),

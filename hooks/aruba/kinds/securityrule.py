@@ -38,7 +38,7 @@ class Target(Schema):
     type: Annotated[Literal["Ip", "SecurityGroup"], At("target.kind")]
     """Ip for an address range, SecurityGroup for the members of a group in the same VPC."""
     value: Annotated[str | None, At("target.value"), Column("Target")] = None
-    """A CIDR such as 0.0.0.0/0, one address, or the API path of a security group that the operator does not manage."""
+    """A CIDR such as 0.0.0.0/0, one address, or the ID or API path of a security group that has no object."""
     securityGroupReference: Annotated[
         Ref | None, To("SecurityGroup"), Supplies("target.value"), Column("Target group", priority=1)
     ] = None

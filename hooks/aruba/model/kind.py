@@ -247,7 +247,8 @@ class Pointer(NamedTuple):
     """A resource that the spec names by its API path, and that must exist before a create.
 
     `path` receives the spec and returns that path, or None. `within` is the collection that must contain the resource,
-    with the placeholders of the kind's own path. `field` is the field for messages.
+    with the placeholders of the kind's own path. `field` is the field that has the path. A user may write only the ID
+    there, which the engine completes.
     """
 
     path: Callable[[Any], str | None]

@@ -117,3 +117,22 @@ async def test_a_rule_waits_for_its_target_group_and_blocks_its_deletion() -> No
         await system.delete("Project", "shop")
         await until_all_deleted(system, within=300)
         await assert_no_rejected_writes(system)
+
+
+@pytest.mark.kinds("SecurityRule")
+async def test_a_rule_names_its_target_group_by_id() -> None:
+    """The request has the group's path. Changing the spec to that path is no change for the cloud."""
+    async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:
+        await kinds.create_prerequisites(system, "SecurityRule")
+        (group,) = await system.resources("SecurityGroup")
+        target = {"type": "SecurityGroup", "value": group["id"]}
+        await system.apply_until_active(in_short_form(kinds.subject("SecurityRule", target=target)))
+        name, writes = kinds.name("SecurityRule"), await system.writes()
+        before = await system.get("SecurityRule", name)
+        await asyncio.sleep(60)
+        assert await system.get("SecurityRule", name) == before
+        await system.patch("SecurityRule", name, {"spec": {"target": {"value": group["uri"]}}})
+        await system.until(system.all_active)
+        assert (await system.status("SecurityRule", name))["appliedSpec"] == before["status"]["appliedSpec"]
+        assert await system.writes() == writes
+        await assert_no_rejected_writes(system)

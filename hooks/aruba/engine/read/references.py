@@ -20,6 +20,7 @@ from hooks.aruba.model.fields import FieldSpec, set_at, value_at
 from hooks.aruba.model.installation import Installation
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH, ReferencedName, long_form, named_references, omitted, source_of
+from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import GROUP, VERSION, Phase
 from hooks.aruba.model.schema import BaseSpec
 from hooks.aruba.needs import needs_of
@@ -163,7 +164,8 @@ def resolve_references(
         for field, ref in named_references(kind, parent.spec, parent.metadata.namespace)
         if field.to is not None
     )
-    spec, error = _parse_spec(kind, _with_supplied_values(kind, parent.spec, objects))
+    values = _with_supplied_values(kind, parent.spec, objects)
+    spec, error = _parse_spec(kind, values)
     waiting = [reference for reference in objects if reference.problem]
     without_id = [reference for reference in waiting if not reference.id and reference.field in kind.mutable]
     needed = [ref for ref in waiting if ref.raw is None or not kind.by_name[ref.field].attached_later]
@@ -171,7 +173,20 @@ def resolve_references(
     waits = tuple(dict.fromkeys((*_problems(needed), *unsupplied)))
     lasting = [ref for ref in needed if not kind.by_name[ref.field].only_for_create]
     update_waits, adoption_waits = _problems(without_id) + unsupplied, _problems(lasting) + unsupplied
-    return ResolvedRefs(spec, error, objects, waits, update_waits, adoption_waits, parent.metadata.generation > 1)
+    resolved = ResolvedRefs(spec, error, objects, waits, update_waits, adoption_waits, parent.metadata.generation > 1)
+    return _with_complete_paths(kind, values, resolved)
+
+
+def _with_complete_paths(kind: Kind, values: Raw, references: ResolvedRefs) -> ResolvedRefs:
+    """Replaces the bare ID in the field of a `Pointer` with its API path, once the IDs of the parents are known."""
+    for pointer in kind.pointers:
+        named = references.spec and pointer.path(references.spec)
+        parent_ids = references.parent_ids(kind)
+        if named and is_id(named) and parent_ids is not None:
+            set_at(values, pointer.field, f"{pointer.within.format_map(parent_ids)}/{named}")
+            spec, error = _parse_spec(kind, values)
+            references = references._replace(spec=spec, error=error)
+    return references
 
 
 def _missing_supplied_values(kind: Kind, spec: BaseSpec | None, objects: tuple[OtherObject, ...]) -> Iterator[str]:

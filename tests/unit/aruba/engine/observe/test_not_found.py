@@ -206,9 +206,15 @@ async def test_the_target_group_of_a_rule_must_exist(uri: str) -> None:
     assert found.violation == Violation("TargetMustExist", f"spec.target.value {uri!r} does not exist in the cloud")
 
 
+async def test_the_id_of_a_target_group_stands_for_its_path() -> None:
+    targets = ({"type": "SecurityGroup", "value": value} for value in ("g-1", f"{GROUPS}/g-1"))
+    by_id, by_path = (object_before_create("SecurityRule", target=target).context() for target in targets)
+    assert by_id.references.spec == by_path.references.spec
+
+
 @pytest.mark.parametrize(
     "uri",
-    ["g-1", "", f"{GROUPS}/", f"{VPC}/subnets/g-1", f"{VPC.replace('shop-net', 'net-b')}/securityGroups/g-1", "/"],
+    ["..", "", f"{GROUPS}/", f"{VPC}/subnets/g-1", f"{VPC.replace('shop-net', 'net-b')}/securityGroups/g-1", "/"],
 )
 async def test_an_invalid_target_group_is_rejected_without_a_call(uri: str) -> None:
     cloud = FakeCloud()
