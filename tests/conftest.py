@@ -16,7 +16,7 @@ from hypothesis import settings
 from tests import rotation
 from tests.selection import OPERATOR_TESTS, SLOWEST_FILE, SWEEP_FOLDERS, choose_kinds, concerns_other_operator
 from tests.support import skips
-from tests.support.system import DEFAULT_KINDS, KEEPS_TAGS, PLURALS, SERVER_KINDS, System
+from tests.support.system import DEFAULT_KINDS, KEEPS_TAGS, PLURALS, REPLICAS, SERVER_KINDS, System
 from tests.support.time import virtual_loop
 
 # Every run uses the same inputs. There is no deadline, since test machines can be busy.
@@ -160,6 +160,16 @@ def _kept_tags(request: pytest.FixtureRequest) -> Iterator[None]:
     before = KEEPS_TAGS.set(request.node.get_closest_marker("cloud_keeps_tags") is not None)
     yield
     KEEPS_TAGS.reset(before)
+
+
+@pytest.fixture(
+    params=[pytest.param(1, id=pytest.HIDDEN_PARAM), pytest.param(2, id="replicas", marks=pytest.mark.sweep)]
+)
+def one_or_two_replicas(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Runs the test again in the sweep, with two replicas behind a random load balancer, as the chart installs them."""
+    before = REPLICAS.set(request.param)
+    yield
+    REPLICAS.reset(before)
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

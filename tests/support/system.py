@@ -58,6 +58,8 @@ DEFAULT_KINDS: ContextVar[Iterable[str]] = ContextVar("DEFAULT_KINDS", default=S
 """The kinds that a system starts by default. tests/conftest.py sets them for each test."""
 KEEPS_TAGS: ContextVar[bool] = ContextVar("KEEPS_TAGS", default=False)
 """Whether the simulated cloud shows the tags of a SecurityRule. The marker `cloud_keeps_tags` sets it."""
+REPLICAS: ContextVar[int] = ContextVar("REPLICAS", default=1)
+"""The number of replicas that a system starts by default. The fixture `one_or_two_replicas` sets it."""
 ALL_EVENTS = {"ARUBA_EVENTS": "all"}
 """An `environ` with which the operator also writes the Events of routine steps."""
 
@@ -84,6 +86,7 @@ class System(Waiting):
         vault: Any = None,
         kubernetes: KubernetesApi | None = None,
         kinds: Iterable[str] | None = None,
+        replicas: int | None = None,
     ) -> None:
         self.catalog = _catalog(with_referenced(kinds or DEFAULT_KINDS.get()))
         self.clock = LoopClock()
@@ -98,7 +101,12 @@ class System(Waiting):
         self.kube = LeanClient(transport=self.net, base_url=f"http://{KUBE}", timeout=30)
         self.cloud = LeanClient(transport=self.net, base_url=f"http://{CLOUD_FOR_TESTS}", timeout=30)
         self.log = io.StringIO()
+        self._replica_count = replicas or REPLICAS.get()
+        self._balancer = seeded_random(seed)
+        self.replicas: list[assembly.OperatorApp] = []
+        """The replicas that get Metacontroller's calls."""
         self.environ = {
+            "ARUBA_REPLICAS": str(self._replica_count),
             "ARUBA_API_GATEWAY": f"http://{CLOUD}",
             "ARUBA_KEYCLOAK_URL": f"http://{CLOUD}/auth",
             "ARUBA_CLIENT_ID": "aruba-local",
@@ -115,22 +123,37 @@ class System(Waiting):
         return {kind.names.kind: kind.names.plural for kind in self.catalog}
 
     def start_hooks(self, host: str = HOOKS) -> assembly.OperatorApp:
-        """Starts a new replica of the webhooks under a host name."""
+        """Replaces all replicas and returns the first. With another host name, starts one more replica there."""
+        if host != HOOKS:
+            operator = self._new_replica(self.net)
+            self.net.hosts[host] = operator.app
+            return operator
+        self.replicas = [self._new_replica(self.net) for _ in range(self._replica_count)]
+        self.net.hosts[HOOKS] = self._call_random_replica
+        return self.replicas[0]
+
+    def restart_replica(self, index: int, cloud_net: Loopback | None = None) -> None:
+        """Replaces one replica by a new one without caches, which reaches the cloud through `cloud_net`."""
+        self.replicas[index].limiter.cancel_all()
+        self.replicas[index] = self._new_replica(cloud_net or self.net)
+
+    async def _call_random_replica(self, *request: Any) -> None:
+        await self._balancer.choice(self.replicas).app(*request)
+
+    def _new_replica(self, cloud_net: Loopback) -> assembly.OperatorApp:
         settings = Settings.load({}, {}, self.environ).settings
         assert settings is not None
         telemetry = Telemetry(create_logger(self.log, settings.log_level, self.clock.now), Metrics("aruba"))
-        operator = assemble(
+        return assemble(
             settings,
             kube=LeanClient(transport=self.net, base_url=f"http://{KUBE}"),
-            http=AsyncClient(transport=self.net),
+            http=AsyncClient(transport=cloud_net),
             clock=self.clock,
             rng=seeded_random(self.seed),
             telemetry=telemetry,
             catalog=self.catalog,
             vault=VaultPort(self.vault, _read_without_thread) if self.vault is not None else None,
         )
-        self.net.hosts[host] = operator.app
-        return operator
 
     def new_metacontroller(self) -> Metacontroller:
         return Metacontroller(
@@ -397,6 +420,7 @@ async def running_system(**options: Any) -> AsyncIterator[System]:
     finally:
         await system.stop_metacontroller()
         await system.kubernetes.aclose()
-        system.operator.limiter.cancel_all()
+        for replica in (system.operator, *system.replicas):
+            replica.limiter.cancel_all()
         await asyncio.sleep(0)
         assert not guard.first_rejection, f"endless passes: {guard.first_rejection}\n{await system.describe()}"

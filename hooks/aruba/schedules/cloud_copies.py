@@ -5,6 +5,7 @@ from datetime import datetime
 
 from hooks.aruba.engine.observe.observation import MaxAge
 from hooks.aruba.engine.read.context import Context, build_context
+from hooks.aruba.engine.read.failed_reads import not_before_failure
 from hooks.aruba.engine.read.live_state import read_live_state
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings
@@ -53,7 +54,8 @@ async def with_cloud_copies(
     search = _CloudSearch(schedule, facts, ctx, ports, deadline.within(ports.clock.monotonic(), READ_TIMEOUT))
     ports.cloud.begin_pass(Requester(schedule.namespace, ctx.path, Activity.AT_REST))
     is_urgent = facts.policies.restoring or bool(facts.awaiting_adoption)
-    found = await search.find(ctx.now - (MaxAge.TO_CONFIRM if is_urgent else settings.listing_age), proof=is_urgent)
+    since = ctx.now - (MaxAge.TO_CONFIRM if is_urgent else settings.listing_age)
+    found = await search.find(not_before_failure(schedule.status, since, ctx.now), proof=is_urgent)
     return facts._replace(cloud=CloudCopies(is_unread=True)) if isinstance(found, Failure) else found
 
 

@@ -8,6 +8,7 @@ from functools import partial
 from typing import NamedTuple, Protocol
 
 from hooks.aruba.engine.act.outcome import patch_other
+from hooks.aruba.engine.read.failed_reads import CONFIRMATION_INTERVAL
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.model.annotations import SCHEDULE_LABEL, SCHEDULED_FOR
 from hooks.aruba.model.catalog import Catalog
@@ -27,7 +28,7 @@ from hooks.aruba.schedules.decide import (
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.aruba.schedules.observe import ScheduledCopy, ScheduleFacts, find_user, observe_schedule
 from hooks.aruba.schedules.rename import find_successor, take_over
-from hooks.aruba.schedules.report import ScheduleOutcome, build_status, invalid_status, moved_status
+from hooks.aruba.schedules.report import ScheduleOutcome, agree_on_status, build_status, invalid_status, moved_status
 from hooks.aruba.schedules.schedule import Schedule, read_schedule
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
@@ -113,7 +114,9 @@ class _SchedulePass(NamedTuple):
         if not isinstance(outcome, ScheduleOutcome):
             return outcome
         status = build_status(parent, schedule, facts, outcome, now)
-        return SyncReply(status=status, resyncAfterSeconds=self._next_pass(status, facts, outcome, now))
+        status, needs_confirmation = agree_on_status(parent.status or {}, status, facts, now)
+        after = CONFIRMATION_INTERVAL if needs_confirmation else self._next_pass(status, facts, outcome, now)
+        return SyncReply(status=status, resyncAfterSeconds=after)
 
     async def _observe(self, schedule: Schedule) -> ScheduleFacts | KubeFailure:
         facts = await observe_schedule(schedule, self.catalog, self.settings, self.kube, self.deadline)

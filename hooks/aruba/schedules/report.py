@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from hooks.aruba.engine.read.failed_reads import AgreedStatus, after_failed_read, after_successful_read
 from hooks.aruba.engine.read.fingerprint import short_digest
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import reconcile_at
@@ -105,6 +106,15 @@ def build_status(
         "movedFrom": _finished_rename(schedule, facts, outcome),
     }
     return {name: value for name, value in status.items() if value not in (None, "")}
+
+
+def agree_on_status(stored: Raw, proposed: Raw, facts: ScheduleFacts, now: datetime) -> AgreedStatus:
+    """Applies the rule for failed reads. A failure affects only messages and conditions, so nothing else waits."""
+    if not facts.cloud.is_unread:
+        return AgreedStatus(after_successful_read(stored, proposed, now))
+    records = (stored.keys() | proposed.keys()) - {"message", "details", "conditions"}
+    has_new_record = any(stored.get(name) != proposed.get(name) for name in records)
+    return after_failed_read(stored, proposed, now, is_urgent=has_new_record)
 
 
 def _text(parent: Parent, message: Message) -> str:

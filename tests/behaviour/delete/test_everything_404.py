@@ -39,6 +39,7 @@ async def assert_deletion_waits(system: System, kind: str, reason: str = "Tenant
 
 @pytest.mark.core
 @pytest.mark.parametrize(("kind", "body_type"), [*((kind, "problem") for kind in kinds.WITH_ID), ("VPC", "bare")])
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, body_type: str) -> None:
     """The object is kept for two propagation windows. If the tenant is visible again, the resource is deleted."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -57,6 +58,7 @@ async def test_a_deletion_waits_while_the_whole_tenant_looks_empty(kind: str, bo
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_an_empty_tenant_is_believed_after_two_windows(kind: str) -> None:
     async with running_system(environ=SHORT_LISTING_AGE) as system:
         await system.apply(another_project())
@@ -69,6 +71,7 @@ async def test_an_empty_tenant_is_believed_after_two_windows(kind: str) -> None:
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)  # the kinds with an ID, except Project
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_deletion_waits_two_windows_if_only_its_project_is_missing(kind: str) -> None:
     """Other projects are visible, as with the API key of another account."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -100,6 +103,7 @@ INCONCLUSIVE = {
 @pytest.mark.parametrize(
     ("kind", "fault"), [*((kind, "no list of projects") for kind in kinds.IN_A_PROJECT), ("Project", "HTML page")]
 )
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_deletion_waits_as_long_as_a_404_cannot_be_confirmed(kind: str, fault: str) -> None:
     rules, within = INCONCLUSIVE[fault]
     async with running_system(environ=SHORT_LISTING_AGE) as system:

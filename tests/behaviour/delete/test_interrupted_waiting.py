@@ -50,6 +50,7 @@ INTERRUPTIONS = {
 @pytest.mark.parametrize(
     "interruption", [pytest.param("suspension", marks=pytest.mark.quick), *list(INTERRUPTIONS)[1:]]
 )
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(interruption):
     async with running_system() as system:
         items = [network()[0], volume_and_backup()[0]]  # a Project and a BlockStorage
@@ -70,6 +71,7 @@ async def test_a_volume_keeps_waiting_when_its_protected_project_has_no_object(i
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("interruption", INTERRUPTIONS)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_backup_keeps_waiting_when_its_volume_is_orphaned(interruption):
     async with running_system() as system:
         await apply_and_wait(system, network()[0], *volume_and_backup())  # a Project, a volume and its Backup

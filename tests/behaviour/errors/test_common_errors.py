@@ -83,6 +83,7 @@ async def keep_revoking(system: System) -> None:
 
 @pytest.mark.quick
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str) -> None:
     async with running_system() as system:
         item = await kinds.create_prerequisites(system, kind)
@@ -99,6 +100,7 @@ async def test_an_object_recovers_when_wrong_credentials_are_corrected(kind: str
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_create_waits_while_the_cloud_is_unreachable(kind: str) -> None:
     """The object shows `ApiUnreachable` and becomes Active about a minute after the cloud is back."""
     async with running_system() as system:
@@ -138,6 +140,7 @@ DELETED_WITH_A_LIST = ("Backup", "VPCPeering", "VPCPeeringRoute")  # to find lat
 
 
 @pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kind not in DELETED_WITH_A_LIST])
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_an_object_stays_ready_and_can_be_deleted_while_lists_fail(kind: str) -> None:
     """Only the lookup before a create needs a list, and the proof that an irreplaceable resource is gone."""
     async with running_system(environ={"ARUBA_LISTING_AGE": "10s"}) as system:  # frequent reads of the cloud

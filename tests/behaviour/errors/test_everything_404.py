@@ -57,6 +57,7 @@ async def assert_survives_empty_tenant(system: System, kind: str, variant: str) 
 @pytest.mark.parametrize(
     ("kind", "has_other_project"), [*((kind, False) for kind in kinds.WITH_ID), ("Project", True), ("VPC", True)]
 )
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_project: bool) -> None:
     """The object stays Active with Ready Unknown. The reason is `ApiUnreachable` or `TenantUnreadable`.
 
@@ -74,6 +75,7 @@ async def test_a_tenant_that_looks_empty_is_not_believed(kind: str, has_other_pr
 @pytest.mark.quick
 @pytest.mark.kinds("VPC")
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_restart_while_all_lists_are_empty_recreates_nothing(kind: str) -> None:
     """A new replica without a cache must not recreate anything, even with the policy `recreate`."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:
@@ -107,6 +109,7 @@ async def collection_writes(system: System, kind: str, since: int) -> list[tuple
 @pytest.mark.kinds("VPC")
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.not_for_restore_kinds
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_resource_that_is_really_lost_after_the_fault_is_noticed(kind: str) -> None:
     """The rest of the project still responds. The kind's default for on-external-delete decides on a new create."""
     async with running_system(environ=SHORT_LISTING_AGE) as system:

@@ -30,6 +30,7 @@ def restart_with_environ(system: System, environ: dict[str, str]) -> None:
 
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.IN_A_PROJECT)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "20s"}) as system:  # frequent reads of the cloud
         await system.apply(another_project())  # the account still shows this project
@@ -48,6 +49,7 @@ async def test_a_wanted_resource_keeps_its_id_with_a_wrong_key(kind: str) -> Non
 @pytest.mark.sample(1)
 @pytest.mark.core
 @pytest.mark.parametrize("kind", kinds.WITH_ID)  # the kinds whose resources have an ID
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_the_key_of_another_account_never_proves_that_a_resource_is_gone(kind: str) -> None:
     """It does not matter for how long the key is in use. The deletion finishes when the right key is back."""
     async with running_system() as system:

@@ -37,6 +37,7 @@ async def fail_creates_until_timeout(system: System, kind: str, then: Object) ->
 @pytest.mark.parametrize("edited", [False, True], ids=["untouched", "edited"])
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.needs_tags_or_region
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
     """The cloud allows the create again. The operator retries after its backoff, or at once if the spec is edited."""
     async with running_system() as system:
@@ -96,6 +97,7 @@ async def test_a_failed_object_without_a_resource_is_deleted(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_failed_object_with_an_unknown_resource_is_deleted(kind: str) -> None:
     """The create's response is lost and lists fail. The object is kept until its resource is found and deleted."""
     async with running_system() as system:

@@ -156,6 +156,7 @@ async def test_one_new_token_serves_all_objects_after_a_revocation() -> None:
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(77)
 @pytest.mark.sample(1)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_retries_are_limited_if_the_cloud_refuses_every_token(kind: str) -> None:
     """The object shows `CredentialsUnavailable`. The operator retries at growing intervals."""
     async with running_system() as system:

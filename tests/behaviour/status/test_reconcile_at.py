@@ -86,6 +86,7 @@ async def test_a_rejected_request_is_repeated_at_once(kind: str) -> None:
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_the_value_is_recorded_after_the_read(kind: str) -> None:
     async with running_system(environ={"ARUBA_LISTING_AGE": "1h"}) as system:
         await kinds.create_subject(system, kind)

@@ -40,6 +40,7 @@ UNAVAILABLE_REASON = "CredentialsUnavailable"
 @pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(10)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_a_deletion_waits_while_the_credentials_are_missing(kind: str) -> None:
     """The objects name the missing secret and retry slowly. They are deleted when the secret is back.
 
@@ -80,6 +81,7 @@ async def has_only_foreign_finalizer(system: System, kind: str) -> bool:
 
 
 @pytest.mark.field_case(10)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
         await system.apply_until_active(*kinds.prerequisites("CloudServer"), kinds.subject("CloudServer"))
@@ -95,6 +97,7 @@ async def test_all_objects_are_deleted_when_the_credentials_are_back() -> None:
 
 
 @pytest.mark.field_case(10)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_missing_credentials_affect_only_one_tenant() -> None:
     async with two_tenants(ARUBA_CREDENTIALS_AGE="1s") as system:
         await system.apply_until_active(
@@ -127,6 +130,7 @@ def test_an_empty_client_id_or_secret_is_reported(key: str, value: str) -> None:
 @pytest.mark.parametrize(("credentials", "key"), [(("one", ""), "client-secret"), (("", "s1"), "client-id")])
 @pytest.mark.parametrize("kind", kinds.WITH_ID)
 @pytest.mark.field_case(80)
+@pytest.mark.usefixtures("one_or_two_replicas")
 async def test_an_empty_credential_in_vault_is_reported(kind: str, credentials: tuple[str, str], key: str) -> None:
     """The Project's message names the empty entry of the Vault secret. Not even a token is requested."""
     async with two_tenants() as system:

@@ -11,6 +11,7 @@ from collections.abc import Mapping
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.failed_reads import has_failed_read
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import namespace_annotations
 from hooks.aruba.model.phases import GROUP, Phase
@@ -39,7 +40,9 @@ async def check_before_reply(step: Step, assessment: Assessment, kube: KubePort,
 
 
 def is_at_rest(step: Step, assessment: Assessment) -> bool:
-    """Whether the object is Ready and this pass does not change that."""
+    """Whether the object is Ready and this pass does not change that, nor end a failure to read the cloud."""
+    if has_failed_read(assessment.previous.raw):
+        return False
     ready = assessment.previous.condition("Ready")
     same = ready.get("status") == "True" and ready.get("observedGeneration") == assessment.parent.metadata.generation
     return step is Step.DONE and assessment.previous.phase == Phase.ACTIVE and same

@@ -8,6 +8,7 @@ many objects.
 
 from hooks.aruba.engine.decide.failures import DELETE_RULES, WRITE_RULES
 from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.failed_reads import has_failed_read
 from hooks.aruba.model.asker import Activity, Requester
 from hooks.aruba.model.phases import Phase
 
@@ -25,6 +26,8 @@ def _classify_last_pass(ctx: Context) -> Activity:
     """Classifies the object by its status. An object that was just edited counts as working, even if it was failing."""
     if ctx.edited or ctx.reconcile_requested:
         return Activity.WORKING
+    if has_failed_read(ctx.previous.raw):
+        return Activity.FAILING
     ready = ctx.previous.condition("Ready")
     reason = str(ready.get("reason"))
     waits = reason in _WAITING_REASONS and ctx.previous.next_attempt is None

@@ -12,6 +12,7 @@ from hooks.aruba.engine.observe.diff import compute_diff
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.read.bindings import lost_references
 from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.engine.read.failed_reads import not_before_failure
 from hooks.aruba.engine.read.relatives import is_attached
 from hooks.aruba.model.annotations import CreateMark
 from hooks.aruba.model.live import in_use
@@ -27,7 +28,8 @@ SHARE_WINDOW = timedelta(seconds=0.3)
 
 def fresh_since_by_id(ctx: Context) -> datetime | None:
     """Returns the time since which a cached response is recent enough, or None if no lookup is due."""
-    return max(filter(None, (_since_for_phase(ctx), _since_reference_lost(ctx), _since_resize(ctx))), default=None)
+    since = max(filter(None, (_since_for_phase(ctx), _since_reference_lost(ctx), _since_resize(ctx))), default=None)
+    return since and not_before_failure(ctx.previous.raw, since, ctx.now)
 
 
 def _since_resize(ctx: Context) -> datetime | None:
@@ -107,8 +109,11 @@ def _was_ready(ctx: Context) -> bool:
 
 def fresh_since_by_tag(ctx: Context) -> datetime | None:
     """Returns the time since which a cached listing is recent enough, or None if no lookup is due (protocol §7.1)."""
-    if ctx.listing_wait:
-        return None
+    since = None if ctx.listing_wait else _since_for_mark(ctx)
+    return since and not_before_failure(ctx.previous.raw, since, ctx.now)
+
+
+def _since_for_mark(ctx: Context) -> datetime | None:
     if ctx.reconcile_requested:
         return ctx.now
     recent = ctx.now - MaxAge.BEFORE_FIRST_ATTEMPT

@@ -8,9 +8,12 @@ from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import ReferenceState, Step
 from hooks.aruba.engine.observe.dependents import DependentState
+from hooks.aruba.engine.observe.freshness import fresh_since_by_id
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.rotation import secret_error
+from hooks.aruba.engine.read import failed_reads
 from hooks.aruba.engine.read.context import Goal
+from hooks.aruba.engine.read.remembered import read_remembered
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.report.changes import (
     report_deleting_replaced,
@@ -65,6 +68,8 @@ SECRET_POLL_INTERVAL = 20.0
 METADATA_PATCHED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
 _BLOCKING_STATES = (DependentState.PROTECTED, DependentState.IN_USE)
 """States in which a deletion has no timeout: a policy forbids it, or another object uses the resource."""
+_REPEATABLE_STEPS = (Step.WAIT, Step.BLOCKED, Step.DRY_RUN, Step.DELETE_CHILDREN)
+"""Steps that the next pass decides again, whether or not the status records them."""
 _PASSIVE_STEP_REPORTERS = MappingProxyType(
     {
         Step.HAND_OVER: report_moved,
@@ -91,19 +96,53 @@ def build_reply(
     result = _sanitize_messages(_with_invalid_policies(assessment, result))
     status = with_connection_status(_build_status(step, assessment, outcome, result, ended), secret)
     status = with_remembered(assessment, result, status, ended)
-    if assessment.observation.failure is not None:
-        if result.unchanged_status is None:
-            status = keep_failure_message(status, assessment.previous.raw, assessment.now)
-    elif assessment.reconcile_requested and step is not Step.SUSPEND and not assessment.listing_wait:
-        secret_version = assessment.secret.fingerprint.version
-        handled = {"lastHandledReconcileAt": reconcile_at(assessment.parent.metadata), "seenSecret": secret_version}
-        status |= {name: value for name, value in handled.items() if value}
+    stored, failure = assessment.previous.raw, assessment.observation.failure
+    if failure is None:
+        status = _with_handled_request(step, assessment, status)
+        if assessment.observation.state is not ResourceState.NOT_CHECKED:
+            status = failed_reads.after_successful_read(stored, status, ended)
+    elif result.unchanged_status is None:
+        status = keep_failure_message(status, stored, ended)
+        status, needs_confirmation = failed_reads.after_failed_read(
+            stored,
+            status,
+            ended,
+            is_urgent=_must_report_failed_read(step, assessment, outcome, status),
+            fresh_since=fresh_since_by_id(assessment) if assessment.previous.resource_id else None,
+        )
+        if needs_confirmation and not failure.retry_after:
+            result = result._replace(requeue_after=failed_reads.CONFIRMATION_INTERVAL)
     handed_over = step is Step.HAND_OVER and isinstance(outcome, Done) and outcome.gone
     released = handed_over or (step is Step.RELEASE and not isinstance(outcome, KubeFailure))
     after = 0.0 if released else round(max(0.05, _requeue_after(assessment, result)), 3)
     if assessment.goal is Goal.KEEP:
         return SyncReply(status=status, resyncAfterSeconds=after)
     return FinalizeReply(status=status, resyncAfterSeconds=after, finalized=released)
+
+
+def _with_handled_request(step: Step, assessment: Assessment, status: Raw) -> Raw:
+    """Records that this pass has handled a new value of reconcile-at or of the Secret."""
+    if not assessment.reconcile_requested or step is Step.SUSPEND or assessment.listing_wait:
+        return status
+    secret_version = assessment.secret.fingerprint.version
+    handled = {"lastHandledReconcileAt": reconcile_at(assessment.parent.metadata), "seenSecret": secret_version}
+    return status | {name: value for name, value in handled.items() if value}
+
+
+def _must_report_failed_read(step: Step, assessment: Assessment, outcome: Outcome, status: Raw) -> bool:
+    """Whether the status of a pass with a failed lookup cannot wait for another replica's attempt.
+
+    That is so if a person waits for a response, if the status records a step or a fact that protects data, and if
+    it shows a failure already. None of these cases repeats once another replica has read the cloud.
+    """
+    previous = assessment.previous
+    is_new = not previous.resource_id and failed_reads.UNREADABLE not in previous.conditions
+    if is_new or assessment.edited or assessment.reconcile_requested:
+        return True
+    has_acted = step not in _REPEATABLE_STEPS and not isinstance(outcome, KubeFailure)
+    if has_acted or read_remembered(status) != previous.remembered:
+        return True
+    return bool(previous.text_of("readFailure"))
 
 
 def _requeue_after(assessment: Assessment, report: PassReport) -> float:
