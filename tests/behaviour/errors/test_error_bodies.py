@@ -145,7 +145,7 @@ async def test_any_error_body_of_a_failed_read_becomes_a_readable_message() -> N
         cloud, since = StubbedCloud(system), await last_call_number(system)
         for name, response in all_responses().items():
             cloud.reads = response  # the response to every GET
-            await asyncio.sleep(12)  # longer than ARUBA_LISTING_AGE
+            await system.until(lambda: kinds.subject_message(system, "VPC"), within=45, every=3)
             item = await live_subject(system, "VPC")
             assert_readable(name, item["status"])
             assert (item["status"]["phase"], item["status"]["resourceID"]) == ("Active", resource), name

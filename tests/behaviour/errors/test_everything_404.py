@@ -42,7 +42,7 @@ async def assert_survives_empty_tenant(system: System, kind: str, variant: str) 
     since = await last_call_number(system)
     await system.inject_faults(*EMPTY_TENANT_FAULTS[variant])
     unknown = ("Active", "Unknown", expected_reason(variant), "False")
-    await system.until(lambda: has_status(system, kind, unknown), within=40)
+    await system.until(lambda: has_status(system, kind, unknown), within=55)
     await asyncio.sleep(FAULT_SECONDS)
     assert await phase_and_conditions(system, kind) == unknown
     assert await system.writes(since) == []

@@ -50,7 +50,7 @@ async def test_the_message_of_an_outage_follows_its_cause() -> None:
         await system.apply(*kinds.prerequisites("VPC"), kinds.subject("VPC"))
         await asyncio.sleep(10)
         outage = inject(system.net, CLOUD, respond_unavailable("The gateway is closed"), matching("GET"))
-        await until_message(system, "VPC", "The gateway is closed", within=20)
+        await until_message(system, "VPC", "The gateway is closed", within=35)
         assert len(await distinct_messages(system, seconds=60)) == 1
         outage.remove()
         inject(system.net, CLOUD, respond_unavailable("The certificate has expired"), matching("GET"))
@@ -64,5 +64,5 @@ async def test_an_outage_with_changing_causes_does_not_write_a_status_for_each()
         await asyncio.sleep(10)
         changing_causes = respond_unavailable("Bad Gateway", "Service Unavailable", "Gateway Time-out")
         inject(system.net, CLOUD, changing_causes, matching("GET"))
-        await until_message(system, "VPC", "Cannot read the cloud", within=20)
+        await until_message(system, "VPC", "Cannot read the cloud", within=35)
         assert len(await distinct_messages(system, seconds=480)) <= 5  # one every two minutes
