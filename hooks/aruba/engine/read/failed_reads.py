@@ -92,8 +92,6 @@ def _transition_time(status: Raw) -> datetime | None:
 
 def _with_transition(status: Raw, condition: Condition, now: datetime) -> Raw:
     before = condition_of(status, UNREADABLE)
-    if before.get("status") == condition.status:
-        return status
     condition = condition._replace(observedGeneration=status.get("observedGeneration", 0))
     return _with_condition(status, with_transition_time(condition, before, format_time(now)))
 

@@ -108,7 +108,7 @@ def build_reply(
             status,
             ended,
             is_urgent=_must_report_failed_read(step, assessment, outcome, status),
-            fresh_since=fresh_since_by_id(assessment) if assessment.previous.resource_id else None,
+            fresh_since=fresh_since_by_id(assessment),
         )
         if needs_confirmation and not failure.retry_after:
             result = result._replace(requeue_after=failed_reads.CONFIRMATION_INTERVAL)

@@ -20,6 +20,7 @@ from tests.unit.aruba.engine.builders import (
     FakeCloud,
     ObjectUnderTest,
     Read,
+    absent_object,
     cloud_resource,
     object_under_test,
     time_ago,
@@ -210,6 +211,13 @@ async def test_the_id_of_a_target_group_stands_for_its_path() -> None:
     targets = ({"type": "SecurityGroup", "value": value} for value in ("g-1", f"{GROUPS}/g-1"))
     by_id, by_path = (object_before_create("SecurityRule", target=target).context() for target in targets)
     assert by_id.references.spec == by_path.references.spec
+
+
+def test_the_id_of_a_target_group_is_kept_until_the_spec_is_valid_and_the_parents_are_known() -> None:
+    item = object_before_create("SecurityRule", target={"type": "SecurityGroup", "value": "g-1"})
+    item.others.append(absent_object("VPC", "shop-net"))
+    assert item.references.spec.target.value == "g-1"
+    assert object_before_create("SecurityRule", protocol="unknown").references.spec is None
 
 
 @pytest.mark.parametrize(

@@ -2,10 +2,12 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 
 from hooks.aruba.engine.act.outcome import Done
+from hooks.aruba.engine.act.stale_calls import is_at_rest
 from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect
 from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.engine.decide.step import Step
@@ -14,6 +16,9 @@ from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.failed_reads import UNREADABLE, after_failed_read, after_successful_read
 from hooks.aruba.engine.report.reply import build_reply
 from hooks.aruba.model.asker import Activity
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.schedules.observe import CloudCopies
+from hooks.aruba.schedules.report import agree_on_status
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.results import KubeFailure
 from tests.unit.aruba.engine.builders import NOW, time_ago
@@ -100,6 +105,20 @@ def test_the_passes_that_confirm_a_failure_use_the_rate_of_failing_objects():
     assert rate_limit_identity(ctx).activity is Activity.FAILING
 
 
+@pytest.mark.parametrize(("status", "expected"), [("True", False), ("False", True)])
+def test_a_pass_that_ends_a_failure_is_not_at_rest(status, expected):
+    """Only a pass at rest may reply without checking that its call is not stale."""
+    assessment = assessment_of(with_conditions(obj("VPC"), unreadable(status, 1)))
+    assert is_at_rest(Step.DONE, assessment) is expected
+
+
+def test_a_schedule_keeps_its_advice_until_the_failure_is_confirmed():
+    stored = {"message": "A copy has no object", "details": {"advice": []}, "conditions": [READY]}
+    facts = SimpleNamespace(cloud=CloudCopies(is_unread=True))
+    agreed = agree_on_status(stored, {"message": "The cloud cannot be read", "conditions": [READY]}, facts, NOW)
+    assert agreed.status["details"] == stored["details"]
+
+
 def failed_pass(raw, failure=CLOUD_DOWN):
     assessment = assessment_of(raw, state=ResourceState.UNREACHABLE)
     return replace(assessment, observation=Observation(ResourceState.UNREACHABLE, failure=failure))
@@ -147,6 +166,17 @@ def test_a_block_of_the_deletion_is_recorded_at_once():
 def test_the_confirmation_respects_a_throttle():
     assessment = failed_pass(with_conditions(obj("VPC")), CLOUD_DOWN._replace(retry_after=20))
     assert build_reply(Step.WAIT, assessment, Done(), NOW).resyncAfterSeconds == 20
+
+
+def test_a_confirmed_failure_is_retried_at_the_usual_interval():
+    assessment = failed_pass(with_conditions(obj("VPC"), unreadable("True", 20)))
+    assert build_reply(Step.WAIT, assessment, Done(), NOW).resyncAfterSeconds == 15
+
+
+def test_a_throttled_read_of_a_ready_object_causes_no_write():
+    raw = with_conditions(obj("VPC"))
+    reply = build_reply(Step.WAIT, failed_pass(raw, Failure(Cause.THROTTLED, "too many requests")), Done(), NOW)
+    assert reply.status == raw["status"]
 
 
 def test_a_pass_without_a_lookup_ends_no_failure():
