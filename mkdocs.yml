@@ -82,6 +82,7 @@ nav:
       - apps/cloud-objects.md
       - apps/from-helm.md
       - apps/from-flux.md
+      - apps/from-argo.md
       - apps/from-sap.md
       - Reference:
           - Kinds: [reference/component-operator/kinds/*]

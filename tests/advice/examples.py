@@ -134,6 +134,7 @@ EXAMPLES = {
     "skip-crds": _example(COMPONENT, patch=_json({"spec": {"skipCrds": True}})),
     "overwrite-crds": _example(COMPONENT, patch=_json({"spec": {"adoptionPolicy": "Always"}})),
     "use-health-checks": _example(COMPONENT, patch=_json({"spec": {"bundledHealthChecks": True}})),
+    "use-argo-order": _example(COMPONENT, patch=_json({"spec": {"argoOrder": True}})),
     "stop-waiting": _example(
         COMPONENT, goal="apply the objects that are held back", patch=_json({"spec": {"wait": False}})
     ),

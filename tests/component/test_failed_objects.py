@@ -49,6 +49,16 @@ async def test_why_finds_an_aborted_rollout_and_the_choice_makes_it_an_error_unt
     assert "Problems below it" not in await kubectl("component why app")
 
 
+@pytest.mark.quick
+@pytest.mark.parametrize(("spec", "state"), [({}, "Error"), ({"requeueInterval": "5m"}, "Ready")])
+async def test_a_later_failure_is_noticed_soon_unless_the_component_has_its_own_interval(user, spec, state) -> None:
+    await install_rollout(user, bundledHealthChecks=True, **spec)
+    await asyncio.sleep(5)
+    await report_rollout(user, "Degraded")
+    await asyncio.sleep(35)
+    assert (await user.status())["state"] == state
+
+
 async def test_reconcile_stops_at_once_and_an_event_quotes_the_object(user) -> None:
     await install_rollout(user, bundledHealthChecks=True)
     await report_rollout(user, "Degraded")

@@ -9,10 +9,10 @@ import pytest
 
 from tests.support.component.app import advised_commands, job
 from tests.support.component.runs import with_helm_annotations
-from tests.support.component.scenarios_argo import ARGO, SCENARIOS, hook
+from tests.support.component.scenarios_argo import ARGO, MANAGER, SCENARIOS, data_of, hook, settings
 from tests.support.component.scenarios_protection import change_manifests, deploy
 from tests.support.component.scenarios_transitions import reapply, with_metadata
-from tests.support.component.user import config_map
+from tests.support.component.user import User, config_map
 from tests.support.rendering import chart
 
 IMAGES = [f"example.org/migrate:{number}" for number in (1, 2, 3)]
@@ -24,24 +24,59 @@ async def test_the_shared_scenario_succeeds(user, name) -> None:
     await SCENARIOS[name](user, "app")
 
 
-@pytest.mark.parametrize(
-    ("kind", "event", "wave"),
-    [
-        pytest.param("Job", "PreSync", -1, marks=pytest.mark.quick),
-        ("Job", "Sync", 0),
-        ("Job", "PostSync", 1),
-        ("Pod", "PreSync", -1),
-    ],
-)
-async def test_a_hook_with_the_advised_wave_runs_once_for_each_version(user, runs, kind, event, wave) -> None:
-    await user.deploy(hook(kind, "migrate", event, IMAGES[0]), config_map("a"))
-    await user.until_status("Error", "give it a wave")
-    *_, patch = advised_commands(await user.status())["set-order"]
+def in_wave(text: str, wave: object) -> str:
+    return with_metadata(text, **{f"{ARGO}/sync-wave": str(wave)})
+
+
+async def follow_advice(user) -> None:
+    *_, patch = advised_commands(await user.status())["use-argo-order"]
     await user.patch("Component", "app", json.loads(patch))
     await user.until_ready(revision=2)
-    assert (runs.take_started(), (await user.inventory_entry("migrate"))["applyOrder"]) == (["migrate"], wave)
-    for image in IMAGES[1:]:
-        await change_manifests(user, "app", hook(kind, "migrate", event, image), config_map("a"))
+
+
+@pytest.mark.quick
+async def test_with_the_advised_setting_the_hooks_run_in_their_order_in_each_release(user, runs) -> None:
+    def release(text: str) -> list[str]:
+        return [
+            hook("Job", "a-smoke", "PostSync", IMAGES[0]),
+            hook("Job", "b-sync", "Sync", IMAGES[0]),
+            in_wave(hook("Job", "c-migrate", "PreSync", IMAGES[0]), 2),
+            in_wave(hook("Job", "d-create", "PreSync", IMAGES[0]), 1),
+            config_map("a", text=text),
+        ]
+
+    order = ["d-create", "c-migrate", "b-sync", "a-smoke"]
+    await user.deploy(*release("1"))
+    await user.until_status("Error", "spec.argoOrder")
+    await follow_advice(user)
+    assert runs.take_started() == order
+    for text in "23":
+        await change_manifests(user, "app", *release(text))
+        assert runs.take_started() == order
+    await change_manifests(user, "app", *release("3"), "# a commit that changes no manifest")
+    await reapply(user, "app")
+    assert (runs.take_started(), runs.overlaps) == ([], [])
+
+
+@pytest.mark.quick
+async def test_a_takeover_asks_for_the_order_also_in_a_chart_and_a_failed_migration_holds_the_release(user) -> None:
+    def manifests(text: str, **annotations: str) -> dict[str, str]:
+        return {"a": settings("a", release=text), "hook": hook("Job", "migrate", "PreSync", IMAGES[0], **annotations)}
+
+    await User(user.client, user.clock, manager=MANAGER).apply(*manifests("1").values())
+    await user.deploy_files(chart(**manifests("1")))
+    await user.until_status("Error/TakeoverBlocked", "would ignore the hooks and sync waves of Job default/migrate")
+    await follow_advice(user)
+    await user.deploy_files(chart(**manifests("2", ready_after="failed")), argoOrder=True)
+    await user.until_status("Error", "Job default/migrate failed")
+    assert await data_of(user, "a") == {"release": "1"}
+
+
+@pytest.mark.parametrize("kind", [pytest.param("Job", marks=pytest.mark.quick), "Pod"])
+async def test_a_hook_with_its_own_wave_runs_once_for_each_version_of_its_manifest(user, runs, kind) -> None:
+    await deploy(user, "app", config_map("a"))
+    for image in IMAGES:
+        await change_manifests(user, "app", hook(kind, "migrate", "PreSync", image, apply_order=-1), config_map("a"))
         await reapply(user, "app")
         assert runs.take_started() == ["migrate"]
 
@@ -55,17 +90,16 @@ async def test_a_hook_with_a_purge_order_in_place_of_its_delete_policy_runs_once
         assert (runs.take_started(), await user.get("Job", "migrate")) == (["migrate"], None)
 
 
-async def test_a_job_that_argo_replaces_by_force_runs_with_the_advised_update_policy(user, runs) -> None:
-    def migration(image: str, **annotations: str) -> str:
-        options = {f"{ARGO}/sync-options": "Replace=true,Force=true"}
-        return with_metadata(job("migrate", image, **annotations), **options)
+@pytest.mark.quick
+async def test_a_job_that_argo_replaces_by_force_is_taken_over_and_runs_for_each_new_version(user, runs) -> None:
+    def migration(image: str) -> str:
+        return with_metadata(job("migrate", image), **{f"{ARGO}/sync-options": "Replace=true,Force=true"})
 
+    await User(user.client, user.clock, manager=MANAGER).apply(migration(IMAGES[0]))
     await deploy(user, "app", migration(IMAGES[0]))
-    await reapply(user, "app")
-    assert runs.take_started() == ["migrate"]
-    await change_manifests(user, "app", migration(IMAGES[1]), state="Error", text="update-policy")
+    assert runs.take_started() == ["migrate"]  # the run under Argo CD
     for image in IMAGES[1:]:
-        await change_manifests(user, "app", migration(image, update_policy="recreate"))
+        await change_manifests(user, "app", migration(image))
         await reapply(user, "app")
         assert runs.take_started() == ["migrate"]
 

@@ -131,7 +131,7 @@ async def test_flux_reconcile_disabled_pauses_a_live_object_and_ssa_merge_keeps_
     assert await config_map_text(user, "paused") == "two"
 
 
-@pytest.mark.parametrize(("event", "equivalent"), [("PreSync", "apply-order"), ("PostDelete", "helm.sh/hook")])
+@pytest.mark.parametrize(("event", "equivalent"), [("PreSync", "spec.argoOrder"), ("PostDelete", "helm.sh/hook")])
 async def test_a_hook_of_argo_is_not_run_as_an_ordinary_object(user, event, equivalent) -> None:
     await user.deploy(with_directive(job("clean-up"), f"{ARGO}/hook: {event}"))
     await user.until_status("Error", equivalent)  # the message names the annotation to use instead

@@ -9,7 +9,7 @@ from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_undo, is_upgrading
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.health_checks import rules_of
+from hooks.component.model.health_checks import kinds_that_can_fail
 from hooks.component.model.kinds import JOB
 from hooks.component.model.status import Phase, Readiness, Reason, State
 
@@ -65,7 +65,7 @@ def _was_rejected(component: Component) -> bool:
 def _has_failed_object(component: Component) -> bool:
     """Whether a Job, a Helm hook or a health check has failed in this attempt. Its controller has given up."""
     attempt = component.status.operation.version if component.status.operation else ""
-    kinds = {JOB, *(kind for kind, rule in rules_of(component.spec).items() if "failed" in rule.expressions)}
+    kinds = {JOB, *kinds_that_can_fail(component.spec)}
     needed = (item for item in component.status.inventory if item.key[:2] in kinds and item.is_needed)
     written = (item for item in needed if item.phase is not Phase.SCHEDULED_FOR_APPLICATION)
     has_failed_hook = any(item.failedIn == attempt and not item.is_test for item in component.hooks)

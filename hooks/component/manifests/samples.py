@@ -95,6 +95,7 @@ COMPONENTS = {
             "ignoreFields": [{"kind": "Deployment", "paths": ["/spec/replicas"]}],
             "healthCheckExprs": [{"apiVersion": "example.com/v1", "kind": "Pool", "current": "status.phase == 'Up'"}],
             "bundledHealthChecks": True,
+            "argoOrder": False,
             "reapplyInterval": "60m",
             "suspend": False,
             "skipHooks": False,

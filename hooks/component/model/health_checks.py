@@ -1,6 +1,7 @@
 """Selects the health check of a kind: the Component's own expressions, or the rule in `health_checks.yaml`."""
 
 from collections.abc import Mapping
+from datetime import timedelta
 from functools import cache
 from importlib.resources import files
 from typing import NamedTuple
@@ -9,6 +10,9 @@ import yaml
 
 from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.spec import ComponentSpec, HealthCheck
+
+HEALTH_CHECK_INTERVAL = timedelta(seconds=30)
+"""How often a Ready Component reads its objects by default, if one of them has a `failed` expression."""
 
 
 class Rule(NamedTuple):
@@ -23,6 +27,10 @@ def rules_of(spec: ComponentSpec | None) -> Mapping[GroupKind, Rule]:
     if spec and spec.bundledHealthChecks:
         return {**bundled_rules(), **own_rules(spec)}
     return own_rules(spec)
+
+
+def kinds_that_can_fail(spec: ComponentSpec | None) -> set[GroupKind]:
+    return {kind for kind, rule in rules_of(spec).items() if "failed" in rule.expressions}
 
 
 def own_rules(spec: ComponentSpec | None) -> dict[GroupKind, Rule]:

@@ -62,6 +62,14 @@ CHANGE_WAVE = Remedy(
     "needed Helm hook to an earlier wave.",
     "If an unready object needs an object that is held back, annotate {which} with {annotation} in {place}",
 )
+ARGO_ORDER_PATCH = {"spec": {"argoOrder": True}}
+USE_ARGO_ORDER = Remedy(
+    "use-argo-order",
+    "The manifests have hooks or sync waves of Argo CD, but the Component would apply these objects with all others.",
+    "To follow Argo CD's hooks and sync waves, with spec.argoOrder",
+    _MERGE,
+    edits_spec=True,
+)
 STOP_WAITING = Remedy(
     "stop-waiting",
     "An object or a dependency has not been ready for a long time, and holds back later changes. With `spec.wait: "

@@ -344,6 +344,11 @@ class ComponentSpec(ApiModel):
     These include Argo's Rollout, SealedSecret and the Gateway API's routes. An entry in healthCheckExprs replaces the
     check for its kind. Default: false.
     """
+    argoOrder: bool | None = None
+    """If true, Argo CD's hooks and sync waves decide the waves, and its hook Jobs run whenever any manifest changes.
+
+    The annotations apply-order and reconcile-policy override this for one object. Default: false.
+    """
     rollback: RollbackSpec | None = None
     """Keeps the last ready revisions, and rolls back if an upgrade fails."""
     reapplyInterval: str | None = None

@@ -150,7 +150,7 @@ class OfflineComponent(NamedTuple):
         if isinstance(hooks, Fault):
             return hooks
         hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
-        if fault := check_argo_hooks((), dependents, result.crds is not None, advisor):
+        if fault := check_argo_hooks((), dependents, result.crds is not None, defaults):
             return fault
         if fault := self._check_sizes(dependents, hooks):
             return fault

@@ -33,7 +33,7 @@ from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import suggest_folder
 from hooks.component.render.renewal import renew_triggers
 from hooks.component.render.sops.ciphertext_check import check_objects_decrypted, check_values_decrypted
-from hooks.component.render.substitution import substitute
+from hooks.component.render.substitution import find_double_dollars, substitute
 from hooks.component.render.templates import IGNORE_FILE, FolderRenderer
 from hooks.component.render.text_warnings import TextWarning
 
@@ -209,6 +209,8 @@ def _apply_post_build(
         if job.flux_syntax:  # the build of a folder has applied the changes already
             changed = kustomize.apply_post_build(objects, job.changes, job.trace) if is_chart else objects
             objects = substitute_as_flux(changed, job.variables, context.secrets)
+            if job.variables:
+                context.warnings.update(find_double_dollars(changed, files))
         else:
             substituted = substitute(objects, job.variables, files, context.warnings)
             objects = kustomize.apply_post_build(substituted, job.changes, job.trace)

@@ -17,8 +17,8 @@ KEEP_BRACES = Remedy(
     "keep-braces",
     "A template printed a missing value, or a file has `{{ }}` that seem meant for another program.",
     "If no file is meant as a template, set spec.skipTemplates to true. Otherwise set the missing value, add "
-    '| default "" to it, or write {{{{"{{{{"}}}} for a literal {{{{. If the result is right, and no value is '
-    "missing, add an empty .component-config.yaml to the folder",
+    '| default "" to it, or write {{{{"{{{{"}}}} for a literal {{{{. If your own templates only seem meant for '
+    "another program, add an empty .component-config.yaml to the folder",
 )
 KEEP_BACKSLASHES = Remedy(
     "keep-backslashes",

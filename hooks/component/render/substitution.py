@@ -4,7 +4,7 @@ Each key and text is expanded on its own, so the value of a variable cannot reac
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
@@ -25,6 +25,7 @@ _STRING_FIELDS = frozenset({"name", "namespace", "image"})
 _STRING_MAPS = frozenset({"labels", "annotations", "selector", "matchLabels", "nodeSelector"})
 _STRING_LISTS = frozenset({"args", "command"})
 
+_DOUBLE_DOLLAR = re.compile(r"\$\$(\{?)")
 _CONTEXT = 40
 """The characters on each side of an escape character by which its file is found."""
 _MAY_BE_ENCODED = re.compile(r"[^ -~]")
@@ -54,6 +55,24 @@ def substitute(
     ]
 
 
+def find_double_dollars(objects: list[Raw], files: Mapping[str, bytes]) -> Iterator[TextWarning]:
+    """Yields the warnings for Flux's syntax, which keeps backslashes, but also changes `$$` to `$`."""
+    finder = _FileFinder(files)
+    for obj in (obj for obj in objects if not has_opted_out(obj)):
+        for text in _texts_in(obj):
+            offsets = (found.start() for found in _DOUBLE_DOLLAR.finditer(text) if not found[1])
+            if (offset := next(offsets, None)) is not None:
+                yield from finder.warnings(Change.DOUBLE_DOLLAR, text, offset, obj)
+
+
+def _texts_in(value: Any) -> Iterator[str]:
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, dict | list):
+        for member in value.values() if isinstance(value, dict) else value:
+            yield from _texts_in(member)
+
+
 def has_opted_out(obj: Raw) -> bool:
     """Says whether the object disables the substitution, with our annotation or in Flux's way."""
     for_flux = [dig(obj, "metadata", part, FLUX_SUBSTITUTE) for part in ("labels", "annotations")]
@@ -71,7 +90,13 @@ class _FileFinder:
         texts = ((path, normalize_text(content)) for path, content in self._files.items())
         return {path: _QUOTING.sub("", text) for path, text in texts if "\\" in text or "$$" in text}
 
-    def find(self, text: str, offset: int, object_name: str) -> list[str]:
+    def warnings(self, change: Change, text: str, offset: int, obj: Raw) -> list[TextWarning]:
+        """Returns a warning for each file that has the text, or else one for the object."""
+        name = dig(obj, "metadata", "name")
+        subjects = self._find(text, offset, str(name)) or [f"{obj.get('kind')} {name}"]
+        return [TextWarning(change, subject) for subject in subjects]
+
+    def _find(self, text: str, offset: int, object_name: str) -> list[str]:
         """Returns the files that have the text. If several do, those that also have the object's name are preferred."""
         before = _MAY_BE_ENCODED.split(text[max(0, offset - _CONTEXT) : offset])[-1]
         after = _MAY_BE_ENCODED.split(text[offset : offset + _CONTEXT])[0]
@@ -84,6 +109,7 @@ class _Substituter:
     """Expands one object. Errors use paths and names from before, so that they contain no value of a variable."""
 
     def __init__(self, obj: Raw, variables: Mapping[str, str], finder: _FileFinder, warnings: set[TextWarning]) -> None:
+        self._object = obj
         self._kind = obj.get("kind")
         self._name = dig(obj, "metadata", "name")
         self._variables = variables
@@ -136,8 +162,7 @@ class _Substituter:
         self._warnings.update(TextWarning(Change.UNSET_VARIABLE, name) for name in names)
         offsets = {Change.DOUBLE_DOLLAR if text[offset] == "$" else Change.BACKSLASH: offset for offset in escapes}
         for change, offset in offsets.items():
-            subjects = self._finder.find(text, offset, str(self._name)) or [f"{self._kind} {self._name}"]
-            self._warnings.update(TextWarning(change, subject) for subject in subjects)
+            self._warnings.update(self._finder.warnings(change, text, offset, self._object))
         return expanded
 
     def _fault(self, path: ObjectPath, problem: str, remedy: Remedy | None = None) -> BadInput:

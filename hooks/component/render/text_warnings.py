@@ -55,10 +55,7 @@ _DESCRIPTIONS = {
         remedies.KEEP_BACKSLASHES,
     ),
     Change.DOUBLE_DOLLAR: (
-        (
-            f"Substitution changed $$ to $ in {{}} (the annotation {DISABLE_SUBSTITUTION} prevents that, but "
-            "spec.postBuild.syntax: Flux does not)"
-        ),
+        f"Substitution changed $$ to $ in {{}} (the annotation {DISABLE_SUBSTITUTION} prevents that)",
         remedies.KEEP_DOLLARS,
     ),
 }

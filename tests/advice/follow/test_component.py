@@ -726,7 +726,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.KEEP_STORED_VERSION, dropped_version, publishes(crd_with_versions("v1", "v2"))),
         Row(remedies.CREATE_NAMESPACE, missing_namespace),
         Row(remedies.SET_ORDER, object_before_its_namespace),
-        Row(remedies.SET_ORDER, argo_hook),
+        Row(remedies.USE_ARGO_ORDER, argo_hook),
         Row(remedies.SET_ORDER, timed_out_deployment_that_needs_a_hook, solved=deployment_starts),
         Row(remedies.SET_ORDER, deployment_that_needs_a_widget, solved=deployment_starts),
         Row(

@@ -73,6 +73,7 @@ spec:
       kind: Pool
       current: status.phase == 'Up'
   bundledHealthChecks: true
+  argoOrder: false
   reapplyInterval: 60m
   suspend: false
   skipHooks: false

@@ -535,6 +535,11 @@ spec:
                     operators. These include Argo''s Rollout, SealedSecret and the Gateway API''s routes. An entry in healthCheckExprs
                     replaces the check for its kind. Default: false.'
                   type: boolean
+                argoOrder:
+                  description: 'If true, Argo CD''s hooks and sync waves decide the waves, and its hook Jobs run whenever
+                    any manifest changes. The annotations apply-order and reconcile-policy override this for one object.
+                    Default: false.'
+                  type: boolean
                 rollback:
                   description: Keeps the last ready revisions, and rolls back if an upgrade fails.
                   type: object

@@ -354,7 +354,7 @@ async def _validate(
         prunable = [item for item in inventory if not (is_legacy_hook(item) and (item.kind, item.name) in hook_names)]
         hook_objects = {hook.key: hook for group in hooks.values() for hook in group}
         problem = check_pruning(prunable, objects, component.namespace, component.advisor)
-        problem = problem or check_argo_hooks(inventory, objects, rendered.crds is not None, component.advisor)
+        problem = problem or check_argo_hooks(inventory, objects, rendered.crds is not None, defaults)
         records = (*inventory, *component.hooks)
         problem = problem or check_status_size(component.raw, records, (*objects, *hook_objects.values()))
         return problem or (inherit_digests(objects, inventory, defaults.component_digest), hooks)

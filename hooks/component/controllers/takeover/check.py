@@ -23,6 +23,7 @@ from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import find_kinds
 from hooks.component.engine.observe.ownership import is_deleting, refuses_adoption
+from hooks.component.engine.read.argo_order import find_ignored_order
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
@@ -62,14 +63,22 @@ async def check_takeover(
     updates = (_diff_update(existing.new[key], live, existing, rollout) for key, live in compared.items())
     differences = await gather_or_fail(updates)
     differences += [f"create {dependent.key}" for dependent in missing if not dependent.tracks_result]
+    tool = _ARGO if any(map(is_managed_by_argo, compared.values())) else _HELM_OR_FLUX
+    if tool == _ARGO:
+        losses = [*losses, *_lost_order(component, existing)]
     if losses or any(differences):
         confirmation = Confirmation("takeover", [rendered.inputs, _confirmation_facts(compared), *losses])
         if not confirmation.is_given(component):
-            tool = _ARGO if any(map(is_managed_by_argo, compared.values())) else _HELM_OR_FLUX
             return _blocked_outcome(component, losses, differences, confirmation, tool, rendered.crds is not None)
     if not any(differences):
         return _with_finished_jobs(component, missing) if compared and _is_unchanged(operation) else component
     return (_restart_as_upgrade(operation) if first_apply else None) or component
+
+
+def _lost_order(component: Component, existing: NewDependents) -> list[Loss]:
+    """Without its order, a later release could run new code before its migration."""
+    keys = [] if component.spec and component.spec.argoOrder else find_ignored_order(existing.new.values())
+    return [Loss(keys[0], f"ignore the hooks and sync waves of {list_first(list(map(str, keys)))}")] if keys else []
 
 
 def _objects_to_compare(first_apply: bool, operation: Operation, existing: NewDependents) -> Mapping[Key, Raw]:
@@ -167,7 +176,9 @@ def _blocked_outcome(
         inputs += " (its syntax Flux builds as Flux does)"
     changes = join_messages(filter(None, (*(loss.effect for loss in losses), *differences)))
     advice = component.advisor.for_component(remedies.MATCH_RELEASE, inputs=inputs)
-    if losses:
+    if losses and tool == _ARGO:
+        advice = component.advisor.for_component(remedies.USE_ARGO_ORDER, remedies.ARGO_ORDER_PATCH)
+    elif losses:
         _, kind, namespace, name = losses[0].replaced
         values = {"flux_namespace": namespace, "resource": f"{kind.lower()}/{name}"}
         advice = component.advisor.for_component(remedies.IMPORT_FLUX, None, **values)

@@ -14,8 +14,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.policies import UpdatePolicy
 
-_ALWAYS_AS_WRITTEN = ("apiVersion", "kind", "metadata", "status", "stringData")
-"""The parts of a manifest that can always be written, or that no live object has in this form."""
+_ALWAYS_AS_WRITTEN = ("apiVersion", "kind", "metadata", "status")
 _CHANGED_BY_ATTEMPT = dict.fromkeys(("resourceVersion", "managedFields"))
 
 

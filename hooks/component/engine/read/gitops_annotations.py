@@ -5,8 +5,10 @@ What users have told their previous tool still counts. docs/reference/component-
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import annotation_values, annotations_of
+from hooks.component.model.kinds import JOB
 from hooks.component.model.names import RESOURCE_POLICY
 from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.status import Key
 
 FLUX_PRUNE = "kustomize.toolkit.fluxcd.io/prune"
 FLUX_RECONCILE = "kustomize.toolkit.fluxcd.io/reconcile"
@@ -14,6 +16,7 @@ FLUX_SSA = "kustomize.toolkit.fluxcd.io/ssa"
 FLUX_DRIFT = "helm.toolkit.fluxcd.io/driftDetection"
 ARGO_OPTIONS = "argocd.argoproj.io/sync-options"
 ARGO_HOOK = "argocd.argoproj.io/hook"
+ARGO_WAVE = "argocd.argoproj.io/sync-wave"
 PROTECTING_KEYS = (RESOURCE_POLICY, FLUX_PRUNE, ARGO_OPTIONS)
 """The labels and annotations that can protect an object from deletion."""
 _KEEPING_KEYS = frozenset({*PROTECTING_KEYS, FLUX_RECONCILE, FLUX_SSA})
@@ -56,7 +59,10 @@ def ignores_drift(obj: Raw) -> bool:
 def update_policy(manifest: Raw) -> UpdatePolicy | None:
     if _has_flux_value(manifest, FLUX_SSA, "merge"):
         return UpdatePolicy.SSA_MERGE
-    return UpdatePolicy.REPLACE if "replace=true" in annotation_values(manifest, ARGO_OPTIONS) else None
+    options = annotation_values(manifest, ARGO_OPTIONS)
+    if options and Key.of(manifest)[:2] == JOB:  # a PUT of a Job always fails, because it lacks the generated selector
+        return UpdatePolicy.RECREATE if "force=true" in options else None
+    return UpdatePolicy.REPLACE if "replace=true" in options else None
 
 
 def _has_flux_value(obj: Raw, name: str, value: str) -> bool:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.annotations import AnnotationReader
+from hooks.component.engine.read.argo_order import with_argo_order
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.read.validation import DependentDefaults, read_dependents
@@ -92,7 +93,11 @@ def read_objects(
 ) -> tuple[Dependent, ...] | Fault:
     """Validates the regular objects. A skipped CRD is treated as moved, so that it is kept if it exists."""
     valid = read_dependents(parts.objects, defaults, resources, parts.hooks)
-    if isinstance(valid, Fault) or not crds:
+    if isinstance(valid, Fault):
+        return valid
+    if defaults.argo_order:
+        valid = with_argo_order(valid)
+    if not crds:
         return valid
     crd_keys = {Key(*CRD, "", name) for name in crds}
     return tuple(_as_chart_crd(obj, skip_crds) if obj.key in crd_keys else obj for obj in valid)

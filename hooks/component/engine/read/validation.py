@@ -63,6 +63,7 @@ class DependentDefaults(NamedTuple):
     """The descriptions of kinds, if they have been read to explain an unknown kind."""
     stored: bool = False
     """The manifests are a stored revision or stored hooks, in which nobody can correct an `apiVersion`."""
+    argo_order: bool = False
 
 
 def read_defaults(
@@ -96,6 +97,7 @@ def read_defaults(
         ignored=spec.ignoreFields or (),
         restart=restart,
         advisor=advisor or Advisor(),
+        argo_order=bool(spec.argoOrder),
     )
 
 
@@ -147,7 +149,7 @@ def check_pruning(
     """Checks that the inventory objects which the manifests lack can be pruned. `own_namespace` is the Component's."""
     wanted = {dependent.key for dependent in dependents}
     dropped = [item for item in inventory if item.key not in wanted]
-    index = _MemberIndex(dependents)
+    index = MemberIndex(dependents)
     faults: list[Message | str] = []
     for item in dropped:
         if item.deletePolicy.keeps(deleting=False) or item.chartCrd:  # such a CRD is kept while it has objects
@@ -172,7 +174,7 @@ def check_pruning(
 
 
 def check_argo_hooks(
-    inventory: Sequence[Item], dependents: Sequence[Dependent], chart: bool, advisor: Advisor
+    inventory: Sequence[Item], dependents: Sequence[Dependent], chart: bool, defaults: DependentDefaults
 ) -> Fault | None:
     """Refuses new objects that Argo CD would create only at some point of a sync or a deletion.
 
@@ -180,17 +182,21 @@ def check_argo_hooks(
     """
     recorded = {item.key for item in inventory}
     faults: list[Message | str] = []
+    without_wave: list[str] = []
     for dependent in dependents:
         events = annotation_values(dependent.body, ARGO_HOOK)
         if not events or dependent.unmanaged or dependent.key in recorded:
             continue
-        hook = f"{dependent.key} is an Argo CD hook ({ARGO_HOOK}), but would be applied like any other object"
         if events - {"presync", "sync", "postsync"}:
+            hook = f"{dependent.key} is an Argo CD hook ({ARGO_HOOK}), but would be applied like any other object"
             faults.append(f"{hook}: make it a delete or rollback hook of a chart ({names.HOOK}), or remove it")
-        elif not chart and names.APPLY_ORDER not in annotations_of(dependent.body):
-            wave, goal = ("postsync" in events) - ("presync" in events), "give it a wave"
-            advice = advisor.annotate_manifests(remedies.SET_ORDER, [dependent.key], names.APPLY_ORDER, wave, goal=goal)
-            faults.append(explain(hook, advice))
+        elif not (chart or defaults.argo_order or names.APPLY_ORDER in annotations_of(dependent.body)):
+            without_wave.append(str(dependent.key))
+    if without_wave:
+        cause = f"These hooks of Argo CD ({ARGO_HOOK}) would be applied like other objects: {list_first(without_wave)}"
+        faults.append(
+            explain(cause, defaults.advisor.for_component(remedies.USE_ARGO_ORDER, remedies.ARGO_ORDER_PATCH))
+        )
     return invalid(*faults) if faults else None
 
 
@@ -268,7 +274,7 @@ def _duplicate_faults(dependents: Sequence[Dependent]) -> Iterator[str]:
 
 def _order_faults(dependents: Sequence[Dependent], advisor: Advisor) -> Iterator[Message]:
     """Finds objects that would be applied before, or deleted after, their Namespace or their CRD."""
-    index = _MemberIndex(dependents)
+    index = MemberIndex(dependents)
     for container in dependents:
         members = list(index.members_of(container.key, container.managed_types))
         early = [member.key for member in members if member.apply_order < container.apply_order]
@@ -285,7 +291,7 @@ def _order_faults(dependents: Sequence[Dependent], advisor: Advisor) -> Iterator
                 yield explain(cause, advisor.annotate_manifests(remedies.SET_ORDER, keys, annotation, order, goal=goal))
 
 
-class _MemberIndex:
+class MemberIndex:
     """Finds the dependents that cannot exist without another object."""
 
     def __init__(self, dependents: Sequence[Dependent]) -> None:

@@ -24,6 +24,7 @@ from hooks.component.engine.read.before_deletion import pack_records
 from hooks.component.engine.read.component import MAX_REQUEST_LENGTH, Component, UnreadableComponent
 from hooks.component.engine.report.announcements import since_ready
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome
+from hooks.component.model.health_checks import HEALTH_CHECK_INTERVAL, kinds_that_can_fail
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.source_revisions import source_revisions
 from hooks.component.model.spec import ApiModel
@@ -206,7 +207,7 @@ def _requeue_delay(
     if outcome.state is State.READY and isinstance(component, Component):
         if component.sticky_source(now):  # a newer version may be waiting, and its event is over
             return REQUEUE_NOW
-        delay = component.requeue_interval.total_seconds()
+        delay = _interval_at_rest(component, status).total_seconds()
     else:
         in_state_for = _seconds_since(status["conditions"][0].get("lastTransitionTime"), now)
         if outcome.state is State.ERROR and not outcome.waits_for_objects:
@@ -219,6 +220,15 @@ def _requeue_delay(
         if isinstance(component, Component):
             delay = min(delay, component.requeue_interval.total_seconds())
     return round(delay * (1.01 + 0.04 * jitter(str(component.raw["metadata"]["uid"]))), 3)
+
+
+def _interval_at_rest(component: Component, status: Raw) -> timedelta:
+    """Objects of other operators are not watched, so those that can fail are read more often by default."""
+    can_fail = kinds_that_can_fail(component.spec)
+    if not can_fail or (component.spec and component.spec.requeueInterval):
+        return component.requeue_interval
+    kinds = ((item.get("group", ""), item["kind"]) for item in status.get("inventory") or ())
+    return component.requeue_interval if can_fail.isdisjoint(kinds) else HEALTH_CHECK_INTERVAL
 
 
 def _seconds_since(time: Any, now: datetime) -> float:

@@ -33,7 +33,7 @@ def live_with(own, **content):
         ({"a": 1, "edited": 1}, {"a": 2, "edited": 2}, {"f:a": {}}, {"a": 2, "edited": 1}),
         ({"removed": 1}, {}, {"f:removed": {}}, {}),
         ({"empty": {}}, {"empty": {"a": 1}}, {"f:empty": {}}, {"empty": {}}),
-        ({"stringData": {"a": "1"}}, {"data": {"a": "MQ=="}}, {"f:data": {"f:a": {}}}, {"stringData": {"a": "1"}}),
+        ({"status": {"a": 1}}, {}, {}, {"status": {"a": 1}}),
         (
             {"items": [{"name": "a", "n": 1}, {"name": "b", "n": 1}]},
             {"items": [{"name": "sidecar"}, {"name": "a", "n": 2, "default": 3}]},

@@ -189,6 +189,15 @@ def test_substitution_reports_changes_outside_of_expressions(text, result, chang
     assert render_text(text) == (text, ())
 
 
+@pytest.mark.parametrize(
+    ("text", "variables", "subjects"),
+    [("pa$$word", {"V": "x"}, ["a.yaml"]), ("pa$$word", {}, []), (r"$${V} $V a\\b", {"V": "x"}, [])],
+)
+def test_the_syntax_of_flux_reports_only_double_dollars(text, variables, subjects):
+    _, warnings = render_text(text, postBuild={"syntax": "Flux", "substitute": variables})
+    assert warnings == tuple(TextWarning(Change.DOUBLE_DOLLAR, subject) for subject in subjects)
+
+
 def test_substitution_finds_the_file_however_it_quotes_the_text():
     def as_json(name, text, **annotations):
         meta = {"name": name, "annotations": annotations}

@@ -1,0 +1,63 @@
+"""Gives objects the order that Argo CD's hooks and sync waves ask for, if the Component has `spec.argoOrder`.
+
+It is a choice, because a source may have these annotations although Argo CD has never applied it.
+"""
+
+import re
+from collections.abc import Iterable, Sequence
+
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.digest import digest
+from hooks.component.engine.read.gitops_annotations import ARGO_HOOK, ARGO_WAVE
+from hooks.component.engine.read.validation import MemberIndex
+from hooks.component.model.helm import annotation_values, annotations_of
+from hooks.component.model.kinds import RUN_KINDS
+from hooks.component.model.names import APPLY_ORDER, RECONCILE_POLICY
+from hooks.component.model.status import Key
+
+_PHASE_OFFSETS = {"presync": -20_000, "sync": 0, "postsync": 20_000}
+_MAX_WAVE = 9_999
+"""Larger sync waves count as this one, so that the phases do not overlap."""
+_INTEGER = re.compile(r"[-+]?[0-9]{1,18}")
+
+
+def with_argo_order(dependents: Sequence[Dependent]) -> tuple[Dependent, ...]:
+    """Returns the dependents with their waves, and with hooks that run in each release. Own annotations win."""
+    ordered = [obj if _has_own_order(obj) else obj._replace(apply_order=_argo_wave(obj)) for obj in dependents]
+    index = MemberIndex(ordered)
+    release = digest(sorted(obj.digest for obj in ordered if not obj.unmanaged))
+    return tuple(_with_release_digest(_before_members(obj, index), release) for obj in ordered)
+
+
+def find_ignored_order(dependents: Iterable[Dependent]) -> list[Key]:
+    """Returns the objects that Argo CD would apply at another time than a Component without `spec.argoOrder`."""
+    return [obj.key for obj in dependents if _argo_wave(obj) and not _has_own_order(obj)]
+
+
+def _has_own_order(dependent: Dependent) -> bool:
+    return APPLY_ORDER in annotations_of(dependent.body)
+
+
+def _argo_wave(dependent: Dependent) -> int:
+    """A hook of several phases runs in the first one. As in Argo CD, an invalid sync wave counts as 0."""
+    phases = annotation_values(dependent.body, ARGO_HOOK) & _PHASE_OFFSETS.keys()
+    offset = min((_PHASE_OFFSETS[phase] for phase in phases), default=0)
+    text = annotations_of(dependent.body).get(ARGO_WAVE, "")
+    wave = int(text) if _INTEGER.fullmatch(text) else 0
+    return offset + max(-_MAX_WAVE, min(wave, _MAX_WAVE))
+
+
+def _before_members(dependent: Dependent, index: MemberIndex) -> Dependent:
+    """Moves a Namespace or a CRD into the first wave that needs it."""
+    if _has_own_order(dependent):
+        return dependent
+    waves = (member.apply_order for member in index.members_of(dependent.key, dependent.managed_types))
+    return dependent._replace(apply_order=min((dependent.apply_order, *waves)))
+
+
+def _with_release_digest(dependent: Dependent, release: str) -> Dependent:
+    """Lets a hook run again when any manifest changes. A commit that changes none is no release."""
+    annotations = annotations_of(dependent.body)
+    if dependent.key[:2] not in RUN_KINDS or ARGO_HOOK not in annotations or RECONCILE_POLICY in annotations:
+        return dependent
+    return dependent._replace(digest=digest([dependent.digest, release]))
