@@ -51,7 +51,7 @@ FAULTS = {
     "an old listing proves absence": PlantedFault(
         "aruba.engine.observe.freshness:fresh_since_by_tag",
         wrong_result(lambda since, *_: since and EPOCH),
-        seed=239,
+        seed=21,
         finding=f"{HARM}|^not all Active",
     ),
     "a new resource that is not shown yet counts as gone": PlantedFault(

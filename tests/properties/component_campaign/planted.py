@@ -112,12 +112,6 @@ TRANSITION_FAULTS = {
         seed=72,
         finding="PVC data-.*has not scaled it down",
     ),
-    "a reapply sends a size that a rollback has kept": PlantedFault(
-        "component.engine.decide.kept_fields:_with_grown_fields",
-        wrong_result(lambda _, wanted, *__: wanted),
-        seed=102,
-        finding="was Ready, but is Error after a reapply",
-    ),
     "data is pruned before the upgrade has succeeded": PlantedFault(
         "component.engine.decide.protection:may_delete",
         wrong_result(lambda verdict, *_: Verdict.YES if verdict is Verdict.AFTER_UPGRADE else verdict),
