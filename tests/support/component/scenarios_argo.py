@@ -87,7 +87,7 @@ async def differences_need_a_confirmation(user: User, name: str) -> None:
 
 
 async def adopt_as_an_earlier_release(user: User, name: str, **spec: object) -> None:
-    """Leaves a ConfigMap that belongs to the Component, with a key that only Argo CD owns, and one that it has edited."""
+    """Leaves a ConfigMap of the Component in which Argo CD has added one key and edited another."""
     await deploy(user, name, settings(name, release="one"), **spec)
     path, change = f"{_COLLECTIONS['ConfigMap']}/{name}", {"data": {"left": "over", "release": "edited"}}
     response = await user.client.patch(path, json=change, headers=MERGE_PATCH_HEADERS, params={"fieldManager": MANAGER})
