@@ -1,7 +1,8 @@
-"""Metrics and `/readyz` entries about the systems that the operator calls: Kubernetes, the cloud, tokens and Vault."""
+"""Metrics, log lines and `/readyz` entries about the operator's calls to Kubernetes, the cloud and Vault."""
 
 from collections.abc import Callable
 
+from hooks.aruba.cloud.exchanges import Exchange, log_exchange
 from hooks.aruba.credentials.vault_reader import LookupOutcome
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.settings import Settings
@@ -68,6 +69,7 @@ class PeerMonitor:
         self._metrics = CloudMetrics(telemetry.metrics)
         self._clock = clock
         self._settings = current
+        self._log_level = current().log_level
         self.record_listing_age = self._metrics.record_listing_age
         vault = [VAULT] if current().vault_enabled else []
         self.peers = {name: PeerHealth(clock) for name in (KUBERNETES, CLOUD, TOKENS, *vault)}
@@ -77,9 +79,11 @@ class PeerMonitor:
         self._telemetry.metrics.record_kube_request(verb, resource, status, seconds)
         self.peers[KUBERNETES].record_response(status)
 
-    def record_cloud(self, method: str, collection: str, status: int, seconds: float) -> None:
-        """Records one call to the cloud or to its token endpoint; status 0 means that there was no response."""
-        self._metrics.record_request(method, collection, status, seconds)
+    def record_cloud(self, exchange: Exchange) -> None:
+        """Records and logs one call to the cloud or to its token endpoint."""
+        log_exchange(self._telemetry.log, self._log_level, exchange)
+        method, collection, status = exchange.method, exchange.label, exchange.status
+        self._metrics.record_request(method, collection, status, exchange.seconds)
         if collection == "token":
             mode = "vault" if self._settings().vault_enabled else "single"
             is_one_tenants_key = mode == "vault" and status in (400, 401)

@@ -14,6 +14,7 @@ from typing import NamedTuple, TypeVar
 from cachetools import LRUCache
 
 from hooks.aruba.cloud import paths
+from hooks.aruba.cloud.exchanges import ExchangeObserver, ignore_exchange
 from hooks.aruba.cloud.item_cache import ItemCache, ItemRead
 from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.monotonic import monotonic_now, to_datetime, to_monotonic
@@ -23,7 +24,7 @@ from hooks.aruba.cloud.project_visibility import VisibilityCheck
 from hooks.aruba.cloud.scheduler import PassScheduler, PassTicket
 from hooks.aruba.cloud.session import CloudSession, CloudUrls
 from hooks.aruba.cloud.shapes import DEFAULT_PARSER, BodyParser
-from hooks.aruba.cloud.transport import CloudTransport, RequestObserver, ignore_request
+from hooks.aruba.cloud.transport import CloudTransport
 from hooks.aruba.credentials.credential import Credential, CredentialSource
 from hooks.aruba.model.asker import Requester
 from hooks.aruba.model.failure import Cause, Failure
@@ -72,7 +73,8 @@ def ignore_refusal(tenant: str, text: str) -> None:
 class CloudClient:
     """Implements `CloudPort`. Errors are returned as a `Failure`, including IDs that are not valid in a URL.
 
-    `endpoints` returns the current URLs from the settings; `observe_age` receives the age of each listing that is used.
+    `endpoints` returns the current URLs from the settings. `observe` receives every request with its response, and
+    `observe_age` the age of each listing that is used.
     `observe_refusal` receives the tenant and the error whenever an operation fails because its API key is refused.
     """
 
@@ -84,7 +86,7 @@ class CloudClient:
         clock: Clock,
         rng: Random,
         limits: ClientLimits,
-        observe: RequestObserver = ignore_request,
+        observe: ExchangeObserver = ignore_exchange,
         observe_age: Callable[[str, float], None] = ignore_age,
         *,
         shapes: BodyParser = DEFAULT_PARSER,

@@ -6,6 +6,7 @@ The session repeats some requests at once. The engine decides what each class of
 from collections.abc import Iterable, Mapping
 from datetime import datetime
 
+from hooks.aruba.cloud.masking import confidential_values, quotes
 from hooks.aruba.cloud.problem import FieldError, Problem, parse_problem
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.http import ConnectError, ConnectTimeout, PoolTimeout
@@ -88,11 +89,20 @@ def busy_failure(text: str, retry_after: float | None = None) -> Failure:
     return Failure(Cause.BUSY, text, retry_after=retry_after, sent=False)
 
 
-def redact_failure(failure: Failure, secrets: Iterable[str]) -> Failure:
-    """Returns the failure with `***` in place of these secrets, in case the response repeats one."""
-    hidden = tuple(secrets)
-    text, title, detail = (redact(part, hidden) for part in (failure.text, failure.title, failure.detail))
-    return failure._replace(text=text, title=title, detail=detail)
+def redact_failure(failure: Failure, credentials: Iterable[str], request: object = None) -> Failure:
+    """Returns the failure without the secrets that the response repeats.
+
+    A credential is replaced by `***`. If any part of a credential or of a confidential value in the body `request`
+    remains, the whole explanation is dropped, because a response may have cut or reformatted the value.
+    """
+    secrets = tuple(credentials)
+    text, title, detail, trace = (
+        redact(part, secrets) for part in (failure.text, failure.title, failure.detail, failure.trace)
+    )
+    if failure.status and quotes(f"{text} {title} {detail}", (*secrets, *confidential_values(request))):
+        text = f"the cloud answered {failure.status}; its text is hidden because it quotes a confidential value"
+        return failure._replace(text=text, title="Hidden", detail=text, trace="")
+    return failure._replace(text=text, title=title, detail=detail, trace=trace)
 
 
 def _format_detail(problem: Problem) -> str:
@@ -130,7 +140,7 @@ def _parse_retry_after(headers: Mapping[str, str], now: datetime | None) -> floa
     return seconds and min(seconds, MAX_RETRY_AFTER)
 
 
-def to_failure(response: RawResponse | Failure, now: datetime) -> Failure:
+def to_failure(response: RawResponse | Failure, now: datetime | None) -> Failure:
     if isinstance(response, Failure):
         return response
     if response.is_success:

@@ -7,6 +7,7 @@ from html import unescape
 from itertools import islice
 from typing import Any, NamedTuple
 
+from hooks.aruba.cloud.masking import mask
 from hooks.common.text import MAX_LINE_LENGTH, one_line
 
 UNKNOWN_TITLE = "Unknown API error"
@@ -15,6 +16,10 @@ _FIELD_KEYS = ("field", "fieldname", "propertyname", "name")
 _MESSAGE_KEYS = ("message", "errormessage", "error", "description")
 _WRAPPER_KEYS = ("error", "problem", "data", "response")
 _PROBLEM_KEYS = ("title", "detail", "errors", "status")
+_KNOWN_KEYS = frozenset(
+    {*_PROBLEM_KEYS, "type", "instance", "traceid", "trace_id", "error", "error_description", "message"}
+)
+"""If an error has no detail, any other member may contain its cause."""
 _MAX_ERRORS = 20
 _MAX_DEPTH = 5
 _SCRIPT_OR_STYLE = re.compile(r"<(script|style)\b[^<>]*>.*?</\1\s*>", re.IGNORECASE | re.DOTALL)
@@ -56,10 +61,19 @@ def parse_problem(content_type: str, body: bytes) -> Problem:
     html = "html" in content_type.lower()
     document = read_json(body)
     if isinstance(document, Mapping):
-        return _parse_object(_unwrap(_lowercase_keys(document)), "problem+json" in content_type.lower())
+        problem = _parse_object(_unwrap(_lowercase_keys(document)), "problem+json" in content_type.lower())
+        is_understood = problem.detail or problem.errors or _KNOWN_KEYS.issuperset(_lowercase_keys(document))
+        return problem if is_understood else problem._replace(detail=_quote(document))
+    if isinstance(document, list):
+        return Problem(UNKNOWN_TITLE, _quote(document), "", (), from_api=False)
     text = body.decode("utf-8", "replace")
     detail = one_line(html_to_text(text) if html or text.lstrip()[:1] == "<" else text)
     return Problem(UNKNOWN_TITLE, detail, "", (), from_api=not body.strip() and not html)
+
+
+def _quote(document: Any) -> str:
+    """Returns an error in an unknown format as one line of JSON, without the values that may be confidential."""
+    return one_line(json.dumps(mask(document, is_error=True), ensure_ascii=False))
 
 
 def _parse_object(body: Mapping[str, Any], has_problem_type: bool) -> Problem:

@@ -77,7 +77,9 @@ class TokenEndpoint:
         else:
             form |= {"client_id": client_id, "client_secret": client_secret}
         deadline = Deadline(self._clock.monotonic() + REQUEST_TIMEOUT)
-        return await self._transport.exchange(CloudRequest("POST", self._url, "token", headers, data=form), deadline)
+        secrets = self._credential.secret_encodings
+        request = CloudRequest("POST", self._url, "token", headers, data=form, credentials=secrets)
+        return await self._transport.exchange(request, deadline)
 
     def _parse_token(self, response: RawResponse | Failure) -> Token | Failure:
         if isinstance(response, Failure):

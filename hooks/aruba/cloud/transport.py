@@ -1,16 +1,17 @@
 """Sends one HTTP request within a deadline. Only this module uses the HTTP client.
 
-Sessions and the token endpoint share one `CloudTransport`, and with it the connection pool, the limits and the metrics.
+Sessions and the token endpoint share one `CloudTransport`, with its connection pool, its limits and its observer.
 """
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import ExitStack
 from typing import NamedTuple
-from urllib.parse import urlencode
+from urllib.parse import urlencode, urlsplit
 from weakref import WeakValueDictionary
 
 from hooks.aruba.cloud.errors import busy_failure, connection_failure
+from hooks.aruba.cloud.exchanges import Exchange, ExchangeObserver, ignore_exchange
 from hooks.aruba.cloud.tasks import DetachedTasks, wait_for
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.clock import Clock
@@ -30,13 +31,6 @@ SLOTS_PER_PROJECT = 16
 """Parallel reads, and parallel writes, in one project: one that hangs must not take all slots."""
 MAX_RESPONSE_BYTES = 32 * 1024 * 1024
 
-RequestObserver = Callable[[str, str, int, float], None]
-"""Receives method, collection, status (0 without a response) and duration of every request."""
-
-
-def ignore_request(method: str, collection: str, status: int, seconds: float) -> None:
-    """Default observer: does nothing."""
-
 
 class CloudRequest(NamedTuple):
     """A request to send; `label` names it in metrics. It is not sent after `leave_by`, in monotonic seconds."""
@@ -49,6 +43,8 @@ class CloudRequest(NamedTuple):
     content: bytes | None = None
     data: Mapping[str, str] | None = None
     leave_by: float | None = None
+    credentials: tuple[str, ...] = ()
+    """The token and the API key, which an observer must not show."""
 
     def __repr__(self) -> str:
         return f"Message({self.method} {self.url})"
@@ -63,7 +59,7 @@ class CloudTransport:
         clock: Clock,
         agent: str,
         in_flight: int = 50,
-        observe: RequestObserver = ignore_request,
+        observe: ExchangeObserver = ignore_exchange,
     ) -> None:
         self._http = http
         self._clock = clock
@@ -118,7 +114,18 @@ class CloudTransport:
                 response = await self._send_request(message, remaining)
         except (HTTPError, InvalidURL, StreamError, TimeoutError) as error:
             response = connection_failure(error, URL(message.url).host)
-        self._observe(message.method, message.label, response.status, self._clock.monotonic() - began)
+        self._observe(
+            Exchange(
+                method=message.method,
+                path=urlsplit(message.url).path,
+                label=message.label,
+                query=message.params or {},
+                content=message.content,
+                response=response,
+                seconds=self._clock.monotonic() - began,
+                credentials=message.credentials,
+            )
+        )
         return response
 
     async def _send_request(self, message: CloudRequest, remaining: float) -> RawResponse:

@@ -1,10 +1,12 @@
 """The cloud client for commands: it retries reads. Only `probe` changes anything."""
 
+import sys
 from collections.abc import Awaitable, Callable, Sequence
 from copy import copy
 from typing import Self, TypeVar
 
 from hooks.aruba.cloud.client import ClientLimits, CloudClient
+from hooks.aruba.cloud.exchanges import VERBOSE_LEVELS, Exchange, ExchangeObserver, ignore_exchange, log_exchange
 from hooks.aruba.cloud.shapes import BodyParser
 from hooks.aruba.credential_selection import credential_source
 from hooks.aruba.kinds import discover
@@ -19,6 +21,7 @@ from hooks.common.clock import Clock, system_random
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
+from hooks.common.telemetry.log import create_logger
 
 REQUEST_TIMEOUT = 60.0
 """Seconds for one collection."""
@@ -40,16 +43,36 @@ def with_local_mode_hint(faults: Sequence[str]) -> list[str]:
 
 
 class RetryingCloud:
-    """Reads the cloud with the settings of `serve`, retries temporary failures, and reports each one with `log`."""
+    """Reads the cloud with the settings of `serve`, retries temporary failures, and reports each one with `log`.
+
+    `on_exchange` receives every request with its response. If the setting `log-level` is debug or trace, they are also
+    written to stderr, as the operator logs them.
+    """
 
     def __init__(
-        self, settings: Settings, http: AsyncClient, clock: Clock, tenant: str, log: Callable[[str], None]
+        self,
+        settings: Settings,
+        http: AsyncClient,
+        clock: Clock,
+        tenant: str,
+        log: Callable[[str], None],
+        *,
+        on_exchange: ExchangeObserver = ignore_exchange,
     ) -> None:
+        stderr = create_logger(sys.stderr, settings.log_level, clock.now)
+
+        def observe(exchange: Exchange) -> None:
+            if settings.log_level in VERBOSE_LEVELS:
+                log_exchange(stderr, settings.log_level, exchange)
+            on_exchange(exchange)
+
         limits = ClientLimits(rate=settings.rate_limit / settings.replicas)
         credentials = credential_source(lambda: settings, clock)
         parser = BodyParser(kind.collection for kind in discover())
         rng = system_random()
-        self._cloud = CloudClient(lambda: cloud_urls(settings), credentials, http, clock, rng, limits, shapes=parser)
+        self._cloud = CloudClient(
+            lambda: cloud_urls(settings), credentials, http, clock, rng, limits, observe, shapes=parser
+        )
         self.http = http
         """The client without credentials, for links to other hosts."""
         self.is_encrypted = settings.api_gateway.lower().startswith("https:")

@@ -1,7 +1,5 @@
-"""Reads the confidential values of a request, such as user data or a password, and keeps them out of messages."""
+"""Reads the confidential values of a request, such as user data or a password."""
 
-from base64 import b64encode
-from collections.abc import Iterable
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context
@@ -12,9 +10,6 @@ from hooks.aruba.model.fields import value_at
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.deadline import Deadline
 from hooks.common.reconcile.ports import KubePort
-
-MIN_QUOTE_LENGTH = 12
-"""Number of consecutive characters of a value that count as a quotation."""
 
 
 class ConfidentialValues(NamedTuple):
@@ -49,15 +44,3 @@ async def read_values(ctx: Context, kube: KubePort, deadline: Deadline) -> Confi
         elif spec_value:
             values.by_path[field.confidential.path] = spec_value.encode()
     return values
-
-
-def redact_quotes(failure: Failure, values: Iterable[bytes]) -> Failure:
-    """Drops the cloud's explanation if it contains a part of a value, encoded or not."""
-    message = f"{failure.text} {failure.title} {failure.detail}"
-    for value in values:
-        for encoded in (b64encode(value).decode(), " ".join(value.decode(errors="replace").split())):
-            length = min(MIN_QUOTE_LENGTH, len(encoded))
-            if encoded and any(message[pos : pos + length] in encoded for pos in range(len(message) - length + 1)):
-                text = f"the cloud answered {failure.status}; its text is hidden because it quotes a confidential value"
-                return failure._replace(text=text, title="Hidden", detail=text)
-    return failure

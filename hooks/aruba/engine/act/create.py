@@ -119,8 +119,7 @@ async def create(assessment: Assessment, ports: Ports, deadline: Deadline) -> Ou
         return stale or Stale("recording the create request took too long, so it was not sent")
     response = await ports.cloud.write(tenant, call, deadline, send_by)
     if isinstance(response, Failure):
-        redacted = confidential.redact_quotes(response, values.by_path.values())
-        return await _handle_failure(assessment, ports, deadline, fence, redacted)
+        return await _handle_failure(assessment, ports, deadline, fence, response)
     created = _identify_created(assessment, response)
     if created is None:
         return Done(Live({}))  # later lookups search for the resource

@@ -93,8 +93,6 @@ async def _send_with_secret(
     replaces = recorded.digest and new_version not in ("", recorded.version)
     annotations = {SECRET_REPLACED: f"{recorded.digest} {assessment.parent.metadata.uid}"} if replaces else {}
     outcome = await _annotate_and_send(assessment, call, annotations, ports, deadline)
-    if isinstance(outcome, Failure):
-        return confidential.redact_quotes(outcome, values.by_path.values())
     return Done(secret=values.fingerprint(assessment)) if isinstance(outcome, Done) else outcome
 
 

@@ -170,7 +170,7 @@ class CloudHarness:
             self.clock,
             seeded_random(1),
             self.limits,
-            observe=lambda *fields: observed.append(fields),
+            observe=lambda sent: observed.append((sent.method, sent.label, sent.status, sent.seconds)),
         )
 
     def deadline(self, seconds: float = 8.0) -> Deadline:

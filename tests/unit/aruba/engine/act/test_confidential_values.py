@@ -4,13 +4,13 @@ from base64 import b64encode
 
 import pytest
 
-from hooks.aruba.engine.act.confidential import read_values, redact_quotes
+from hooks.aruba.engine.act.confidential import read_values
 from hooks.aruba.engine.observe.diff import Diff
 from hooks.aruba.engine.observe.rotation import check_secret_confirmed, secret_status, with_rotation
 from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.secrets import SecretRead, read_rotated_secret, read_secret
 from hooks.aruba.model import remedies
-from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.marks import PASSWORD, USER_DATA
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.kube_types.results import KubeFailure
@@ -100,18 +100,6 @@ async def test_the_status_identifies_the_sent_password_without_containing_it():
     assert relabeled.fingerprint.digest == sent.digest
     assert changed.fingerprint.digest != sent.digest
     assert VALUE.decode() not in repr((sent, relabeled))
-
-
-@pytest.mark.parametrize("member", ["text", "title", "detail"])
-@pytest.mark.parametrize(
-    ("value", "quote"),
-    [(VALUE, "horse batter"), (VALUE, b64encode(VALUE).decode()), (b"s3cr3t", "s3cr3t"), (b"key:\n  abc", "key: abc")],
-)
-def test_a_response_that_quotes_a_value_is_hidden(member, value, quote):
-    failure = Failure(Cause.TECHNICAL, "the request is invalid")
-    assert redact_quotes(failure, [b"", value]) == failure
-    quoting = failure._replace(**{member: f"invalid:{quote}"})
-    assert quote not in repr(redact_quotes(quoting, [b"unrelated", value]))
 
 
 # When a password is replaced
