@@ -27,6 +27,7 @@ theme:
       toggle: {icon: material/weather-sunny, name: Light mode}
 markdown_extensions:
   - pymdownx.highlight: {pygments_lang_class: true}
+  - pymdownx.quotes: {callouts: true}   # the alerts of GitHub, such as `> [!WARNING]`
   - pymdownx.superfences
   - sane_lists
   - toc:
@@ -57,6 +58,7 @@ nav:
       - cloud/backups.md
       - cloud/deletion.md
       - cloud/rename.md
+      - cloud/differences.md
       - cloud/import.md
       - cloud/from-go-operator.md
       - Reference:

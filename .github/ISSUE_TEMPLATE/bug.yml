@@ -27,7 +27,7 @@ body:
       label: Output
       description: >-
         Paste the output of `aruba-hooks why` for the object, that of `aruba-hooks doctor`, and the lines of the
-        operator's log that concern the problem.
+        operator's log that concern the problem. For a cloud object, run `why` with `--show-requests`.
       render: text
   - type: textarea
     id: versions

@@ -95,7 +95,7 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
         limits,
         monitoring.record_cloud,
         monitoring.record_listing_age,
-        shapes=BodyParser(kind.collection for kind in catalog),
+        shapes=BodyParser((kind.collection for kind in catalog), lambda: read_settings().cloud_overrides),
         observe_refusal=monitoring.record_refused_key,
     )
     new_delayer = partial(ReplyDelayer, clock.sleep, current.replicas)

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import ClassVar
 
+from hooks.aruba.cloud.overrides import Override, parse_overrides
 from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.phases import DEFAULT_PHASE_TIMEOUT, GROUP
 from hooks.aruba.model.wire import DEFAULT_LISTING_AGE
@@ -61,6 +62,7 @@ class Settings(CommonSettings):
     phase_timeout: timedelta = field(default=DEFAULT_PHASE_TIMEOUT, metadata=parsed_by(duration(1)))
     propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=parsed_by(duration(1)))
     listing_age: timedelta = field(default=DEFAULT_LISTING_AGE, metadata=parsed_by(duration(1)))
+    cloud_overrides: tuple[Override, ...] = field(default=(), metadata=parsed_by(parse_overrides))
     events: str = field(default="changes", metadata=parsed_by(one_of("all", "changes")))
     rate_limit: float = field(default=50.0, metadata=parsed_by(rate))
     replicas: int = field(default=1, metadata=parsed_by(count(1000)))

@@ -9,6 +9,7 @@ from pathlib import Path
 import yaml
 
 from tests.support.databases import PASSWORD, valid_password
+from tests.support.system import System
 from tests.support.types import Object
 
 SAMPLES_FOLDER = Path(__file__).parents[2] / "docs" / "reference" / "samples"
@@ -31,3 +32,9 @@ def _secret_keys(spec: Object) -> Iterator[Object]:
             yield value
         elif isinstance(value, dict):
             yield from _secret_keys(value)
+
+
+async def create_sample_secrets(system: System) -> None:
+    await system.ensure_namespace("default")
+    for secret in sample_secrets():
+        (await system.kube.post("/api/v1/namespaces/default/secrets", json=secret)).raise_for_status()

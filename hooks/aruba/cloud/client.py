@@ -18,6 +18,7 @@ from hooks.aruba.cloud.exchanges import ExchangeObserver, ignore_exchange
 from hooks.aruba.cloud.item_cache import ItemCache, ItemRead
 from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.monotonic import monotonic_now, to_datetime, to_monotonic
+from hooks.aruba.cloud.overrides import override_request
 from hooks.aruba.cloud.paging import PAGE_SIZE, CollectionRead, Pager
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.cloud.project_visibility import VisibilityCheck
@@ -176,7 +177,8 @@ class CloudClient:
         """Sends one write, but not after `leave_by`. Returns the resource as far as the response shows it."""
 
         async def write(connection: _Connection) -> RawResponse | Failure:
-            return await connection.session.write(call._replace(path=paths.validate(call.path)), deadline, leave_by)
+            paths.validate(call.path)
+            return await connection.session.write(override_request(self._parser.overrides(), call), deadline, leave_by)
 
         response = await self._with_credential(tenant, deadline, write, no_retry=leave_by is not None)
         if isinstance(response, Failure):

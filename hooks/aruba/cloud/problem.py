@@ -61,14 +61,19 @@ def parse_problem(content_type: str, body: bytes) -> Problem:
     html = "html" in content_type.lower()
     document = read_json(body)
     if isinstance(document, Mapping):
-        problem = _parse_object(_unwrap(_lowercase_keys(document)), "problem+json" in content_type.lower())
-        is_understood = problem.detail or problem.errors or _KNOWN_KEYS.issuperset(_lowercase_keys(document))
+        members = _unwrap(_lowercase_keys(document))
+        problem = _parse_object(members, "problem+json" in content_type.lower())
+        is_understood = problem.detail or problem.errors or not _has_unread_members(members)
         return problem if is_understood else problem._replace(detail=_quote(document))
     if isinstance(document, list):
         return Problem(UNKNOWN_TITLE, _quote(document), "", (), from_api=False)
     text = body.decode("utf-8", "replace")
     detail = one_line(html_to_text(text) if html or text.lstrip()[:1] == "<" else text)
     return Problem(UNKNOWN_TITLE, detail, "", (), from_api=not body.strip() and not html)
+
+
+def _has_unread_members(body: Mapping[str, Any]) -> bool:
+    return any(value and (name not in _KNOWN_KEYS or isinstance(value, Mapping | list)) for name, value in body.items())
 
 
 def _quote(document: Any) -> str:

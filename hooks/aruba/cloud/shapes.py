@@ -1,21 +1,30 @@
 """Converts response bodies to `Live` resources."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
+from hooks.aruba.cloud.overrides import Overrides, no_overrides, override_state
 from hooks.aruba.model.kind import Collection
 from hooks.aruba.model.live import Live
 
 
 class BodyParser:
-    """Parses response bodies, including those of collections that lack `metadata` and `properties`."""
+    """Parses response bodies, including those of collections that lack `metadata` and `properties`.
 
-    def __init__(self, collections: Iterable[Collection] = ()) -> None:
+    `overrides` returns the current value of the setting `cloud-overrides`.
+    """
+
+    def __init__(
+        self, collections: Iterable[Collection] = (), overrides: Callable[[], Overrides] = no_overrides
+    ) -> None:
+        self.overrides = overrides
         self._flat = [(item, item.flat) for item in collections if item.flat]
 
     def parse(self, path: str, body: Mapping[str, Any]) -> Live:
         """Returns the resource in a body. `path` is the path of its collection."""
-        return next((shape.live(path, body) for collection, shape in self._flat if collection.ids(path)), Live(body))
+        live = next((shape.live(path, body) for collection, shape in self._flat if collection.ids(path)), Live(body))
+        overrides = self.overrides()
+        return override_state(overrides, path, live) if overrides else live
 
     def id_member(self, path: str) -> str:
         """Returns the member that identifies a resource of the collection at `path`."""

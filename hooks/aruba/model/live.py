@@ -66,6 +66,9 @@ class Live(NamedTuple):
     def state(self) -> str:
         return str(self._section("status").get("state") or "")
 
+    def with_state(self, state: str) -> "Live":
+        return self._replace(body={**self.body, "status": {**self._section("status"), "state": state}})
+
     @property
     def failure_reason(self) -> str:
         """Why the resource failed or was disabled, in the API's words. Empty if the API gives no reason."""

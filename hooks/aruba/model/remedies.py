@@ -219,6 +219,21 @@ ADOPT_UNTAGGED = Remedy(
     f"Create the resource in the cloud, and set the annotation {keys.RESOURCE_ID} to its ID",
 )
 
+# Differences between the cloud and its published API
+
+_REPORT = "The command `probe` writes a report of this difference for the maintainers"
+OVERRIDE_MEMBER = Remedy(
+    "override-member",
+    "The cloud requires or refuses a member of a request that no field of the spec controls. See "
+    "[When the cloud differs](../cloud/differences.md).",
+    f"An administrator can add or omit such a member with the setting cloud-overrides. {_REPORT}",
+)
+DECLARE_STATE = Remedy(
+    "declare-state",
+    "The cloud reports a state that the operator does not know. See [When the cloud differs](../cloud/differences.md).",
+    f"An administrator can declare this state as ready or pending with the setting cloud-overrides. {_REPORT}",
+)
+
 # Changes
 
 RECREATE = Remedy(

@@ -31,6 +31,9 @@ _CLASSES = {
     StateClass.GONE: "Deleted",
 }
 _TABLE = {state.lower(): state_class for state_class, states in _CLASSES.items() for state in states.split()}
+_DECLARED = {StateClass.READY: " (declared ready)", StateClass.IN_PROGRESS: " (declared pending)"}
+"""The endings of the states that the setting `cloud-overrides` declares. They also appear in `status.cloudState`, so
+that other objects and the commands classify such a state correctly without the setting."""
 
 
 class States(Enum):
@@ -54,4 +57,13 @@ def classify_state(states: States, state: str) -> StateClass:
         return StateClass.READY if states is States.SHOWN_OR_EXISTS else StateClass.IN_PROGRESS
     if states is States.SWITCHED and state.lower() == DISABLED:
         return StateClass.READY
-    return _TABLE.get(state.lower(), StateClass.UNKNOWN)
+    known = _TABLE.get(state.lower())
+    if known is not None:
+        return known
+    declared = (state_class for state_class, ending in _DECLARED.items() if state.endswith(ending))
+    return next(declared, StateClass.UNKNOWN)
+
+
+def declare_state(state: str, state_class: StateClass) -> str:
+    """Returns the state in a form that `classify_state` puts into this class, which is ready or in progress."""
+    return (state or "None") + _DECLARED[state_class]

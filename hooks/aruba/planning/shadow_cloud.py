@@ -91,6 +91,10 @@ class ShadowCloud:
         results = (*self._failed.values(), *self._items.values())
         return [result for result in results if isinstance(result, Failure) and result.cause in causes]
 
+    def collections_read(self) -> list[_CollectionKey]:
+        """Returns the tenant and path of each collection that the engine has asked for, also if the read failed."""
+        return [*self._rows, *self._failed]
+
     def release(self, resource_id: str) -> None:
         """Shows a volume or an address as unused, because it is detached or its server is deleted."""
         self._released.add(resource_id)

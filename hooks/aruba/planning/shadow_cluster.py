@@ -137,6 +137,16 @@ class ShadowObjects(KubePort):
             if found and status.get("seenSecret") != f"{found.version}/{member}":
                 self.refused.pop(key, None)
 
+    def retry(self, item: Raw, annotations: Mapping[str, str]) -> ObjectKey:
+        """Annotates an object so that it repeats a refused request, or continues its deletion."""
+        key = self.key(item)
+        meta = item["metadata"]
+        self._write(key, item, {**meta, "annotations": {**(meta.get("annotations") or {}), **annotations}})
+        self.refused.pop(key, None)
+        if meta.get("deletionTimestamp"):
+            self.deleted[key] = None
+        return key
+
     def stays_refused(self, key: ObjectKey) -> bool:
         """Whether the object would repeat a request that the real cloud refused. The shadow cloud would accept it."""
         meta = self._items[key]["metadata"]

@@ -80,7 +80,7 @@ class _NoCloud(NamedTuple):
 async def plan_files(
     documents: list[tuple[str, Raw]], notes: list[str], rendered: RenderedObjects, args: Namespace
 ) -> PlanReport:
-    settings, prune = _read_settings(args), args.selector if args.prune else None
+    settings, prune = read_settings(args), args.selector if args.prune else None
     client, namespace = open_client(args, lean=True)
     cluster = ApiClient(client, SystemClock(), args.namespace or namespace)
     async with client, _open_cloud(cluster, settings) as cloud:
@@ -107,7 +107,7 @@ async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
 
 async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
     try:
-        settings = _read_settings(args)
+        settings = read_settings(args)
     except CannotPlan as error:
         return await plan_aruba([], cluster, _NoCloud(error.args[0]), Settings(), delete=False, rendered=rendered)
     async with _open_cloud(cluster, settings) as cloud:
@@ -127,7 +127,7 @@ def print_cloud_plan(report: PlanReport | None, args: Namespace) -> None:
         print("In Aruba Cloud:", as_text(with_cluster_flags(report, args)), sep="\n")
 
 
-def _read_settings(args: Namespace) -> Settings:
+def read_settings(args: Namespace) -> Settings:
     """Only `plan` has options for the folders."""
     settings = SettingsWatcher(
         Settings, getattr(args, "config_dir", None), getattr(args, "secret_dir", None), os.environ

@@ -68,7 +68,7 @@ class RetryingCloud:
 
         limits = ClientLimits(rate=settings.rate_limit / settings.replicas)
         credentials = credential_source(lambda: settings, clock)
-        parser = BodyParser(kind.collection for kind in discover())
+        parser = BodyParser((kind.collection for kind in discover()), lambda: settings.cloud_overrides)
         rng = system_random()
         self._cloud = CloudClient(
             lambda: cloud_urls(settings), credentials, http, clock, rng, limits, observe, shapes=parser

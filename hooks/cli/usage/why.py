@@ -2,12 +2,13 @@
 
 from argparse import ArgumentParser
 
-from hooks.cli.usage.options import NAME_FORMS, add_output, add_scope
+from hooks.cli.usage.options import NAME_FORMS, add_output, add_scope, keep_abbreviations
 
 EXAMPLES = """
 %(prog)s shop
 %(prog)s component/shop -o json
 %(prog)s subnet/front -n shop
+%(prog)s cloudserver/web --show-requests
 %(prog)s deployment/web -n shop
 %(prog)s namespace/shop
 """
@@ -17,3 +18,10 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("names", nargs="+", metavar="OBJECT", help=f"an object, as {NAME_FORMS}")
     add_scope(parser)
     add_output(parser)
+    keep_abbreviations(parser)
+    parser.add_argument(
+        "--show-requests",
+        action="store_true",
+        help="also print what the cloud returns for a cloud object, and what the operator would send next. This needs "
+        "the API key in the environment, as plan does. It sends nothing, and hides confidential values",
+    )

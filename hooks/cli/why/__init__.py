@@ -13,6 +13,7 @@ from functools import partial
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster_flags import with_cluster_flags
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.live_edits import LiveEditFinder
 from hooks.cli.shared.lookup import find_named_objects
 from hooks.cli.shared.object_client import ObjectClient
@@ -23,6 +24,8 @@ from hooks.cli.why.sync_errors import with_sync_error
 
 
 def run(args: Namespace) -> int:
+    if args.show_requests and args.output == "json":
+        return report_failure("why", "--show-requests prints text: remove -o json")
     return run_with_objects("why", args, explain)
 
 
@@ -40,6 +43,10 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
         print(json.dumps(output.as_json(requested, diagnoses, with_flags), indent=2))
     else:
         print(*output.as_text(requested, diagnoses, with_flags), sep="\n")
+    if args.show_requests:
+        from hooks.cli.why.requests import print_requests  # noqa: PLC0415 - it loads the whole Aruba operator
+
+        await print_requests(objects, selected, args)
     return 0
 
 

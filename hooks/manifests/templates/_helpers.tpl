@@ -102,9 +102,9 @@ would then combine a user's repository or tag with this digest. A registry in th
 {{- printf "%s://%s.%s.svc%s:%s" $scheme (include "@operator@.name" .) .Release.Namespace $domain (include "@operator@.port" .) -}}
 {{- end }}
 
-{{/* A setting as text. Helm passes integers as floats, and 67108864 must not become 6.7108864e+07. */}}
+{{/* A setting as text, which is JSON for a map. Helm passes integers as floats, and 67108864 must not become 6.7108864e+07. */}}
 {{- define "@operator@.text" -}}
-{{- if and (kindIs "float64" .) (eq (floor .) .) }}{{ printf "%.0f" . }}{{ else }}{{ toString . }}{{ end -}}
+{{- if and (kindIs "float64" .) (eq (floor .) .) }}{{ printf "%.0f" . }}{{ else if kindIs "map" . }}{{ toJson . }}{{ else }}{{ toString . }}{{ end -}}
 {{- end }}
 
 {{/* The source of a volume with the file ca.crt, from {configMap, secret, key}. */}}

@@ -35,6 +35,7 @@ from tests.docs import situations_deleting as deleting
 from tests.support import databases, kinds, resizing, schedules, shop
 from tests.support.adoption import adopt_subject, create_foreign_resource, create_orphaned_resources
 from tests.support.checks import condition, whole_message
+from tests.support.deviating_cloud import require_property, set_overrides
 from tests.support.faults import FaultyKubernetes, respond_with_status
 from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
@@ -331,6 +332,20 @@ async def create_by_hand(problem: CloudProblem) -> None:
     await annotates(resource_id="{id}")(problem)
 
 
+async def member_is_required(system):
+    require_property(system, "vpcs", "costCenter")
+    await system.apply(await kinds.create_prerequisites(system, "VPC"))
+    return "VPC"
+
+
+def overrides_vpc(entry: dict):
+    async def set_and_retry(problem: CloudProblem) -> None:
+        set_overrides(problem.system, {"VPC": entry})
+        await problem.system.annotate("VPC", "shop", reconcile_at="now")
+
+    return set_and_retry
+
+
 async def invalid_name(system):
     await system.apply(renamed(await kinds.create_prerequisites(system, "VPC"), "net.a"))  # the cloud allows no dot
     return "VPC", "net.a"
@@ -575,6 +590,14 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     # FOREIGN: the VPC has the owner tag of an object that is not in this cluster.
     CloudCase(remedies.ADOPT_ABANDONED, "by name", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),
     CloudCase(remedies.ADOPT_ABANDONED, "by ID", adopting.FOREIGN_BY_ID, has_resources("VPC", count=1)),
+    CloudCase(
+        remedies.OVERRIDE_MEMBER,
+        "required member",
+        member_is_required,
+        is_ready,
+        overrides_vpc({"create": {"add": {"properties.costCenter": "shop"}}}),
+    ),
+    CloudCase(remedies.DECLARE_STATE, "new", creating.in_state("Up"), is_ready, overrides_vpc({"readyStates": ["Up"]})),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
     CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored_from_backup, has_resources("VPC", count=1)),
     CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),

@@ -11,7 +11,7 @@ from tests.support import kinds
 from tests.support.console import last_call_number
 from tests.support.databases import set_password, until_reason_message, valid_password
 from tests.support.resizing import stack
-from tests.support.samples import all_samples, sample_secrets
+from tests.support.samples import all_samples, create_sample_secrets
 from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.shop import (
     SHOP_KINDS,
@@ -31,12 +31,6 @@ pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 PROJECT, (VOLUME, BACKUP) = network()[0], volume_and_backup()  # manifests, each with the name "shop"
 SOURCES = ("git", "saved", "status")  # the manifests in Git, saved objects, or saved objects with their status
 SECRETS = "/api/v1/namespaces/default/secrets"
-
-
-async def create_sample_secrets(system: System) -> None:
-    await system.ensure_namespace("default")
-    for secret in sample_secrets():
-        (await system.kube.post(SECRETS, json=secret)).raise_for_status()
 
 
 async def lose_cluster(system: System) -> list[dict]:

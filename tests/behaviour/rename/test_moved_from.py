@@ -12,13 +12,12 @@ from contextlib import asynccontextmanager
 import pytest
 
 from hooks.aruba.engine.observe import claimants
-from tests.behaviour.adopt.test_lost_cluster import create_sample_secrets
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import whole_message
 from tests.support.console import last_call_number
 from tests.support.databases import create_dbaas, database, until_reason_message
-from tests.support.samples import all_samples
+from tests.support.samples import all_samples, create_sample_secrets
 from tests.support.shop import (
     ORPHAN,  # the annotation delete-policy=orphan
     PROTECTED,  # the annotation deletion-protection=true

@@ -9,14 +9,13 @@ import asyncio
 
 import pytest
 
-from tests.behaviour.adopt.test_lost_cluster import create_sample_secrets
 from tests.behaviour.rename.test_moved_from import PROJECT, VOLUME, running_with_volume
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.console import last_call_number
 from tests.support.databases import until_reason_message
-from tests.support.samples import all_samples
+from tests.support.samples import all_samples, create_sample_secrets
 from tests.support.shop import (
     ORPHAN,
     PROTECTED,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import base64
 import json
+import re
 import traceback
 
 import pytest
@@ -16,6 +17,8 @@ from hooks.aruba.credentials.vault_types import VaultConfig, VaultLease
 from hooks.aruba.settings import Settings
 from hooks.common.http import AsyncClient
 from tests.support import kinds
+from tests.support.deviating_cloud import deviate
+from tests.support.samples import all_samples, create_sample_secrets
 from tests.support.system import HOOKS, System, running_system
 from tests.support.types import Object
 from tests.support.vault import FakeVault, vault_options
@@ -160,3 +163,47 @@ def test_types_with_secrets_hide_them(value: object) -> None:
     assert value is not None
     texts = [repr(value), str(value), f"{value}", *traceback.format_exception(ValueError(value))]
     assert not [canary for canary in CANARIES for text in texts if canary in text]
+
+
+USER_DATA = "#cloud-config\nruncmd: [canary-of-the-user-data]\n"
+UNKNOWN_MEMBERS = {"blob": "canary-blob", "extra": {"value": "canary-value", "items": ["canary-item"]}}
+"""Members that the operator has never seen, with values that it cannot know."""
+
+
+async def test_the_log_of_all_kinds_has_no_confidential_value() -> None:
+    """Each response has unknown members, and the first write to each path fails with an error that repeats it."""
+    refused_paths = set()
+
+    def refuse_once(method: str, path: str, body: Object | None) -> Object | None:
+        is_restore = path.endswith("/restores")  # it would not be repeated
+        if body is None or is_restore or (method, path) in refused_paths:
+            return None
+        refused_paths.add((method, path))
+        return {"code": "E1", "errorText": f"not now: {json.dumps(body.get('properties', body))}"} | UNKNOWN_MEMBERS
+
+    samples = all_samples()
+    for server in (item for item in samples if item["kind"] == "CloudServer"):
+        server["spec"] = {key: value for key, value in server["spec"].items() if key != "userDataFrom"}
+        server["spec"]["userData"] = USER_DATA
+    async with running_system(environ={"ARUBA_LOG_LEVEL": "trace"}, kinds=kinds.KINDS) as system:
+        deviate(system, refuse_once, lambda path, body: body | UNKNOWN_MEMBERS)
+        await create_sample_secrets(system)
+        await system.apply(*samples)
+        await system.until(system.all_active, within=1800, every=5)
+        await asyncio.sleep(60)  # the connection Secrets are written after that
+        secrets = (await system.kube.get("/api/v1/namespaces/default/secrets")).json()["items"]
+        values = {
+            value
+            for secret in secrets
+            for key, value in secret["data"].items()
+            if re.search("pass|key|config|psk|value|zip", key, re.IGNORECASE)
+        }
+        values.add(base64.b64encode(USER_DATA.encode()).decode())
+        assert len(values) >= 4, "a password, user data, a kubeconfig and a certificate's key"
+        statuses = json.dumps([item["status"] for item in await system.objects()])
+        output = system.log.getvalue() + statuses + json.dumps(await system.events())
+        assert ('"blob": "(hidden)"' in output, '"userData": "(hidden)"' in output) == (True, True)
+        assert "canary" not in output
+        plain = {base64.b64decode(value).decode(errors="replace") for value in values}
+        parts = {json.dumps(text[-30:])[1:-1] for text in (*values, *plain, *valid_tokens(system))}
+        assert [part for part in parts if part in output] == []

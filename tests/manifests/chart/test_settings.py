@@ -309,6 +309,7 @@ def test_every_key_of_the_value_settings_reaches_the_operator(key):
 
 
 EXAMPLE_VALUES = {  # for the settings that are no enum, and for which "5m" does not fit
+    "cloud-overrides": {"VPC": {"readyStates": ["Up"]}},  # a map, which the chart converts to text
     "rate-limit": 10,
     "body-limit": 1024,
     "in-flight": 5,

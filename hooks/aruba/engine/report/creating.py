@@ -186,8 +186,9 @@ def _report_in_progress(assessment: Assessment, live: Live) -> PassReport:
     phase = Phase.UPDATING if assessment.previous.was_active else (Phase.WAITING if waiting else Phase.PROVISIONING)
     if assessment.situation.resource is ResourceState.UNKNOWN:
         text = f"The cloud reports the unknown state {live.state!r}; the operator keeps checking"
-        after = requeue.POLL_INTERVAL
-        return PassReport(phase, Reason.SYNCHRONIZING, text, "UnknownState", ready="Unknown", requeue_after=after)
+        report = PassReport(phase, Reason.SYNCHRONIZING, text, "UnknownState", ready="Unknown")
+        advice = remedies.DECLARE_STATE.advise()
+        return report._replace(requeue_after=requeue.POLL_INTERVAL, advice=(advice,))
     if assessment.situation.resource is ResourceState.DELETING:
         text = "Somebody is deleting the resource in the cloud; waiting for the result"
         return PassReport(phase, Reason.SYNCHRONIZING, text, "BeingDeleted", requeue_after=next_poll(assessment))

@@ -24,6 +24,7 @@ from hooks.aruba.engine.report.messages import (
     seen_at_suffix,
 )
 from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
+from hooks.aruba.engine.report.refused_members import members_outside_spec
 from hooks.aruba.model import published, remedies
 from hooks.aruba.model.annotations import (
     CreateMark,
@@ -59,6 +60,9 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
         rule = rule._replace(advice=failure.advice)
     if advice := advice or _assumption_advice(assessment, failure) or _rotation_advice(assessment, failure):
         rule = rule._replace(advice=advice)
+    elif failure.cause is Cause.SEMANTIC and not failure.advice:
+        failure = _explain_foreign_members(assessment.kind, failure)
+        rule = rule._replace(advice=failure.advice or rule.advice)
     text = rule.append_advice(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
     unknown = creating and failure.sent
     report = partial(
@@ -113,6 +117,15 @@ def _rotation_advice(assessment: Assessment, failure: Failure) -> str:
     if not is_rotation or not failure.lacks_permission:
         return ""
     return "Either the API key lacks a permission, or the cloud does not support this change"
+
+
+def _explain_foreign_members(kind: Kind, failure: Failure) -> Failure:
+    """Explains a refusal that no edit of the spec can resolve. Returns other failures as they are."""
+    members = members_outside_spec(kind, failure.fields)
+    if not members:
+        return failure
+    text = f"The spec has no field for {list_first(list(dict.fromkeys(members)))}"
+    return failure._replace(advice=text, remedies=(remedies.OVERRIDE_MEMBER.advise(),))
 
 
 def _explain_tags(assessment: Assessment, failure: Failure) -> Failure:

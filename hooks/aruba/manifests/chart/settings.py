@@ -34,7 +34,10 @@ _ENUMS = MappingProxyType(
 
 def _setting_schemas() -> dict[str, Schema]:
     keys = (spec.name.replace("_", "-") for spec in Settings.all_fields())
-    return {key: {"enum": _ENUMS[key]} if key in _ENUMS else {} for key in keys if key not in _WITH_OWN_VALUE}
+    schemas: dict[str, Schema] = {key: {} for key in keys if key not in _WITH_OWN_VALUE}
+    schemas |= {key: {"enum": choices} for key, choices in _ENUMS.items()}
+    schemas["cloud-overrides"] = {"type": ["string", "object"]}
+    return schemas
 
 
 SETTINGS = MappingProxyType(_setting_schemas())
