@@ -13,16 +13,15 @@ from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.deletion_checks import describe_foreign_instance
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal
+from hooks.component.engine.decide.data_loss import counts_as_data, describe_pvcs
+from hooks.component.engine.decide.deletions import is_container_of
 from hooks.component.engine.decide.protection import (
     DeletePolicies,
     DeleteReason,
     Verdict,
+    decide_deletion,
     delete_policies,
-    describe_pvcs,
-    loses_data,
-    may_delete,
 )
-from hooks.component.engine.decide.pruning import is_container_of
 from hooks.component.engine.decide.shared_crds import is_replaced_by_other_installer
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds
@@ -137,7 +136,7 @@ def describe_loss(component: Component, keys: Sequence[Key]) -> Message:
 
 
 def _with_relations(forecasts: Iterable[Forecast], related: RemovalForecast) -> Iterator[Forecast]:
-    removal, kinds = related.removal, related.snapshot.policies.kinds
+    removal, kinds = related.deletions.removal, related.snapshot.policies.kinds
     parts = (
         Forecast(key, True, "it is a part of a deleted object", kinds[key[:2]].data) for key in sorted(removal.parts)
     )
@@ -153,7 +152,7 @@ def _with_relations(forecasts: Iterable[Forecast], related: RemovalForecast) -> 
 
 
 def _forecast_live(item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedPvcs) -> Iterator[Forecast]:
-    verdict = may_delete(DeleteReason.DELETE, item, live, policies, pvcs=pvcs)
+    verdict = decide_deletion(DeleteReason.DELETE, item, live, policies, pvcs=pvcs).verdict
     if verdict in (Verdict.NO, Verdict.SHARED):
         is_protected = verdict is Verdict.NO
         remark = _PROTECTED if is_protected else "another Component uses it"
@@ -163,7 +162,7 @@ def _forecast_live(item: Item, live: Raw, policies: DeletePolicies, pvcs: OwnedP
         return
     remarks = [describe_pvcs(live, pvcs), "the operator will ask for a confirmation" * (verdict is not Verdict.YES)]
     # The operator deletes no CRD while objects of its kind exist.
-    has_data = item.key[:2] != CRD and loses_data(live, policies.kinds, pvcs)
+    has_data = item.key[:2] != CRD and counts_as_data(live, policies.kinds, pvcs)
     yield Forecast(item.key, True, "; ".join(filter(None, remarks)), has_data)
     if item.key[:2] == STATEFUL_SET and not has_data:
         for template in dig(live, "spec", "volumeClaimTemplates") or ():

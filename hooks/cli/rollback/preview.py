@@ -16,7 +16,7 @@ from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.engine.decide.operation import RULES_VERSION
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, may_delete
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, Wait, decide_deletion, delete_policies
 from hooks.component.engine.decide.stateful_sets import find_protected_fields, reconstruct_predecessor
 from hooks.component.engine.decide.volume_growth import size_changes
 from hooks.component.engine.observe.ownership import has_owner, owner_of
@@ -145,13 +145,13 @@ class _Preview:
         meta = {"name": key.name, "namespace": key.namespace, "uid": "", **live.get("metadata", {})}
         live = live | {"apiVersion": item.api_version, "kind": item.kind, "metadata": meta}
         policies = delete_policies(self._component, self._kinds)._replace(rolls_back=True, rules_version=RULES_VERSION)
-        verdict = may_delete(DeleteReason.PRUNE, item, live, policies)
-        if forecast and key in forecast.removal.verdicts:
-            verdict, removal = forecast.removal.verdicts[key], forecast.removal.removal
-            if verdict is Verdict.YES and (key in removal.kept or key in removal.held):
+        verdict = decide_deletion(DeleteReason.PRUNE, item, live, policies).verdict
+        if forecast and (deletion := forecast.removal.deletions.objects.get(key)):
+            verdict = deletion.verdict
+            if key in forecast.removal.deletions.removal.kept:
                 return Effect("keep", str(key), "an object that is kept needs it")
-            if key in forecast.removal.waiting_secrets:
-                return Effect("keep", str(key), "it may have the password of the kept data, and is deleted with it")
+            if deletion.wait in (Wait.HELD, Wait.PASSWORD):
+                return Effect("keep", str(key), deletion.remark)
         if verdict is Verdict.YES:
             return Effect("delete", str(key), "unless objects of its kind remain" if key[:2] == CRD else "")
         if verdict is Verdict.AFTER_CONSENT:

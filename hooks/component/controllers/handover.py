@@ -9,6 +9,8 @@ from hooks.common.kube_types.results import none_if_refused
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
+from hooks.component.engine.act.forecast import forecast_deletion
+from hooks.component.engine.decide.deletions import Deletions
 from hooks.component.engine.decide.handover import (
     NO_OFFERS,
     Offers,
@@ -93,18 +95,26 @@ async def check_handed_over(
         return None
     orphan = {"deletePolicy": DeletePolicy.ORPHAN}  # so that the parent does not count them as deleted with this one
     operation = component.status.operation
-    return _describe_handover(takers, [key for key in owned if may_hold_data(key)])._replace(
+    deletions = await forecast_deletion(component, target.client, ports.kube, deadline)
+    return _describe_handover(takers, deletions)._replace(
         inventory=tuple(item.model_copy(update=orphan) if item.key in takers else item for item in inventory),
         operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
     )
 
 
-def _describe_handover(takers: Mapping[Key, str], remaining_data: list[Key]) -> Outcome:
+def _describe_handover(takers: Mapping[Key, str], deletions: Deletions) -> Outcome:
+    """The reason `HandedOver` lets a parent prune the Component without a confirmation.
+
+    So it also requires that no custom object or StatefulSet is deleted, whose effects are not fully known.
+    """
+    deleted = (key for key, deletion in deletions.objects.items() if not deletion.is_kept)
+    remaining_data = {*deletions.with_loss, *filter(may_hold_data, deleted)}
     names = list_first([f"Component {name}" for name in sorted(set(takers.values()))])
     text = f"Nothing is applied, because objects have passed to {names} ({len(takers)})"
     if not remaining_data:
         return Outcome(State.PENDING, Reason.HANDED_OVER, Message(f"{text}. Deleting this Component destroys no data"))
-    remaining = list_first(list(map(str, sorted(remaining_data))))
+    owned_pvcs = (key for found in deletions.objects.values() if found.loses_data for key in found.loss.objects)
+    remaining = list_first(list(map(str, sorted({*remaining_data, *owned_pvcs}))))
     message = Message(f"{text}. Deleting this Component also deletes {remaining}")
     return Outcome(State.PENDING, Reason.PARTLY_HANDED_OVER, message)
 

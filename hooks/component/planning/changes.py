@@ -8,8 +8,8 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.data_loss import counts_as_data
 from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
-from hooks.component.engine.decide.protection import loses_data
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.described import find_switch, former_key, has_handed_over
 from hooks.component.engine.read.handover import has_handed_over_data
@@ -157,7 +157,9 @@ def _effect_on_data(verb: ChangeVerb | None, before: Raw, after: Raw | None, kin
     if find_switch(kinds[key[:2]].orphanedBy, before):
         return _DataEffect.KEPT
     has_passed_on = has_handed_over(key, before, kinds) or has_handed_over_data(before)
-    is_lost = key[:2] != CRD and loses_data(before, kinds) and not has_passed_on and not _is_child_without_data(before)
+    is_lost = (
+        key[:2] != CRD and counts_as_data(before, kinds) and not has_passed_on and not _is_child_without_data(before)
+    )
     return _DataEffect.DELETED if is_lost else _DataEffect.NONE
 
 

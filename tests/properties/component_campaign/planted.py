@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from hooks.component.controllers.stores.cascade import Propagation
-from hooks.component.engine.decide.protection import Verdict
+from hooks.component.engine.decide.protection import Deletion, Verdict
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import OperationStage
 from tests.properties.driver.planted import PlantedFault, always, wrong_result
@@ -27,8 +27,8 @@ def _with_operation_from_start(outcome: Any, *_: Any) -> Any:
 
 FAULTS = {
     "every object may be deleted": PlantedFault(
-        "component.engine.decide.protection:may_delete",
-        always(Verdict.YES),
+        "component.engine.decide.protection:decide_deletion",
+        always(Deletion(Verdict.YES)),
         seed=4,
         finding="deleted .*, which .*(is kept|keeps)",
     ),
@@ -113,8 +113,8 @@ TRANSITION_FAULTS = {
         finding="PVC data-.*has not scaled it down",
     ),
     "data is pruned before the upgrade has succeeded": PlantedFault(
-        "component.engine.decide.protection:may_delete",
-        wrong_result(lambda verdict, *_: Verdict.YES if verdict is Verdict.AFTER_UPGRADE else verdict),
+        "component.engine.decide.protection:decide_deletion",
+        wrong_result(lambda found, *_: Deletion(Verdict.YES) if found.verdict is Verdict.AFTER_UPGRADE else found),
         seed=21,
         finding="the upgrade has not succeeded",
     ),

@@ -7,18 +7,16 @@ from collections.abc import Iterable
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, delete_policies, loses_data, may_delete
-from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
+from hooks.component.engine.act.forecast import forecast_deletion
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, decide_deletion, delete_policies
+from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import find_instance, read_live_objects
-from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import (
-    NO_PVCS,
     OwnerId,
     is_owned_by,
 )
 from hooks.component.engine.read.component import Component
 from hooks.component.model import remedies
-from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import GROUP, OWNER_ID
 from hooks.component.model.own_cluster import OwnCluster
@@ -28,18 +26,7 @@ from hooks.kube.dynamic import ClusterClient
 
 async def find_data(component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline) -> list[Key]:
     """Returns the objects that hold data, and that the deletion of the Component would delete."""
-    owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
-    items = [item for item in component.status.inventory if may_hold_data(item.key)]
-    live = await read_live_objects(items, {}, owner, resources, client, deadline)
-    kinds = await find_kinds({}, live, resources, client, deadline)
-    policies = delete_policies(component, kinds)
-    owned = [(item, live[item.key]) for item in items if item.key in live and is_owned_by(live[item.key], owner)]
-    verdicts = ((found, may_delete(DeleteReason.DELETE, item, found, policies)) for item, found in owned)
-    deleted = [found for found, verdict in verdicts if verdict is not Verdict.NO]
-    finder = PvcFinder(owner, (), resources, client, deadline)
-    await finder.find(found for found in deleted if not loses_data(found, kinds))
-    keys = map(Key.of, deleted)
-    return [key for key in keys if loses_data(live[key], kinds, finder.found.get(key, NO_PVCS))]
+    return (await forecast_deletion(component, client, kube, deadline)).with_loss
 
 
 async def find_foreign_instance(
@@ -63,7 +50,8 @@ async def describe_foreign_instance(
     live = await read_live_objects(crds, {}, owner, resources, client, deadline)
     owned = (item for item in crds if item.key in live and is_owned_by(live[item.key], owner))
     policies = delete_policies(component)
-    deleted = [item for item in owned if may_delete(DeleteReason.DELETE, item, live[item.key], policies) is Verdict.YES]
+    decided = ((item, decide_deletion(DeleteReason.DELETE, item, live[item.key], policies)) for item in owned)
+    deleted = [item for item, deletion in decided if deletion.verdict is Verdict.YES]
     for item in deleted:
         api_unavailable = any(managed.group in resources.unavailable for managed in item.managedTypes)
         if api_unavailable and not live[item.key]["metadata"].get("deletionTimestamp"):

@@ -1,25 +1,32 @@
 """Predicts what passes would do to dependents, for the mode `observe` and previews. Its only writes are dry runs."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import checked
+from hooks.common.kube_types.results import RequestFailed, checked, or_failure
+from hooks.component.engine.decide.deletions import Deletions, decide_deletions, find_verdicts
 from hooks.component.engine.decide.jobs import PURGE_PHASES
 from hooks.component.engine.decide.object_steps import may_recreate
 from hooks.component.engine.decide.obstacles import describe_obstacles
-from hooks.component.engine.decide.protection import DeletePolicies, DeleteReason, Verdict, delete_policies, may_delete
-from hooks.component.engine.decide.pruning import find_verdicts, find_waiting_secrets
-from hooks.component.engine.decide.removal import Removal, plan_removal
+from hooks.component.engine.decide.protection import (
+    DeletePolicies,
+    DeleteReason,
+    Verdict,
+    decide_deletion,
+    delete_policies,
+)
+from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.concurrency import run_concurrently
-from hooks.component.engine.observe.kinds import find_kinds
+from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.observe.ownership import OwnerId, is_owned_by, refuses_adoption
+from hooks.component.engine.observe.owned_pvcs import PvcFinder, needs_pvc_check
+from hooks.component.engine.observe.ownership import OwnedPvcs, OwnerId, is_deleting, is_owned_by, refuses_adoption
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.observe.relatives import read_relatives
 from hooks.component.engine.read.annotations import applied_digest
@@ -27,6 +34,9 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.gitops_annotations import is_paused
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.kinds import RUN_KINDS
+from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.status import Item, Key, Phase
 from hooks.kube.dynamic import ClusterClient
 
@@ -50,50 +60,100 @@ async def forecast_writes(
     now = client.transport.time.now()
     snapshot = Snapshot(wanted, live, owner, component.deleting, (), now, policies=policies, unmanaged=unmanaged)
     removal = await forecast_removal(component.status.inventory, snapshot, resources, client, deadline)
-    verbs |= dict.fromkeys(removal.deleted, "delete")
+    for key in removal.deleted:
+        verbs[key] = "delete, with all data," if removal.deletions.objects[key].loss.objects else "delete"
     return {key: verb for key, verb in sorted(verbs.items()) if verb}
 
 
 class RemovalForecast(NamedTuple):
     """What a deletion or pruning would do to the objects that the Component owns and no longer needs."""
 
-    verdicts: Mapping[Key, Verdict]
-    removal: Removal
+    deletions: Deletions
     snapshot: Snapshot
-    waiting_secrets: Sequence[Key] = ()
 
     @property
     def deleted(self) -> list[Key]:
         """The objects that would be deleted without waiting for anybody."""
-        staying = {*self.removal.kept, *self.removal.held, *self.waiting_secrets}
-        allowed = (key for key, verdict in self.verdicts.items() if verdict is Verdict.YES)
-        return [] if self.removal.obstacles else [key for key in allowed if key not in staying]
+        if self.deletions.removal.obstacles:
+            return []
+        due = (key for key, found in self.deletions.objects.items() if not (found.is_kept or found.is_postponed))
+        return [key for key in due if not is_deleting(self.snapshot.live[key])]
 
     @property
     def deleted_objects(self) -> list[Raw]:
         """These objects, and those that child Components would delete."""
         relatives = self.snapshot.related.relatives or Relatives()
-        members = (relatives.objects[key] for key in sorted(self.removal.parts) if key in relatives.members)
+        members = (relatives.objects[key] for key in self.deletions.parts if key in relatives.members)
         return [*(self.snapshot.live[key] for key in self.deleted), *members]
 
     @property
     def obstacles(self) -> Message:
-        return describe_obstacles(self.removal, self.snapshot) if self.removal.obstacles else Message()
+        removal = self.deletions.removal
+        return describe_obstacles(removal, self.snapshot) if removal.obstacles else Message()
+
+
+async def forecast_deletion(
+    component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline
+) -> Deletions:
+    """Returns what the deletion of the Component would do to its objects."""
+    inventory = component.status.inventory
+    owner, resources = await read_owner_and_kinds(component, client, kube, deadline)
+    live = await read_live_objects(inventory, {}, owner, resources, client, deadline)
+    policies = delete_policies(component, await find_kinds({}, live, resources, client, deadline))
+    snapshot = Snapshot({}, live, owner, True, (), kube.now(), policies=policies)
+    return (await forecast_removal(inventory, snapshot, resources, client, deadline)).deletions
 
 
 async def forecast_removal(
     inventory: Iterable[Item], snapshot: Snapshot, resources: ApiResources, client: ClusterClient, deadline: Deadline
 ) -> RemovalForecast:
-    snapshot, records = snapshot.with_live(snapshot.live), {item.key: item for item in inventory}
-    unneeded = (
-        item for key, item in records.items() if key not in snapshot.dependents and key not in snapshot.unmanaged
-    )
-    verdicts = find_verdicts(unneeded, snapshot)
+    """Reads the PVCs and the relatives of the objects that the manifests lack, and decides about these objects."""
+    inventory = list(inventory)
+    snapshot = snapshot.with_live(snapshot.live)
+    verdicts = find_verdicts((item for item in _mark_dropped(inventory, snapshot).values() if item.since), snapshot)
     candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}
+    pvcs = await _read_pvcs(candidates, snapshot, resources, client, deadline)
     relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client, deadline)
-    snapshot = snapshot._replace(related=snapshot.related._replace(relatives=relatives))
-    removal = plan_removal(verdicts, records, snapshot)
-    return RemovalForecast(verdicts, removal, snapshot, find_waiting_secrets(verdicts, records, snapshot))
+    snapshot = snapshot._replace(owned_pvcs=pvcs, related=snapshot.related._replace(relatives=relatives))
+    return forecast_without_reading(inventory, snapshot)
+
+
+def forecast_without_reading(inventory: Iterable[Item], snapshot: Snapshot) -> RemovalForecast:
+    return RemovalForecast(decide_deletions(_mark_dropped(inventory, snapshot), snapshot), snapshot)
+
+
+def _mark_dropped(inventory: Iterable[Item], snapshot: Snapshot) -> dict[Key, Item]:
+    """Returns the records, of which exactly those that the manifests lack are marked as unneeded."""
+    records = {}
+    for item in inventory:
+        if item.key in snapshot.dependents or item.key in snapshot.unmanaged:
+            records[item.key] = item.model_copy(update={"since": None})
+        else:
+            records[item.key] = mark_unneeded(item, snapshot.now)
+    return records
+
+
+async def _read_pvcs(
+    owners: Mapping[Key, Raw], snapshot: Snapshot, resources: ApiResources, client: ClusterClient, deadline: Deadline
+) -> dict[Key, OwnedPvcs]:
+    """Adds to the PVCs that the snapshot knows. A preview reports a failed read as unknown, and a pass ends with it."""
+    finder = PvcFinder(snapshot.owner, snapshot.dependents, resources, client, deadline)
+    found = dict(snapshot.owned_pvcs)
+    for key, live in owners.items():
+        is_checked = needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
+        if key in found or not (is_checked or (key.namespace and key[:2] not in RUN_KINDS)):
+            continue
+        failure = await or_failure(finder.find([live]))
+        if failure and not client.is_preview:
+            raise RequestFailed(failure)
+        pvcs = OwnedPvcs(unknown=may_hold_data(key)) if failure else finder.found[key]
+        found[key] = pvcs if is_checked else _without_protection(pvcs)
+    return found
+
+
+def _without_protection(pvcs: OwnedPvcs) -> OwnedPvcs:
+    """Returns PVCs that are lost whatever their policies say, because the operator does not look for them."""
+    return OwnedPvcs(tuple(pvc | {"metadata": pvc["metadata"] | {"annotations": {}}} for pvc in pvcs.items))
 
 
 def _predict_verb(
@@ -102,7 +162,7 @@ def _predict_verb(
     if item and item.digest == dependent.digest and item.phase in PURGE_PHASES:
         if live is None or not is_owned_by(live, owner):
             return ""
-        verdict = may_delete(DeleteReason.PURGE, item, live, policies, dependent.body)
+        verdict = decide_deletion(DeleteReason.PURGE, item, live, policies, dependent.body).verdict
         return "delete" if verdict is Verdict.YES else ""
     if live is None:
         has_run = item and (item.digest, item.phase) == (dependent.digest, Phase.READY)

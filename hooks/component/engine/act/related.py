@@ -11,12 +11,12 @@ from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.pod_causes import PodCauseReader
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.decide.autoscaling import changes_replicas, scale_targets
+from hooks.component.engine.decide.deletions import find_verdicts
 from hooks.component.engine.decide.early_pruning import find_successors
 from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback, find_missing
 from hooks.component.engine.decide.kept_fields import with_kept_fields
 from hooks.component.engine.decide.operation import FIRST_VERSION_TO_INSPECT_PVCS
 from hooks.component.engine.decide.protection import Verdict
-from hooks.component.engine.decide.pruning import find_verdicts
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
 from hooks.component.engine.decide.volume_growth import VolumeGrowth, needs_growth_check
 from hooks.component.engine.observe.concurrency import gather_or_fail

@@ -27,7 +27,7 @@ from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
 from hooks.component.engine.decide.waves import plan_taking_offers, plan_waves
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
-from hooks.component.engine.observe.owned_pvcs import PvcFinder
+from hooks.component.engine.observe.owned_pvcs import PvcFinder, needs_pvc_check
 from hooks.component.engine.observe.ownership import (
     OwnerId,
     is_deleting,
@@ -38,10 +38,9 @@ from hooks.component.engine.observe.readiness import ReadinessCheck, assess_read
 from hooks.component.engine.read.component import Component, waits_for_readiness
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
-from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.faults import Fault
 from hooks.component.model.health_checks import rules_of
-from hooks.component.model.kinds import CRD, RUN_KINDS
+from hooks.component.model.kinds import CRD
 from hooks.component.model.messages import about, without_advice
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.own_cluster import OwnCluster
@@ -295,20 +294,10 @@ def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> l
 
 
 def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
-    """Returns the objects that the plan would delete without knowing whether they own PVCs.
-
-    The deletion of a Component looks only at the kinds that usually do, which saves most deletions a request.
-    """
-    checked = snapshot.owned_pvcs
+    """Returns the objects that the plan would delete without knowing whether they own PVCs."""
+    checked, kinds = snapshot.owned_pvcs, snapshot.policies.kinds
     deletions = (step for step in planned.steps if step.action is WriteAction.DELETE and step.item.key not in checked)
-    return [
-        step.live
-        for step in deletions
-        if step.live
-        and (key := step.item.key)[:2] not in RUN_KINDS
-        and not snapshot.policies.kinds[key[:2]].data
-        and (may_hold_data(key) or (key.namespace and not snapshot.deleting))
-    ]
+    return [step.live for step in deletions if step.live and needs_pvc_check(step.item.key, kinds, snapshot.deleting)]
 
 
 async def _note_deleted_owner(plan: Plan, snapshot: Snapshot, rollout: Rollout) -> Plan:

@@ -8,11 +8,12 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.decide.data_loss import counts_as_data
+from hooks.component.engine.decide.deletions import find_dropped
 from hooks.component.engine.decide.object_steps import ObjectPlanner
 from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_WHILE_UNREADY
 from hooks.component.engine.decide.order import WEBHOOK_KINDS
-from hooks.component.engine.decide.protection import loses_data
-from hooks.component.engine.decide.pruning import PrunePlanner, find_dropped
+from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
@@ -45,7 +46,7 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
     if all(item.is_needed for item in rules):
         return ()
     dropped = find_dropped(inventory, snapshot)
-    has_data = any(loses_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped)
+    has_data = any(counts_as_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped)
     records = {item.key: item for item in inventory}
     due = []
     limits: dict[Key, Dependent] = {}

@@ -11,7 +11,7 @@ change in its status before it applies that change, so the pass that applies it 
 from collections.abc import Iterable, Iterator
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, may_delete
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, decide_deletion
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.dependent import Dependent
@@ -41,7 +41,7 @@ def label_children(records: Iterable[Item], snapshot: Snapshot) -> Iterator[Step
 def _needs_dropped_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
     """A label that a user has set is kept until the manifests have the child again, or the child is orphaned."""
     policies = snapshot.policies
-    if item.is_needed or may_delete(DeleteReason.PRUNE, item, live, policies) is Verdict.NO:
+    if item.is_needed or _is_orphaned(item, live, snapshot):
         return False
     is_guarded = policies.confirms_pruning or guards_data(live, policies.default_prune)
     return is_dropped(live) or (is_guarded and not snapshot.deleting)
@@ -51,7 +51,11 @@ def _needs_rollback_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
     """A child that is about to be orphaned gets none, because nothing would remove it."""
     if snapshot.deleting or not snapshot.policies.guards_children:
         return False
-    return item.is_needed or may_delete(DeleteReason.PRUNE, item, live, snapshot.policies) is not Verdict.NO
+    return item.is_needed or not _is_orphaned(item, live, snapshot)
+
+
+def _is_orphaned(item: Item, live: Raw, snapshot: Snapshot) -> bool:
+    return decide_deletion(DeleteReason.PRUNE, item, live, snapshot.policies).verdict is Verdict.NO
 
 
 def with_rollback_label(dependent: Dependent, snapshot: Snapshot) -> Dependent:

@@ -19,6 +19,7 @@ from hooks.component.engine.decide.managed_fields import (
     KUBECTL_PREFIX,
     ROLLOUT_MANAGER,
     TOOL_MANAGERS,
+    is_controller,
     is_own_entry,
     merge_fields,
     reclaim_fields,
@@ -32,7 +33,6 @@ from hooks.component.model.status import Item
 
 CORRECTION_INTERVAL = timedelta(seconds=2)
 """The least time between two corrections of an object, in case a program changes it back."""
-_CONTROLLER_MANAGERS = re.compile(r"controller|operator|manager|scaler|injector")
 _FILLING_MANAGERS = re.compile(r"^(kube-[a-z-]+|k3s)$|-controller$|scaler|injector")
 _FOREIGN_FIELD = object()
 
@@ -92,14 +92,6 @@ def fills_in_fields(entry: Raw) -> bool:
     if manager.startswith(KUBECTL_PREFIX) or manager in (SAP_OPERATOR_NAME, *TOOL_MANAGERS):
         return False
     return subresource == "scale" or (not subresource and bool(_FILLING_MANAGERS.search(manager)))
-
-
-def is_controller(entry: Raw) -> bool:
-    """Guesses whether a manager is a controller: it applies server-side, uses a subresource, or has a telling name."""
-    manager = str(entry.get("manager", ""))
-    if manager == SAP_OPERATOR_NAME or manager.startswith(KUBECTL_PREFIX):
-        return False
-    return entry.get("operation") == "Apply" or bool(entry.get("subresource") or _CONTROLLER_MANAGERS.search(manager))
 
 
 def _is_added_by_hand(entry: Raw) -> bool:

@@ -18,9 +18,10 @@ from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
+from hooks.component.engine.decide.deletions import find_dropped
 from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_EARLY, FIRST_VERSION_TO_PRUNE_SERVERS_EARLY
 from hooks.component.engine.decide.order import WEBHOOK_KINDS
-from hooks.component.engine.decide.pruning import PrunePlanner, find_dropped
+from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.described import resource_id

@@ -16,7 +16,6 @@ from hooks.common.times import parse_time
 from hooks.component.engine.decide.drift import (
     fills_in_fields,
     find_removed_fields,
-    is_controller,
     is_subset,
     merged_fields,
 )
@@ -28,6 +27,7 @@ from hooks.component.engine.decide.managed_fields import (
     ROLLOUT_MANAGER,
     added_secret_keys,
     foreign_metadata,
+    is_controller,
 )
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent

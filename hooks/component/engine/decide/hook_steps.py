@@ -18,7 +18,8 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
-from hooks.component.engine.decide.protection import loses_data, may_delete_hook
+from hooks.component.engine.decide.data_loss import counts_as_data
+from hooks.component.engine.decide.protection import may_delete_hook
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.kstatus import CURRENT, ReadinessResult, in_progress
@@ -180,7 +181,7 @@ class _HookPlanner:
     def _has_older_data(self, hook: Dependent, previous: Item | None) -> bool:
         """Says whether the object has data from before it became a Helm hook, which no delete policy may delete."""
         live = self._snapshot.live.get(hook.key)
-        if live is None or not loses_data(live, self._snapshot.policies.kinds):
+        if live is None or not counts_as_data(live, self._snapshot.policies.kinds):
             return False
         return names.HOOK not in annotations_of(live) or bool(previous and previous.adopted)
 

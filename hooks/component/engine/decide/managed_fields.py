@@ -11,7 +11,8 @@ The operator also takes fields that conflict with the new manifest (`exclusive_f
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterator, Sequence
+import re
+from collections.abc import Iterator, Sequence
 from functools import reduce
 from typing import Any
 
@@ -28,6 +29,7 @@ from hooks.component.model.names import DELETE_POLICY, SAP_OPERATOR_NAME
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy
 from hooks.component.model.status import Key
 
+_CONTROLLER_MANAGERS = re.compile(r"controller|operator|manager|scaler|injector")
 KUBECTL_PREFIX = "kubectl"
 """The prefix of the managers whose fields `ssa-override` takes over."""
 ROLLOUT_MANAGER = "kubectl-rollout"
@@ -163,7 +165,15 @@ def foreign_metadata(
     return kept
 
 
-def has_manual_instructions(live: Raw, instructions: tuple[str, ...], is_controller: Callable[[Raw], bool]) -> bool:
+def is_controller(entry: Raw) -> bool:
+    """Guesses whether a manager is a controller: it applies server-side, uses a subresource, or has a telling name."""
+    manager = str(entry.get("manager", ""))
+    if manager == SAP_OPERATOR_NAME or manager.startswith(KUBECTL_PREFIX):
+        return False
+    return entry.get("operation") == "Apply" or bool(entry.get("subresource") or _CONTROLLER_MANAGERS.search(manager))
+
+
+def has_manual_instructions(live: Raw, instructions: tuple[str, ...]) -> bool:
     """Says whether a person has given the object an instruction, which a new object would lack."""
     names = ((part, name) for part in _PARTS for name in live["metadata"].get(part) or ())
     entries = (

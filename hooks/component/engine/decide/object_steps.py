@@ -6,7 +6,8 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.children import with_rollback_label
-from hooks.component.engine.decide.drift import due_correction, is_controller, without_fields_of_controllers
+from hooks.component.engine.decide.data_loss import describe_pvcs
+from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
 from hooks.component.engine.decide.failed_objects import may_still_recover
 from hooks.component.engine.decide.ignored_fields import drops_stored_version
 from hooks.component.engine.decide.jobs import (
@@ -18,7 +19,7 @@ from hooks.component.engine.decide.jobs import (
     runs_for_each_version,
 )
 from hooks.component.engine.decide.kept_fields import with_kept_fields
-from hooks.component.engine.decide.managed_fields import has_manual_instructions, is_managed_by_other_tool
+from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
 from hooks.component.engine.decide.order import apply_key
 from hooks.component.engine.decide.past_readiness import last_ready_digest
 from hooks.component.engine.decide.plan_builder import PlanBuilder
@@ -27,8 +28,7 @@ from hooks.component.engine.decide.protection import (
     DeleteReason,
     Verdict,
     consent_token,
-    describe_pvcs,
-    may_delete,
+    decide_deletion,
 )
 from hooks.component.engine.decide.reapply import is_exempt_from_reapply, reapply_time
 from hooks.component.engine.decide.removal import plan_removal
@@ -308,7 +308,7 @@ class ObjectPlanner(PlanBuilder):
     def _purge(self, dependent: Dependent, item: Item, live: Raw | None) -> None:
         """Deletes an object that has done its work, also if an abandoned pass has created it again."""
         policies, pvcs = self._snapshot.policies, self._snapshot.pvcs_of(item.key)
-        verdict = live and may_delete(DeleteReason.PURGE, item, live, policies, dependent.body, pvcs)
+        verdict = live and decide_deletion(DeleteReason.PURGE, item, live, policies, dependent.body, pvcs).verdict
         if live is None or not is_owned_by(live, self._snapshot.owner):
             self._update_record(item.key, phase=Phase.COMPLETED, status=None)
         elif has_own_finalizer(live):
@@ -351,7 +351,4 @@ def may_recreate(
         return Verdict.NO
     is_purged = is_temporary_job(live) and PURGE_ORDER in annotations_of(live)
     reason = DeleteReason.PURGE if is_purged else DeleteReason.RECREATE
-    verdict = may_delete(reason, item, live, policies, dependent.body, pvcs)
-    loses_instructions = has_manual_instructions(live, dependent.instructions, is_controller)
-    needs_consent = verdict is Verdict.YES and loses_instructions and consent_token(live) not in policies.tokens
-    return Verdict.AFTER_CONSENT if needs_consent else verdict
+    return decide_deletion(reason, item, live, policies, dependent.body, pvcs).verdict

@@ -1,11 +1,12 @@
-"""Decides whether an object may be deleted. Pruning, deletion, purging and re-creation all ask `may_delete`.
+"""Decides what the deletion of an object does. Pruning, deletion, purging, re-creation and all previews ask
+`decide_deletion`.
 
 Two kinds of rules apply. The delete policies can keep any object: the live spec, the record of the last manifest, the
 current manifest and the live object each count, and the most careful one wins. The data rule then protects what no
 manifest can bring back: data is deleted only if the user has removed it from the source, has deleted the Component, or
 has confirmed the deletion. An object counts as data if Kubernetes would delete PVCs with it.
 
-`removal` adds what follows from the relations between objects. What a Namespace or a CRD contains is checked just
+`deletions` adds what follows from the relations between objects. What a Namespace or a CRD contains is checked just
 before the write (`act.deletion_guards`).
 
 The decision needs no render, because people set `Orphan` exactly when a Component is broken.
@@ -16,8 +17,16 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.text import list_first
 from hooks.common.times import parse_time
+from hooks.component.engine.decide.data_loss import (
+    NO_LOSS,
+    RESOURCE_IS_RENAMED,
+    DataLoss,
+    counts_as_data,
+    find_loss,
+    takes_pvcs_along,
+)
+from hooks.component.engine.decide.managed_fields import has_manual_instructions
 from hooks.component.engine.decide.operation import (
     FIRST_VERSION_TO_ROLL_BACK_CRDS,
 )
@@ -31,10 +40,12 @@ from hooks.component.engine.read.handover import has_handed_over_data, keeps_dat
 from hooks.component.engine.read.legacy_hooks import is_legacy_hook
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.helm import annotations_of
-from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET, deletes_pvcs
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET
 from hooks.component.model.names import HOOK, HOOK_RUN, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
 from hooks.component.model.status import Item, Key, LeftResource, OperationStage
+
+_BY_POLICY = "by its delete policy"
 
 
 class DeleteReason(Enum):
@@ -54,6 +65,53 @@ class Verdict(Enum):
     """The upgrade can still be rolled back or reverted, and the old revision would need the data."""
     SHARED = auto()
     """Another Component still needs the object."""
+
+
+class Wait(Enum):
+    """What a deletion waits for."""
+
+    CONFIRMATION = auto()
+    UPGRADE = auto()
+    HELD = auto()
+    """An object that waits needs this one, or may be in it."""
+    PASSWORD = auto()
+    """The Secret was dropped together with data that waits."""
+    OFFER = auto()
+    """Another Component gets a moment to take the object over."""
+    OTHER_OBJECT = auto()
+    """Another object must first be deleted, or stop using this one."""
+
+
+class Deletion(NamedTuple):
+    """What happens to one object."""
+
+    verdict: Verdict
+    loss: DataLoss = NO_LOSS
+    """What is lost if the object is deleted, whatever the verdict is."""
+    wait: Wait | None = None
+    remark: str = ""
+    """Says why the object is kept, or what its deletion waits for."""
+
+    @property
+    def is_kept(self) -> bool:
+        return self.verdict in (Verdict.NO, Verdict.SHARED)
+
+    @property
+    def is_postponed(self) -> bool:
+        """The deletion waits for a person, or for an event that may never come."""
+        return self.wait not in (None, Wait.OFFER, Wait.OTHER_OBJECT)
+
+    @property
+    def loses_data(self) -> bool:
+        """Data is or may be lost, now or after the wait."""
+        return bool(self.loss) and not self.is_kept
+
+    def describe(self) -> str:
+        """Returns the remark of a preview about the object. It omits the waits that end by themselves."""
+        if self.is_kept:
+            return self.remark
+        is_brief_wait = self.wait is not None and not self.is_postponed
+        return "; ".join(filter(None, (self.loss.describe(), "" if is_brief_wait else self.remark)))
 
 
 class DeletePolicies(NamedTuple):
@@ -82,6 +140,7 @@ class DeletePolicies(NamedTuple):
     renamed: frozenset[Key] = frozenset()
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
     left_resources: tuple[LeftResource, ...] = ()
+    skips_crds: bool = False
 
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
@@ -90,9 +149,11 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
     own_rollback, follows_parent = bool(operation and operation.rollback), bool(operation and operation.parentRollback)
     finished = bool(operation and operation.stage is OperationStage.DONE)
     rolls_back = bool(operation and operation.rolls_back)
+    spec = component.raw.get("spec") or {}
     return DeletePolicies(
         kinds or default_kinds(),
-        orphan=(component.raw.get("spec") or {}).get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
+        skips_crds=bool(spec.get("skipCrds")),
+        orphan=spec.get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
         created=component.created,
         confirms_pruning=component.confirms_pruning,
         default_prune=component.default_prune,
@@ -107,53 +168,62 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
     )
 
 
-def may_delete(
+def decide_deletion(
     reason: DeleteReason,
     item: Item,
     live: Raw,
     policies: DeletePolicies,
     manifest: Raw | None = None,
     pvcs: OwnedPvcs = NO_PVCS,
-) -> Verdict:
-    """Decides whether an owned object may be deleted. `manifest` is None if the manifests no longer have the object."""
-    if _is_kept(reason, item, live, policies, manifest, pvcs):
-        return Verdict.NO
-    explicit = _is_explicit(reason, manifest)
+) -> Deletion:
+    """Decides about the deletion of an owned object. `manifest` is None if the manifests no longer have the object."""
+    is_renamed = item.key in policies.renamed
+    loss = RESOURCE_IS_RENAMED if is_renamed and not pvcs.items else find_loss(live, policies.kinds, pvcs)
+    if cause := _find_cause_to_keep(reason, item, live, policies, manifest, pvcs):
+        return Deletion(Verdict.NO, loss, remark=cause)
     if user_annotations(live):
-        return Verdict.SHARED
-    if item.key in policies.renamed:
-        return Verdict.YES
-    is_safe = _passes_data_rule(reason, item, live, policies, explicit, pvcs)
-    if not is_safe and consent_token(live) not in policies.tokens:
-        return Verdict.AFTER_CONSENT
+        return Deletion(Verdict.SHARED, loss, remark="another Component uses it")
+    if is_renamed:
+        return Deletion(Verdict.YES, loss)
+    if _needs_confirmation(reason, item, live, policies, manifest, pvcs) and consent_token(live) not in policies.tokens:
+        return Deletion(Verdict.AFTER_CONSENT, loss, Wait.CONFIRMATION, "it is deleted only after your confirmation")
     settled = policies.finished or policies.rolls_back
     may_go_back = policies.passes_unready or (policies.keeps_history and not settled)
-    is_postponed = reason is DeleteReason.PRUNE and may_go_back
-    return Verdict.AFTER_UPGRADE if is_postponed and loses_data(live, policies.kinds, pvcs) else Verdict.YES
+    if reason is DeleteReason.PRUNE and may_go_back and counts_as_data(live, policies.kinds, pvcs):
+        return Deletion(Verdict.AFTER_UPGRADE, loss, Wait.UPGRADE, "it is deleted after the upgrade has succeeded")
+    return Deletion(Verdict.YES, loss)
 
 
-def _is_kept(
+def _find_cause_to_keep(
     reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, manifest: Raw | None, pvcs: OwnedPvcs
-) -> bool:
-    """Says whether a delete policy keeps the object, or a PVC that would be deleted with it."""
+) -> str:
+    """Says why the object is kept. Returns an empty text if it is not."""
     deleting, kind = reason is DeleteReason.DELETE, item.key[:2]
     own_policies = [policy for source in (live, manifest) if source and (policy := own_delete_policy(source))]
-    pvc_policies = filter(None, map(own_delete_policy, pvcs.items))
-    if any(policy.keeps(deleting) for policy in (*own_policies, *pvc_policies)):
-        return True
+    if any(policy.keeps(deleting) for policy in own_policies):
+        return _BY_POLICY
+    for pvc in pvcs.items:
+        if (policy := own_delete_policy(pvc)) and policy.keeps(deleting):
+            return f"for {Key.of(pvc)}"
     if reason in (DeleteReason.PRUNE, DeleteReason.DELETE) and _is_hook_object(item, live):
-        return True
+        return "from a Helm hook"
     says_delete, explicit = own_delete_policy(manifest or live) is DeletePolicy.DELETE, _is_explicit(reason, manifest)
     if explicit and kind in RUN_KINDS:  # otherwise `deletePolicy: Orphan` would keep it from running again
-        return False
-    if item.deletePolicy.keeps(deleting) or (policies.orphan and not says_delete):
-        return True
-    if item.chartCrd and is_replaced_by_other_installer(live):
-        return True
-    if _is_kept_as_preexisting(reason, item, live, policies, says_delete):
-        return True
+        return ""
     is_implicit_recreate = reason is DeleteReason.RECREATE and not explicit
-    return is_implicit_recreate and any(policy is not DeletePolicy.DELETE for policy in own_policies)
+    if is_implicit_recreate and any(policy is not DeletePolicy.DELETE for policy in own_policies):
+        return _BY_POLICY
+    if item.deletePolicy.keeps(deleting) or (policies.orphan and not says_delete):
+        return _BY_POLICY
+    if _is_kept_as_preexisting(reason, item, live, policies, says_delete):
+        return "it existed before, and was adopted"
+    return _find_cause_to_keep_chart_crd(live, policies) if item.chartCrd else ""
+
+
+def _find_cause_to_keep_chart_crd(live: Raw, policies: DeletePolicies) -> str:
+    if policies.skips_crds:
+        return "because of spec.skipCrds"
+    return "another installer has replaced it" if is_replaced_by_other_installer(live) else ""
 
 
 def _is_kept_as_preexisting(
@@ -165,39 +235,30 @@ def _is_kept_as_preexisting(
     return item.key[:2] == NAMESPACE and not says_delete and _existed_before(item, live, policies)
 
 
-def loses_data(live: Raw, kinds: Kinds, pvcs: OwnedPvcs = NO_PVCS) -> bool:
-    """Says whether the deletion of the object deletes data. By default, the PVCs of a StatefulSet outlive it."""
-    return kinds[Key.of(live)[:2]].data or _deletes_pvcs(live, pvcs)
-
-
-def _deletes_pvcs(live: Raw, pvcs: OwnedPvcs) -> bool:
-    """Says whether PVCs are deleted too. A StatefulSet's policy counts even before the owner references are set."""
-    return bool(pvcs) or deletes_pvcs(live, "whenDeleted")
-
-
-def _passes_data_rule(
-    reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, explicit: bool, pvcs: OwnedPvcs
+def _needs_confirmation(
+    reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, manifest: Raw | None, pvcs: OwnedPvcs
 ) -> bool:
-    """Says whether the deletion loses no data, or only data whose deletion the user has asked for."""
+    """Says whether the deletion may lose something whose deletion the user has not asked for."""
+    explicit = _is_explicit(reason, manifest)
     if pvcs.needed or (not explicit and requires_confirmation(live, reason is DeleteReason.DELETE)):
-        return False
-    has_data = loses_data(live, policies.kinds, pvcs)
+        return True
+    if reason is DeleteReason.RECREATE and has_manual_instructions(live, policies.kinds.instructions):
+        return True
     if policies.rolls_back and reason is not DeleteReason.DELETE and policies.kinds[item.key[:2]].external:
-        return False
-    if reason is DeleteReason.PRUNE and item.key[:2] == COMPONENT_KIND:
-        if has_handed_over_data(live):
-            return True
-        if keeps_data_of_handover(live):
-            return False
+        return True
+    is_pruned_child = reason is DeleteReason.PRUNE and item.key[:2] == COMPONENT_KIND
+    if is_pruned_child and (has_handed_over_data(live) or keeps_data_of_handover(live)):
+        return not has_handed_over_data(live)
+    has_data = counts_as_data(live, policies.kinds, pvcs)
     confirms_pruning = policies.confirms_pruning or item.received
     if reason is DeleteReason.PRUNE and confirms_pruning:
-        return not has_data and item.key[:2] != STATEFUL_SET
+        return has_data or item.key[:2] == STATEFUL_SET
     if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
-        return True
+        return False
     if reason is DeleteReason.PRUNE:
-        return not (item.vanished or _is_protected_by_rollback(item, policies))
+        return item.vanished or _is_protected_by_rollback(item, policies)
     # The annotation names the object that has it, but not the PVCs which that object owns.
-    return explicit and not (confirms_pruning or policies.rolls_back or _deletes_pvcs(live, pvcs))
+    return not explicit or confirms_pruning or policies.rolls_back or takes_pvcs_along(live, pvcs)
 
 
 def _is_protected_by_rollback(item: Item, policies: DeletePolicies) -> bool:
@@ -229,7 +290,8 @@ def may_delete_hook(
         return False
     if finished:
         return kind not in policies.kinds.containers and not item.adopted
-    return kind != STATEFUL_SET and kind not in policies.kinds.referenced and not loses_data(live, policies.kinds, pvcs)
+    has_data = counts_as_data(live, policies.kinds, pvcs)
+    return kind != STATEFUL_SET and kind not in policies.kinds.referenced and not has_data
 
 
 def _is_hook_object(item: Item, live: Raw) -> bool:
@@ -241,15 +303,6 @@ def consent_token(live: Raw) -> str:
     """Returns the token that confirms this object's deletion. It includes the UID, so it matches no later object."""
     key = Key.of(live)
     return f"{'/'.join(filter(None, key[1:]))}@{live['metadata']['uid'][-8:]}"
-
-
-def describe_pvcs(live: Raw, pvcs: OwnedPvcs) -> str:
-    """Names the PVCs that would be deleted with the object. Returns an empty text if there are none."""
-    if pvcs.items:
-        return f"{Key.of(live)} owns {list_first([str(Key.of(pvc)) for pvc in pvcs.items])}"
-    if pvcs.unknown:
-        return f"{Key.of(live)} may own PersistentVolumeClaims, which this Component has no permission to check"
-    return f"{Key.of(live)} owns its PersistentVolumeClaims" if _deletes_pvcs(live, pvcs) else ""
 
 
 def _is_explicit(reason: DeleteReason, manifest: Raw | None) -> bool:

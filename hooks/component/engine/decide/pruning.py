@@ -1,26 +1,27 @@
-"""Decides what happens next to objects that are no longer needed (docs/background/component-inventory.md)."""
+"""Plans the next steps for unneeded objects, as `deletions` has decided (docs/background/component-inventory.md)."""
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from datetime import datetime
 from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
+from hooks.component.engine.decide.data_loss import counts_as_data, describe_pvcs
+from hooks.component.engine.decide.deletions import (
+    Deletions,
+    decide_deletions,
+    find_dropped,
+    find_verdicts,
+    is_container_of,
+)
 from hooks.component.engine.decide.handover import OFFER_TIME
 from hooks.component.engine.decide.left_resources import record_left_resources
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
-from hooks.component.engine.decide.protection import (
-    DeleteReason,
-    Verdict,
-    consent_token,
-    describe_pvcs,
-    loses_data,
-    may_delete,
-)
-from hooks.component.engine.decide.removal import Removal, plan_removal
+from hooks.component.engine.decide.protection import Verdict, Wait, consent_token
+from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
 from hooks.component.engine.decide.similar_objects import describe_similar
@@ -32,26 +33,18 @@ from hooks.component.engine.observe.ownership import (
     is_foreign,
     is_owned_by,
 )
-from hooks.component.engine.read.workloads import claim_names
 from hooks.component.model import remedies
 from hooks.component.model.kinds import (
     COMPONENT_KIND,
-    CONFIG_MAP,
     CRD,
-    JOB,
     NAMESPACE,
-    PVC,
     SECRET,
-    SERVING_KINDS,
-    covers_kind,
 )
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
-_REPLACED_IN_EACH_RELEASE = (CONFIG_MAP, JOB)
-"""Their names often contain a hash or a version, so an offer of them would delay every release."""
 _MAX_TOKENS_LENGTH = 900
 """Characters of the tokens in one message. Two of the longest names fit."""
 
@@ -61,59 +54,62 @@ class PrunePlanner(PlanBuilder):
         super().__init__(records, snapshot)
         self._settled_at: datetime | None = None
         self._unconfirmed: dict[Key, str] = {}
-        self._waiting_secrets: list[Key] = []
-        self._offers_since: set[datetime] = set()
-        """When the manifests dropped objects that may be moving to another Component."""
         self._offered: dict[Key, datetime] = {}
-        """The objects without data that were dropped at such a time, each with the end of its offer."""
+        """The objects that may be moving to another Component, each with the end of its offer."""
         self._postponed = False
-        self._removal = Removal()
+        self._deletions = Deletions()
         unneeded = (item for item in records.values() if item.since)
         self._containers = [item for item in unneeded if item.managedTypes or item.key[:2] == NAMESPACE]
 
     def plan_pruning(self) -> Plan:
         """Plans the first wave of unneeded objects that still exist, and drops the records of those that are gone."""
-        unneeded = [item for item in self._records.values() if item.since]
-        verdicts = find_verdicts(unneeded, self._snapshot)
-        plan = self._plan_first_wave(unneeded, verdicts)
-        doomed = (key for key, verdict in verdicts.items() if verdict in (Verdict.YES, Verdict.AFTER_UPGRADE))
-        staying = {*self._removal.kept, *self._offered}
+        self._deletions = decide_deletions(self._records, self._snapshot)
+        plan = self._plan_first_wave()
+        staying = set(self._offered)
         if self._unconfirmed:  # the request for the confirmation explains why these wait
-            staying |= {*self._waiting_secrets, *self._removal.held, *(item.key for item in self._containers)}
-        return plan._replace(prunes=True, removals=tuple(sorted(key for key in doomed if key not in staying)))
+            containers = (item.key for item in self._containers)
+            staying |= {*self._waiting_for(Wait.PASSWORD), *self._deletions.removal.held, *containers}
+        allowed = (Verdict.YES, Verdict.AFTER_UPGRADE)
+        doomed = (key for key, deletion in self._deletions.objects.items() if deletion.verdict in allowed)
+        removals = (key for key in doomed if key not in staying and not is_deleting(self._snapshot.live[key]))
+        return plan._replace(prunes=True, removals=tuple(sorted(removals)))
 
     def plan_ahead(self, keys: Collection[Key]) -> tuple[Step, ...]:
         """Returns the deletions of those of these objects that can be pruned before the others, without any loss."""
         if not keys:
             return ()
-        verdicts = find_verdicts((item for item in self._records.values() if item.since), self._snapshot)
-        self._offers_since = self._find_possible_moves(verdicts)
-        first_wave = min((item.deleteOrder for item in find_dropped(self._records.values(), self._snapshot)), default=0)
-        allowed = (self._records[key] for key in sorted(keys) if verdicts.get(key) is Verdict.YES)
-        for item in sorted(allowed, key=lambda item: delete_key(item, ()).priority):
-            live = self._snapshot.live[item.key]
-            has_data = loses_data(live, self._snapshot.policies.kinds, self._snapshot.pvcs_of(item.key))
-            self._removal = removal = plan_removal({item.key: Verdict.YES}, self._records, self._snapshot)
-            affects_others = removal.obstacles or removal.parts or item.key in {*removal.kept, *removal.orphaned}
-            if item.deleteOrder == first_wave and not has_data and not affects_others:
+        snapshot = self._snapshot
+        self._deletions = decide_deletions(self._records, snapshot)
+        first_wave = min((item.deleteOrder for item in find_dropped(self._records.values(), snapshot)), default=0)
+        candidates = (self._records[key] for key in sorted(keys) if key in self._deletions.objects)
+        for item in sorted(candidates, key=lambda item: delete_key(item, ()).priority):
+            live = snapshot.live[item.key]
+            is_allowed = self._verdict(item) is Verdict.YES and not is_deleting(live)
+            has_data = counts_as_data(live, snapshot.policies.kinds, snapshot.pvcs_of(item.key))
+            if is_allowed and item.deleteOrder == first_wave and not has_data and self._can_go_alone(item.key):
                 self._delete_when_due(item, live)
         return tuple(self._steps)
 
-    def _plan_first_wave(self, unneeded: list[Item], verdicts: Mapping[Key, Verdict]) -> Plan:
-        self._removal = plan_removal(verdicts, self._records, self._snapshot)
-        if self._removal.obstacles:
-            obstacles = describe_obstacles(self._removal, self._snapshot)
+    def _can_go_alone(self, key: Key) -> bool:
+        """Says whether the object can be deleted while all other unneeded objects still exist."""
+        removal = plan_removal({key: Verdict.YES}, self._records, self._snapshot)
+        is_needed = key in {*removal.kept, *removal.orphaned, *removal.held, *removal.awaited}
+        return not (removal.obstacles or removal.parts or is_needed)
+
+    def _plan_first_wave(self) -> Plan:
+        removal, unneeded = self._deletions.removal, [item for item in self._records.values() if item.since]
+        if removal.obstacles:
+            obstacles = describe_obstacles(removal, self._snapshot)
             cause = obstacles.cause if self._snapshot.deleting else f"nothing is pruned, because {obstacles.cause}"
             self._faults.append(obstacles.with_cause(cause))
             return self.build()._replace(blocked=True)
-        if self._removal.kept:
-            return self.build()._replace(steps=tuple(starmap(self._keep_step, self._removal.kept.items())))
-        left = record_left_resources(verdicts, self._removal.orphaned, self._snapshot)
-        if left != self._snapshot.policies.left_resources and not self._snapshot.deleting:
-            return self.build(store=True)._replace(left_resources=left)
-        self._note_unconfirmed([item for item in unneeded if verdicts.get(item.key) is Verdict.AFTER_CONSENT])
-        self._waiting_secrets = find_waiting_secrets(verdicts, self._records, self._snapshot)
-        self._offers_since = self._find_possible_moves(verdicts)
+        if removal.kept:
+            return self.build()._replace(steps=tuple(starmap(self._keep_step, removal.kept.items())))
+        if not self._snapshot.deleting:
+            left = record_left_resources(find_verdicts(unneeded, self._snapshot), removal.orphaned, self._snapshot)
+            if left != self._snapshot.policies.left_resources:
+                return self.build(store=True)._replace(left_resources=left)
+        self._note_unconfirmed([self._records[key] for key in self._waiting_for(Wait.CONFIRMATION)])
         ordered = sorted(unneeded, key=lambda item: delete_key(item, self._managed_types))
         for _, batch in groupby(ordered, key=lambda item: delete_key(item, self._managed_types)[:2]):
             for item in batch:
@@ -126,6 +122,9 @@ class PrunePlanner(PlanBuilder):
             plan = self._with_offer(plan)
         return self._with_consent_request(plan) if self._unconfirmed else plan
 
+    def _waiting_for(self, *waits: Wait) -> list[Key]:
+        return [key for key, deletion in self._deletions.objects.items() if deletion.wait in waits]
+
     def _note_unconfirmed(self, waiting: list[Item]) -> None:
         snapshot = self._snapshot
         if not snapshot.deleting:
@@ -135,24 +134,6 @@ class PrunePlanner(PlanBuilder):
             self._unconfirmed[item.key] = consent_token(live)
             self.remarks += map(Message, self._consent_remarks(item, live))
 
-    def _find_possible_moves(self, verdicts: Mapping[Key, Verdict]) -> set[datetime]:
-        """Returns when objects were dropped whose deletion would be an outage if they are only moving."""
-        policies = self._snapshot.policies
-        if self._snapshot.deleting:
-            return set()
-        moving = []
-        for key, verdict in verdicts.items():
-            item = self._records[key]
-            if verdict is Verdict.AFTER_CONSENT:
-                may_move = policies.confirms_pruning or item.received
-            else:
-                is_offered = policies.confirms_pruning or (item.received and key[:2] == SECRET)
-                is_due = verdict is Verdict.YES and not policies.rolls_back
-                may_move = is_offered and is_due and key[:2] not in _REPLACED_IN_EACH_RELEASE
-            if may_move:
-                moving.append(item)
-        return {item.since for item in moving if item.since}
-
     def _with_offer(self, plan: Plan) -> Plan:
         """Returns a plan that waits until the dropped objects have been offered for long enough."""
         seconds = OFFER_TIME.total_seconds()
@@ -161,8 +142,9 @@ class PrunePlanner(PlanBuilder):
         return plan._replace(waits=(wait,), retry_at=max(self._offered.values()))
 
     def _keep_step(self, key: Key, cause: Key) -> Step:
-        item = self._records[key].model_copy(update={"keptFor": self._removal.describe(cause)})
-        patch = {"labels": {OWNER_ID: None}, "annotations": {OWNER_ID: None}} if key in self._removal.released else None
+        removal = self._deletions.removal
+        item = self._records[key].model_copy(update={"keptFor": removal.describe(cause)})
+        patch = {"labels": {OWNER_ID: None}, "annotations": {OWNER_ID: None}} if key in removal.released else None
         return Step(WriteAction.KEEP, item, live=self._snapshot.live[key], metadata_patch=patch)
 
     def _with_consent_request(self, plan: Plan) -> Plan:
@@ -172,7 +154,8 @@ class PrunePlanner(PlanBuilder):
         tokens, verb = tuple(self._unconfirmed[key] for key in keys), "deleted" if self._snapshot.deleting else "pruned"
         more = f" ({count} more follow)" if (count := len(self._unconfirmed) - len(keys)) else ""
         # A confirmed object still needs its token while it waits for these objects.
-        waiting = (key for key in self._records if key[:2] in (NAMESPACE, CRD) or key in self._removal.held)
+        held = self._deletions.removal.held
+        waiting = (key for key in self._records if key[:2] in (NAMESPACE, CRD) or key in held)
         live = map(self._snapshot.live.get, waiting)
         kinds = self._snapshot.policies.kinds
         has_external = any(kinds[key[:2]].external and not kinds[key[:2]].data for key in keys)
@@ -192,7 +175,8 @@ class PrunePlanner(PlanBuilder):
     def _advise_keeping(self, data: Key) -> Message:
         """Returns how to keep the data. Its Secrets would be pruned as soon as it no longer waits."""
         advise = self._snapshot.advisor.for_dependent
-        secrets = tuple(f"secret/{key.name}" for key in self._waiting_secrets if key.namespace == data.namespace)
+        waiting = [key for key in self._waiting_for(Wait.PASSWORD, Wait.HELD) if key[:2] == SECRET]
+        secrets = tuple(f"secret/{key.name}" for key in waiting if key.namespace == data.namespace)
         if secrets:
             return advise(remedies.ORPHAN_WITH_SECRETS, data, secrets=secrets)
         return advise(remedies.ORPHAN, data)
@@ -217,7 +201,7 @@ class PrunePlanner(PlanBuilder):
         if live is None or is_foreign(live, owner):
             self._drop_record(item)
             return
-        if is_owned_by(live, owner) and self._verdict(item, live) is Verdict.NO:
+        if is_owned_by(live, owner) and self._verdict(item) is Verdict.NO:
             self._keep_containers(item)
         if has_own_finalizer(live) and (self._is_left_alone(item, live) or is_deleting(live)):
             self._remove_finalizer(item, live)
@@ -232,50 +216,29 @@ class PrunePlanner(PlanBuilder):
             self._delete_when_due(item, live)
 
     def _delete_when_due(self, item: Item, live: Raw) -> None:
-        if item.key in self._unconfirmed or (self._unconfirmed and item.key[:2] in (NAMESPACE, CRD)):
-            pass  # a container may hold an object that waits for consent
-        elif self._verdict(item, live) is Verdict.AFTER_UPGRADE:
+        deletion = self._deletions.objects[item.key]
+        if deletion.wait is Wait.UPGRADE:
             self._postponed = True
-        elif item.key in self._removal.held:
-            pass
-        elif item.key in self._waiting_secrets:
+        elif deletion.wait is Wait.PASSWORD:
             until = "you confirm" if self._unconfirmed else "the data is pruned"
             text = f"{item.key} is kept too until {until}, because the data may need its password"
             self.remarks.append(about(item.key, text))
-        elif item.since in self._offers_since and self._snapshot.now < item.since + OFFER_TIME:
+        elif deletion.wait is Wait.OFFER and item.since:
             self._offered[item.key] = item.since + OFFER_TIME
-        elif workload := self._find_mounting(item.key):
-            self._waits.append(about(item.key, f"{item.key} is deleted when {workload} no longer mounts it"))
-        elif user := self._removal.awaited.get(item.key):
-            name = self._removal.describe(user) if user in self._removal.hidden else f"{user} of another Component"
-            self._waits.append(about(item.key, f"{item.key} is deleted after {name}"))
-        elif item.key[:2] == NAMESPACE and (inner := next(self._remaining_in(item.name), None)):
-            self._waits.append(about(item.key, f"{item.key} is deleted after {inner}"))
-        else:
+        elif deletion.wait is Wait.OTHER_OBJECT:
+            self._waits.append(about(item.key, f"{item.key} is deleted {deletion.remark}"))
+        elif deletion.wait is None:
             self._delete(item, Phase.DELETING, live)
             # A CRD with objects must not stop a rollback, or an upgrade in which Helm would leave it too.
             is_rolled_back_crd = item.key[:2] == CRD and self._snapshot.policies.rolls_back
             if (item.chartCrd or is_rolled_back_crd) and not self._snapshot.deleting:
                 self._steps[-1] = self._steps[-1]._replace(may_keep=True)
 
-    def _find_mounting(self, key: Key) -> Key | None:
-        """Returns a workload in the manifests whose Pods mount this PVC.
-
-        Kubernetes would delay the deletion until the next restart of the Pods, and no revert could cancel it meanwhile.
-        """
-        if key[:2] != PVC:
-            return None
-        for other, dependent in self._snapshot.dependents.items():
-            is_running = other[:2] in SERVING_KINDS and dig(dependent.body, "spec", "replicas") != 0
-            if is_running and other.namespace == key.namespace and key.name in claim_names(dependent.body):
-                return other
-        return None
-
     def _unshare_patch(self, item: Item, live: Raw) -> Raw | None:
         """Returns the metadata patch that leaves a shared CRD to the other Components that use it."""
         if not is_owned_by(live, self._snapshot.owner):
             return leave_patch(self._snapshot.owner) if is_shared_with(live, self._snapshot.owner) else None
-        is_shared = self._verdict(item, live) is Verdict.SHARED
+        is_shared = self._verdict(item) is Verdict.SHARED
         return handover_patch(live) if is_shared and not is_deleting(live) else None
 
     def _is_left_alone(self, item: Item, live: Raw) -> bool:
@@ -283,10 +246,12 @@ class PrunePlanner(PlanBuilder):
         snapshot = self._snapshot
         if snapshot.deleting and is_deleting(live) and item.key == (*NAMESPACE, "", snapshot.owner.namespace):
             return True
-        return self._verdict(item, live) is Verdict.NO
+        return self._verdict(item) is Verdict.NO
 
-    def _verdict(self, item: Item, live: Raw) -> Verdict:
-        return _verdict(item, live, self._snapshot)
+    def _verdict(self, item: Item) -> Verdict:
+        """An object of another owner is not deleted."""
+        deletion = self._deletions.objects.get(item.key)
+        return deletion.verdict if deletion else Verdict.NO
 
     def _keep_containers(self, item: Item) -> None:
         """Orphans the Namespace and the CRD of a kept object."""
@@ -301,51 +266,3 @@ class PrunePlanner(PlanBuilder):
             del self._records[item.key]
         else:
             self._settled_at = max(drop_at, self._settled_at or drop_at)
-
-    def _remaining_in(self, namespace: str) -> Iterator[Key]:
-        """Yields the unneeded objects in a Namespace that still exist."""
-        for key, item in self._records.items():
-            live = self._snapshot.live.get(key)
-            if key.namespace == namespace and item.since and live and is_owned_by(live, self._snapshot.owner):
-                yield key
-
-
-def is_container_of(container: Item, item: Item) -> bool:
-    """Says whether `container` is the Namespace or the CRD of the object, so that deleting it deletes the object."""
-    defines = covers_kind(container.managedTypes, item.group, item.version, item.kind)
-    return defines or container.key == (*NAMESPACE, "", item.namespace)
-
-
-def find_dropped(inventory: Iterable[Item], snapshot: Snapshot) -> list[Item]:
-    """Returns the records of the existing objects that pruning would delete, now or after a confirmation."""
-    found = ((item, snapshot.live.get(item.key)) for item in inventory if not item.is_needed)
-    return [item for item, live in found if live and _verdict(item, live, snapshot) is not Verdict.NO]
-
-
-def find_verdicts(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Verdict]:
-    """Returns the verdict for each of these objects that the Component owns, and that is not being deleted yet."""
-    found = ((item, snapshot.live.get(item.key)) for item in unneeded)
-    owned = ((item, live) for item, live in found if live and is_owned_by(live, snapshot.owner))
-    return {item.key: _verdict(item, live, snapshot) for item, live in owned if not is_deleting(live)}
-
-
-def find_waiting_secrets(verdicts: Mapping[Key, Verdict], records: Mapping[Key, Item], snapshot: Snapshot) -> list[Key]:
-    """Returns the Secrets that were dropped together with data that waits, unless a rollback would bring them back.
-
-    They wait too, because the data may be useless without their passwords.
-    """
-    if snapshot.deleting:
-        return []
-    waiting = {Verdict.AFTER_CONSENT}
-    if snapshot.policies.passes_unready:
-        waiting.add(Verdict.AFTER_UPGRADE)
-    dropped_at = {records[key].since for key, verdict in verdicts.items() if verdict in waiting}
-    secrets = (key for key, verdict in verdicts.items() if verdict is Verdict.YES and key[:2] == SECRET)
-    return [key for key in secrets if records[key].since in dropped_at]
-
-
-def _verdict(item: Item, live: Raw, snapshot: Snapshot) -> Verdict:
-    reason = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
-    if not is_owned_by(live, snapshot.owner):
-        return Verdict.NO
-    return may_delete(reason, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))

@@ -8,11 +8,12 @@
 from collections.abc import Sequence
 
 from hooks.common.advice import Message
+from hooks.component.engine.decide.data_loss import counts_as_data
+from hooks.component.engine.decide.deletions import find_dropped
 from hooks.component.engine.decide.early_pruning import find_successors, with_early_pruning
 from hooks.component.engine.decide.not_waiting import advise_not_waiting
 from hooks.component.engine.decide.past_readiness import has_been_ready, has_older_fault
-from hooks.component.engine.decide.protection import loses_data
-from hooks.component.engine.decide.pruning import PrunePlanner, find_dropped
+from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.records import without_rollback_marks
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.model.kinds import CONFIG_MAP, JOB, SECRET
@@ -73,6 +74,6 @@ def _advise_pruning_now(waiting: Plan, passable: Sequence[Item], snapshot: Snaps
     if not passable or waiting.held_back or find_successors(waiting, snapshot):
         return Message()
     dropped = (item for item in find_dropped(waiting.inventory, snapshot) if item.key[:2] not in _USUALLY_REPLACED)
-    if all(loses_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped):
+    if all(counts_as_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped):
         return Message()
     return advise_not_waiting(passable, "prune even the objects that the running Pods may need", snapshot)

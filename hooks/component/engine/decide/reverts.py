@@ -15,7 +15,7 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.text import list_first
-from hooks.component.engine.decide.protection import loses_data
+from hooks.component.engine.decide.data_loss import counts_as_data
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import describe_deletion, is_deleting, is_owned_by, reported_message
 from hooks.component.engine.read.dependent import Dependent
@@ -71,7 +71,7 @@ def plan_paused_deletion(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
     if steps := tuple(_annotate(item, live, "true") for item, live in unpaused):
         return Plan(tuple(inventory), steps=steps)
     owned = (live for live in snapshot.live.values() if is_owned_by(live, snapshot.owner))
-    data = sorted(str(Key.of(live)) for live in owned if loses_data(live, snapshot.policies.kinds))
+    data = sorted(str(Key.of(live)) for live in owned if counts_as_data(live, snapshot.policies.kinds))
     if not data:
         return Plan(tuple(inventory))
     cause = f"the source of the parent has this Component again, and the deletion would destroy {list_first(data)}"
@@ -103,7 +103,7 @@ def _find_pausable(inventory: Iterable[Item], snapshot: Snapshot) -> Iterator[tu
         live = snapshot.live.get(item.key)
         if live is None or not is_deleting(live) or not is_owned_by(live, snapshot.owner):
             continue
-        if loses_data(live, kinds) and not has_handed_over(item.key, live, kinds):
+        if counts_as_data(live, kinds) and not has_handed_over(item.key, live, kinds):
             yield item, live
 
 

@@ -8,10 +8,20 @@ from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, is_deleting, is_foreign
-from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.kinds import POD, PVC
+from hooks.component.model.descriptions import Kinds, may_hold_data
+from hooks.component.model.kinds import POD, PVC, RUN_KINDS
 from hooks.component.model.status import Key
 from hooks.kube.dynamic import ClusterClient
+
+
+def needs_pvc_check(key: Key, kinds: Kinds, deleting: bool) -> bool:
+    """Says whether the operator looks for an object's PVCs before it deletes the object.
+
+    The deletion of a Component looks only at the kinds that usually own PVCs, which saves most deletions a request.
+    """
+    if key[:2] in RUN_KINDS or kinds[key[:2]].data:
+        return False
+    return may_hold_data(key) or (bool(key.namespace) and not deleting)
 
 
 @dataclass(eq=False)

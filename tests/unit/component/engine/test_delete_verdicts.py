@@ -8,8 +8,8 @@ from hooks.component.engine.decide.protection import (
     DeleteReason,
     Verdict,
     consent_token,
+    decide_deletion,
     delete_policies,
-    may_delete,
     may_delete_hook,
 )
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
@@ -45,7 +45,7 @@ VOLUME = live(PVC)
 def reasons_with(verdict, obj, item=None, manifest=None, pvcs=NO_PVCS, **settings):
     """Returns the reasons for a deletion with which the object gets this verdict."""
     arguments = (item or record(obj), obj, policies(**settings), manifest, pvcs)
-    return {reason for reason in DeleteReason if may_delete(reason, *arguments) is verdict}
+    return {reason for reason in DeleteReason if decide_deletion(reason, *arguments).verdict is verdict}
 
 
 def test_an_object_without_data_or_policy_is_deleted_for_every_reason():
@@ -317,3 +317,12 @@ def test_the_policies_have_the_setting_for_children_and_the_resources_that_were_
     found = delete_policies(owner._replace(default_prune="confirm-data"))
     assert found.default_prune == "confirm-data"
     assert [resource.name for resource in found.left_resources] == ["left"]
+
+
+@pytest.mark.parametrize("is_chart_crd", [True, False])
+def test_skip_crds_keeps_a_crd_from_the_folder_crds_although_its_record_says_delete(is_chart_crd):
+    definition = live(CRD)
+    item = record(definition, chartCrd=is_chart_crd)
+    settings = delete_policies(component(spec={"skipCrds": True}))
+    kept = {reason for reason in DeleteReason if decide_deletion(reason, item, definition, settings).is_kept}
+    assert kept == (ALL_REASONS if is_chart_crd else set())

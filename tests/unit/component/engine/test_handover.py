@@ -15,7 +15,7 @@ from hooks.component.engine.decide.handover import (
     find_offers,
     find_predecessor,
 )
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, may_delete
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, decide_deletion
 from hooks.component.engine.decide.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import owner_id
@@ -147,7 +147,10 @@ def test_objects_that_a_component_has_dropped_do_not_make_it_a_predecessor():
 
 def test_received_data_is_pruned_only_after_a_confirmation():
     claim = live(PVC)
-    assert may_delete(DeleteReason.PRUNE, record(claim, received=True), claim, policies()) is Verdict.AFTER_CONSENT
+    assert (
+        decide_deletion(DeleteReason.PRUNE, record(claim, received=True), claim, policies()).verdict
+        is Verdict.AFTER_CONSENT
+    )
 
 
 @pytest.mark.parametrize(
@@ -162,7 +165,9 @@ def test_received_data_is_pruned_only_after_a_confirmation():
     ],
 )
 def test_a_child_is_pruned_without_a_confirmation_once_it_has_handed_over(obj, parent_asks, verdict):
-    assert may_delete(DeleteReason.PRUNE, record(obj), obj, policies(confirms_pruning=parent_asks)) is verdict
+    assert (
+        decide_deletion(DeleteReason.PRUNE, record(obj), obj, policies(confirms_pruning=parent_asks)).verdict is verdict
+    )
 
 
 @pytest.mark.parametrize(
@@ -313,4 +318,7 @@ def test_a_shared_crd_is_not_handed_over():
 
 def test_only_a_component_can_report_that_it_has_handed_over():
     obj = child("HandedOver", labels=[DROPPED]) | {"apiVersion": "x.io/v1", "kind": "Server"}
-    assert may_delete(DeleteReason.PRUNE, record(obj), obj, policies(confirms_pruning=True)) is Verdict.AFTER_CONSENT
+    assert (
+        decide_deletion(DeleteReason.PRUNE, record(obj), obj, policies(confirms_pruning=True)).verdict
+        is Verdict.AFTER_CONSENT
+    )

@@ -6,14 +6,21 @@ import pytest
 
 from hooks.component.engine.decide.managed_fields import RELEASE_NAME
 from hooks.component.engine.decide.object_steps import may_recreate
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, may_delete
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, decide_deletion
 from hooks.component.engine.decide.shared_crds import user_annotations
 from hooks.component.engine.decide.steps import RelatedState, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.gitops_annotations import FLUX_RECONCILE
-from hooks.component.model.names import DIGEST, PURGE_ORDER, RESULT_FINALIZER, SAP_OPERATOR_NAME, SHARED_WITH_PREFIX
+from hooks.component.model.names import (
+    DIGEST,
+    PRUNE,
+    PURGE_ORDER,
+    RESULT_FINALIZER,
+    SAP_OPERATOR_NAME,
+    SHARED_WITH_PREFIX,
+)
 from hooks.component.model.policies import AdoptionPolicy, ReconcilePolicy, UpdatePolicy
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
@@ -75,11 +82,10 @@ def test_only_an_own_changed_object_without_data_is_recreated(obj, action):
 
 
 def test_a_recreation_that_would_lose_a_manual_instruction_needs_consent():
-    entry = {"manager": "kubectl-annotate", "fieldsV1": {"f:metadata": {"f:annotations": {"f:x.io/note": {}}}}}
-    obj = live("ConfigMap", "a", {"x.io/note": "true"}, managedFields=[entry])
-    manifest = RECREATE | {"instructions": ("x.io/",)}
-    assert actions(plan_object(obj, manifest)) == ["UPDATE"]
-    assert actions(plan_object(obj, manifest, policies=policies(tokens={consent_token(obj)}))) == ["DELETE"]
+    entry = {"manager": "kubectl-annotate", "fieldsV1": {"f:metadata": {"f:annotations": {f"f:{PRUNE}": {}}}}}
+    obj = live("ConfigMap", "a", {PRUNE: "confirm-data"}, managedFields=[entry])
+    assert actions(plan_object(obj, RECREATE)) == ["UPDATE"]
+    assert actions(plan_object(obj, RECREATE, policies=policies(tokens={consent_token(obj)}))) == ["DELETE"]
 
 
 @pytest.mark.parametrize("cause", [{"manifest": RECREATE}, {"item": {"phase": "ScheduledForCompletion"}}])
@@ -235,7 +241,7 @@ def written_by(manager, fields=VERSIONS, owner=OURS):
 )
 def test_a_crd_that_another_installer_has_replaced_is_neither_updated_nor_deleted(definition, is_own):
     assert bool(plan_object(definition, {"is_chart_crd": True}).steps) == is_own
-    verdict = may_delete(DeleteReason.DELETE, record(definition, chartCrd=True), definition, policies())
+    verdict = decide_deletion(DeleteReason.DELETE, record(definition, chartCrd=True), definition, policies()).verdict
     assert (verdict is Verdict.YES) == is_own
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
+from hooks.component.engine.decide.deletions import find_verdicts
 from hooks.component.engine.decide.protection import consent_token
-from hooks.component.engine.decide.pruning import find_verdicts
 from hooks.component.engine.decide.removal import Problem, Removal, plan_removal
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.relations import Relatives

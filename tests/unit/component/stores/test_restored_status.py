@@ -6,7 +6,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.controllers.restore import needs_restore, restore_status, with_former_cluster
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, may_delete
+from hooks.component.engine.decide.protection import DeleteReason, Verdict, decide_deletion
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.observe.ownership import owner_id, refuses_adoption
 from hooks.component.engine.read.location import LOCAL, ClusterLocation
@@ -96,7 +96,9 @@ async def test_a_listed_object_is_taken_only_if_it_has_the_former_label_and_is_n
 
 async def test_restored_data_is_pruned_only_after_a_confirmation():
     outcome, _ = await restore([listed(VOLUME)], VOLUME)
-    assert may_delete(DeleteReason.PRUNE, outcome.inventory[0], VOLUME, policies()) is Verdict.AFTER_CONSENT
+    assert (
+        decide_deletion(DeleteReason.PRUNE, outcome.inventory[0], VOLUME, policies()).verdict is Verdict.AFTER_CONSENT
+    )
 
 
 async def test_objects_that_were_left_behind_in_the_same_cluster_are_not_recorded_for_pruning():

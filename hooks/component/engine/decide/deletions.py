@@ -1,0 +1,202 @@
+"""Decides what a pruning, or the deletion of a Component, does to each object. The engine and all previews use this.
+
+It starts from the decision for each single object (`protection`), applies the relations between the objects
+(`removal`), and adds what each deletion waits for.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import datetime
+from types import MappingProxyType
+from typing import NamedTuple
+
+from hooks.common.kube_types.objects import dig
+from hooks.component.engine.decide.data_loss import RESOURCE_IS_KEPT, find_loss
+from hooks.component.engine.decide.handover import OFFER_TIME
+from hooks.component.engine.decide.protection import DeleteReason, Deletion, Verdict, Wait, decide_deletion
+from hooks.component.engine.decide.removal import Removal, plan_removal
+from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
+from hooks.component.engine.observe.relations import Relatives
+from hooks.component.engine.read.workloads import claim_names
+from hooks.component.model.kinds import CONFIG_MAP, CRD, JOB, NAMESPACE, PVC, SECRET, SERVING_KINDS, covers_kind
+from hooks.component.model.status import Item, Key
+
+_REPLACED_IN_EACH_RELEASE = (CONFIG_MAP, JOB)
+"""Their names often contain a hash or a version, so an offer of them would delay every release."""
+
+
+class Deletions(NamedTuple):
+    """What happens to the objects that a Component owns and no longer needs."""
+
+    objects: Mapping[Key, Deletion] = MappingProxyType({})
+    parts: Mapping[Key, Deletion] = MappingProxyType({})
+    """The objects outside the inventory that are deleted with their parent or their Component."""
+    removal: Removal = Removal()
+    """With an obstacle in it, nothing is deleted."""
+
+    @property
+    def with_loss(self) -> list[Key]:
+        """The objects with which data is or may be lost, now or after a wait."""
+        found = {**self.objects, **self.parts}
+        return [key for key, deletion in found.items() if deletion.loses_data]
+
+
+def decide_deletions(records: Mapping[Key, Item], snapshot: Snapshot) -> Deletions:
+    """Returns the verdict, the loss of data and the wait for each owned object whose record is marked as unneeded."""
+    return _DeletionDecider(records, snapshot).decide()
+
+
+def find_verdicts(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Verdict]:
+    """Returns the verdicts before the relations apply, without the objects that are being deleted already."""
+    alone = _decide_each(unneeded, snapshot)
+    return {key: deletion.verdict for key, deletion in alone.items() if not is_deleting(snapshot.live[key])}
+
+
+def find_dropped(inventory: Iterable[Item], snapshot: Snapshot) -> list[Item]:
+    """Returns the records of the existing objects that pruning would delete, now or after a confirmation."""
+    unneeded = {item.key: item for item in inventory if not item.is_needed}
+    alone = _decide_each(unneeded.values(), snapshot)
+    return [unneeded[key] for key, deletion in alone.items() if deletion.verdict is not Verdict.NO]
+
+
+def is_container_of(container: Item, item: Item) -> bool:
+    """Says whether `container` is the Namespace or the CRD of the object, so that deleting it deletes the object."""
+    defines = covers_kind(container.managedTypes, item.group, item.version, item.kind)
+    return defines or container.key == (*NAMESPACE, "", item.namespace)
+
+
+def _decide_each(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Deletion]:
+    reason = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
+    found = ((item, snapshot.live.get(item.key)) for item in unneeded)
+    return {
+        item.key: decide_deletion(reason, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
+        for item, live in found
+        if live and is_owned_by(live, snapshot.owner)
+    }
+
+
+class _DeletionDecider:
+    def __init__(self, records: Mapping[Key, Item], snapshot: Snapshot) -> None:
+        self._records = records
+        self._snapshot = snapshot
+        self._alone = _decide_each((item for item in records.values() if item.since), snapshot)
+        not_started = (key for key in self._alone if not is_deleting(snapshot.live[key]))
+        self._verdicts = {key: self._alone[key].verdict for key in not_started}
+        self._removal = plan_removal(self._verdicts, records, snapshot)
+        self._kept_containers = self._find_kept_containers()
+        asking = (key for key, verdict in self._verdicts.items() if verdict is Verdict.AFTER_CONSENT)
+        self._awaits_confirmation = not self._kept_containers.issuperset(asking)
+        self._password_times = self._find_times_of_waiting_data()
+        self._offer_times = self._find_times_of_possible_moves()
+
+    def decide(self) -> Deletions:
+        objects = {key: self._decide_object(key, alone) for key, alone in self._alone.items()}
+        parts = {key: self._decide_part(key) for key in sorted(self._removal.parts)}
+        return Deletions(objects, parts, self._removal)
+
+    def _decide_object(self, key: Key, deletion: Deletion) -> Deletion:
+        removal = self._removal
+        if deletion.verdict is Verdict.NO:
+            return deletion
+        if key in removal.kept:
+            return Deletion(Verdict.NO, deletion.loss, remark=f"for {removal.describe(removal.kept[key])}")
+        if key in self._kept_containers:
+            return Deletion(Verdict.NO, deletion.loss, remark="a kept object needs it")
+        if key in removal.orphaned and not self._snapshot.pvcs_of(key).items:
+            deletion = deletion._replace(loss=RESOURCE_IS_KEPT)
+        if key not in self._verdicts and not deletion.is_kept:
+            return Deletion(Verdict.YES, deletion.loss)  # Kubernetes cannot cancel a deletion
+        if deletion.is_kept or deletion.verdict is Verdict.AFTER_CONSENT:
+            return deletion
+        found = self._find_wait(self._records[key], deletion)
+        return deletion._replace(wait=found[0], remark=found[1]) if found else deletion
+
+    def _decide_part(self, key: Key) -> Deletion:
+        snapshot = self._snapshot
+        live = snapshot.live.get(key) or (snapshot.related.relatives or Relatives()).objects[key]
+        loss = find_loss(live, snapshot.policies.kinds, snapshot.pvcs_of(key))
+        remark = "it is a part of a deleted object"
+        return Deletion(Verdict.YES, RESOURCE_IS_KEPT if key in self._removal.orphaned else loss, remark=remark)
+
+    def _find_wait(self, item: Item, deletion: Deletion) -> tuple[Wait, str] | None:
+        """Returns the first reason why an allowed deletion does not start yet."""
+        key, removal = item.key, self._removal
+        if self._awaits_confirmation and key[:2] in (NAMESPACE, CRD):
+            return Wait.HELD, "it may contain an object that waits for a confirmation"
+        if deletion.verdict is Verdict.AFTER_UPGRADE:
+            return None
+        if key in removal.held:
+            return Wait.HELD, "an object that is kept needs it"
+        if key[:2] == SECRET and item.since in self._password_times:
+            return Wait.PASSWORD, "it may have the password of the kept data, and is deleted with it"
+        if item.since and item.since in self._offer_times and self._snapshot.now < item.since + OFFER_TIME:
+            return Wait.OFFER, "unless another Component takes it over"
+        remark = self._describe_awaited_object(key)
+        return (Wait.OTHER_OBJECT, remark) if remark else None
+
+    def _describe_awaited_object(self, key: Key) -> str:
+        """Returns the rest of a sentence that says when the object is deleted, or an empty text."""
+        removal = self._removal
+        if workload := self._find_mounting(key):
+            return f"when {workload} no longer mounts it"
+        if user := removal.awaited.get(key):
+            name = removal.describe(user) if user in removal.hidden else f"{user} of another Component"
+            return f"after {name}"
+        if key[:2] == NAMESPACE and (inner := next(self._remaining_in(key.name), None)):
+            return f"after {inner}"
+        return ""
+
+    def _find_kept_containers(self) -> set[Key]:
+        """Returns the Namespaces and the CRDs of the kept objects."""
+        records = [self._records[key] for key in self._alone]
+        containers = [item for item in records if item.managedTypes or item.key[:2] == NAMESPACE]
+        kept = [item for item in records if self._alone[item.key].verdict is Verdict.NO]
+        kept += (self._records[key] for key in self._removal.kept)
+        return {container.key for container in containers if any(is_container_of(container, item) for item in kept)}
+
+    def _find_times_of_waiting_data(self) -> set[datetime | None]:
+        """Returns when data was dropped that waits, unless a rollback would bring its Secrets back.
+
+        The Secrets that were dropped with it wait too, because the data may be useless without their passwords.
+        """
+        if self._snapshot.deleting:
+            return set()
+        waiting = {Verdict.AFTER_CONSENT}
+        if self._snapshot.policies.passes_unready:
+            waiting.add(Verdict.AFTER_UPGRADE)
+        return {self._records[key].since for key, verdict in self._verdicts.items() if verdict in waiting}
+
+    def _find_times_of_possible_moves(self) -> set[datetime | None]:
+        """Returns when objects were dropped whose deletion would be an outage if they are only moving."""
+        policies = self._snapshot.policies
+        if self._snapshot.deleting:
+            return set()
+        times = set()
+        for key, verdict in self._verdicts.items():
+            item = self._records[key]
+            if verdict is Verdict.AFTER_CONSENT:
+                may_move = policies.confirms_pruning or item.received
+            else:
+                is_offered = policies.confirms_pruning or (item.received and key[:2] == SECRET)
+                is_due = verdict is Verdict.YES and not policies.rolls_back
+                may_move = is_offered and is_due and key[:2] not in _REPLACED_IN_EACH_RELEASE
+            if may_move:
+                times.add(item.since)
+        return times
+
+    def _find_mounting(self, key: Key) -> Key | None:
+        """Returns a workload in the manifests whose Pods mount this PVC.
+
+        Kubernetes would delay the deletion until the next restart of the Pods, and no revert could cancel it meanwhile.
+        """
+        if key[:2] != PVC:
+            return None
+        for other, dependent in self._snapshot.dependents.items():
+            is_running = other[:2] in SERVING_KINDS and dig(dependent.body, "spec", "replicas") != 0
+            if is_running and other.namespace == key.namespace and key.name in claim_names(dependent.body):
+                return other
+        return None
+
+    def _remaining_in(self, namespace: str) -> Iterator[Key]:
+        """Yields the unneeded objects in a Namespace that still exist."""
+        return (key for key in self._alone if key.namespace == namespace)
