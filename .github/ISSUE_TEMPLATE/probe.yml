@@ -6,8 +6,8 @@ body:
       value: >-
         **Issues are public, so do not paste secrets**, such as the values of `ARUBA_CLIENT_ID` and
         `ARUBA_CLIENT_SECRET`, or a token. If you have posted a secret, replace it, because editing the issue does not
-        erase it. Attach only `probe-report.json`, which contains field names, types and states. The journal and the
-        output in your terminal can contain the IDs of your resources.
+        erase it. Attach only `probe-report.json`, which contains field names, types, states and the anonymized errors
+        of failed steps. The journal and the output in your terminal can contain the IDs of your resources.
   - type: input
     id: command
     attributes:
@@ -27,7 +27,7 @@ body:
     id: report
     attributes:
       label: Report
-      description: Read `probe-report.json`, and then drag it into this field.
+      description: Read `probe-report.json`, especially the errors under `failures`, and then drag it into this field.
     validations:
       required: true
   - type: textarea

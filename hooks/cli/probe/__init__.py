@@ -1,7 +1,8 @@
 """`probe`: checks with a real account which of the operator's assumptions about the cloud hold.
 
 It needs no cluster. It only reads, unless an option lets it create a project of its own. Start with `findings`, which
-lists the assumptions. `needs` checks the table of needs, and `comparison` compares responses with requests.
+lists the assumptions. `needs` checks the table of needs, and `comparison` compares responses with requests. `steps`
+keeps the failures for the report.
 """
 
 from __future__ import annotations
@@ -19,15 +20,18 @@ import uvloop
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
 from hooks.cli.probe import clusters, databases, server_changes, trials
-from hooks.cli.probe.account import AccountReader, ProbeError, or_raise
-from hooks.cli.probe.cleanup import clean_up
+from hooks.cli.probe.account import AccountReader, or_raise
+from hooks.cli.probe.anonymizing import ExchangeAnonymizer
+from hooks.cli.probe.cleanup import ProjectCleanup
+from hooks.cli.probe.errors import ProbeError
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.cli.probe.journal import ProbeJournal
 from hooks.cli.probe.needs import NeedChecker
 from hooks.cli.probe.options import OPTION_BY_KIND, ProbeScope
 from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.remedies import CLEAN_UP
-from hooks.cli.probe.session import ProbeSession
+from hooks.cli.probe.session import CreatedResource, ProbeSession
+from hooks.cli.probe.steps import ProbeSteps
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.formatting import print_stderr, report_failure
 from hooks.cli.usage.probe import MAX_PROJECTS
@@ -39,10 +43,7 @@ from hooks.common.settings import SettingsWatcher
 
 
 def run(args: Namespace) -> int:
-    """Returns 0; 1 if an assumption is contradicted; 2 if the probe could not finish, or has left something.
-
-    A missing need always gives 1, because it is itself the reason why the probe could not finish.
-    """
+    """Returns 0; 1 if an assumption is contradicted; 2 if a step has failed, or the probe has left something."""
     if ProbeScope.of(args).network and (args.project or args.cleanup):
         return report_failure(
             "probe", "--project and --cleanup create nothing: remove them, or the options that create resources"
@@ -86,91 +87,136 @@ async def run_probe(
     args: Namespace, settings: Settings, http: AsyncClient, clock: Clock, connect: clusters.Connect = clusters.connect
 ) -> int:
     catalog = discover()
-    findings, finished = ProbeFindings(NeedChecker(catalog, OPTION_BY_KIND)), False
-    async with RetryingCloud(settings, http, clock, args.tenant, _log) as cloud:
-        account = AccountReader(catalog, cloud, clock, (findings.needs.check,))
+    anonymizer = ExchangeAnonymizer(terms=map(str, catalog), names=(settings.client_id, args.tenant))
+    steps = ProbeSteps(anonymizer, _log)
+    findings = ProbeFindings(NeedChecker(catalog, OPTION_BY_KIND), steps)
+    async with RetryingCloud(settings, http, clock, args.tenant, _log, on_exchange=steps.observe) as cloud:
+        account = AccountReader(catalog, cloud, clock, steps, (findings.check_response,))
+        if args.cleanup:
+            return await _continue_cleanup(account, findings, settings, args)
         try:
-            if args.cleanup:
-                return 0 if await _clean_up_journal(account, args.cleanup, settings, _time_limit(args)) else 2
             if ProbeScope.of(args).network:
-                finished = await _run_trials(account, findings, settings, args, connect)
+                await _create_and_clean_up(account, findings, settings, args, connect)
             else:
-                finished = await _probe_read_only(account, findings, args)
-        except (ProbeError, OSError) as error:
-            _log(str(error))
+                await _probe_read_only(account, findings, args)
+        except asyncio.CancelledError:
+            steps.fail(ProbeError("the probe was interrupted", "the run was interrupted"))
+            raise
         finally:
+            is_written = _write_report(findings, args.report)
             _warn_of_leftovers(args)
+    return findings.exit_code() if is_written else 2
+
+
+def _write_report(findings: ProbeFindings, file: Path) -> bool:
     if findings.is_empty:  # keep an earlier report
-        return 2
-    print(*findings.format_lines(), sep="\n")
+        return False
+    print(*findings.format_lines(), sep="\n", flush=True)
     try:
-        args.report.write_text(json.dumps(findings.as_json(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+        file.write_text(json.dumps(findings.as_json(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
     except OSError as error:
-        return report_failure("probe", f"--report cannot be written: {error}")
-    _log(f"the report is in {args.report}. It contains no keys, names, IDs or addresses")
-    return int(findings.is_contradicted) if finished or findings.needs.is_contradicted else 2
-
-
-async def _probe_read_only(account: AccountReader, findings: ProbeFindings, args: Namespace) -> bool:
-    requested = (args.project or "").lower()
-    projects = [item for item in await account.list_projects() if requested in ("", item.live.id.lower())]
-    if not projects:
-        raise ProbeError("no such project is visible to this API key: check --project, or use --network to create one")
-    for project in projects[:MAX_PROJECTS]:
-        await probe_project(account, project, findings)
+        _log(f"--report cannot be written: {error}")
+        return False
+    _log(f"the report is in {file}. It contains no keys, names, IDs or addresses")
     return True
 
 
-async def _run_trials(
+async def _probe_read_only(account: AccountReader, findings: ProbeFindings, args: Namespace) -> None:
+    requested = (args.project or "").lower()
+    projects = []
+    with account.steps.run("list the kind Project"):
+        projects = [item for item in await account.list_projects() if requested in ("", item.live.id.lower())]
+        if not projects:
+            _log("no such project is visible to this API key: check --project, or use --network to create one")
+    for project in projects[:MAX_PROJECTS]:
+        with account.steps.run("read a project"):
+            await probe_project(account, project, findings)
+
+
+async def _create_and_clean_up(
     account: AccountReader, findings: ProbeFindings, settings: Settings, args: Namespace, connect: clusters.Connect
-) -> bool:
-    journal = ProbeJournal.begin(await _read_key_digest(account), account.clock.now())
-    journal.save(args.journal)
-    session, finished = ProbeSession(account, findings, journal, args.journal, _log), False
-    scope = ProbeScope.of(args)
+) -> None:
+    session = None
+    with account.steps.run("list the kind Project"):
+        listing = or_raise(await account.list_resources(account.catalog["Project"].collection.path))
+        journal = ProbeJournal.begin(listing.account, account.clock.now())
+        session = ProbeSession(account, findings, journal, args.journal, _time_limit(args))
+    if session is None:
+        return
+    try:
+        session.journal.save(args.journal)
+    except OSError as error:
+        _log(f"--journal cannot be written: {error}")
+        return
     try:
         async with asyncio.timeout(_time_limit(args).total_seconds()):
-            network = await trials.probe_network(session)
-            server = await trials.probe_server(session, network) if scope.billable else None
-            await probe_project(session.account, network.project.found, findings)
-            if server is not None:
-                await server_changes.probe_tags(session, server.server)
-                await trials.probe_deletion(session, server)
-            if scope.managed:
-                dbaas = await databases.probe_dbaas(session, network)
-                await probe_project(session.account, network.project.found, findings)
-                await databases.probe_deletion(session, dbaas)
-                versions = args.kubernetes_version, args.upgrade_version
-                await clusters.probe_cluster(session, network, dbaas, versions, connect)
-            for trial in scope.trials:
-                await trial.run(session, network)
-            finished = True
-    except (ProbeError, TimeoutError) as error:
-        _log(f"stopped: {str(error) or 'the time limit was reached; raise it with --timeout'}")
-    return await _clean_up_journal(account, args.journal, settings, _time_limit(args)) and finished
+            await _run_trials(session, args, connect)
+    except TimeoutError:
+        message = "the time limit was reached. If the step was only slow, raise the limit with --timeout"
+        account.steps.fail(ProbeError(message, "the time limit was reached"))
+    await _clean_up(account, findings, session.journal, args.journal, settings, args)
 
 
-async def _read_key_digest(account: AccountReader) -> str:
-    return or_raise(await account.cloud.list_resources(account.catalog["Project"].collection.path)).account
+async def _run_trials(session: ProbeSession, args: Namespace, connect: clusters.Connect) -> None:
+    scope = ProbeScope.of(args)
+    project = await session.create_as_step("Project", session.journal.project, {})
+    if project is None:
+        return
+    network = await trials.probe_network(session, project)
+    created = await trials.probe_server(session, network) if scope.billable else None
+    await _read_own_project(session, project)
+    if created is not None:
+        if created.server is not None:
+            with session.step("change the tags of the kind CloudServer"):
+                await server_changes.probe_tags(session, created.server)
+        await trials.probe_deletion(session, created)
+    if scope.managed:
+        dbaas = None
+        with session.step("test the kind DBaaS"):
+            dbaas = await databases.probe_dbaas(session, network)
+            await _read_own_project(session, project)
+            await databases.probe_deletion(session, dbaas)
+        with session.step("test the kind KaaS"):
+            versions = args.kubernetes_version, args.upgrade_version
+            await clusters.probe_cluster(session, network, dbaas, versions, connect)
+    for name, trial in scope.trials.items():
+        with session.step(f"the trial {name}"):
+            await trial.run(session, network)
 
 
-async def _clean_up_journal(account: AccountReader, file: Path, settings: Settings, timeout: timedelta) -> bool:
-    """Deletes the project that a journal names. Removes the journal and returns True only if nothing is left."""
+async def _read_own_project(session: ProbeSession, project: CreatedResource) -> None:
+    with session.step("read a project"):
+        await probe_project(session.account, project.found, session.findings)
+
+
+async def _continue_cleanup(
+    account: AccountReader, findings: ProbeFindings, settings: Settings, args: Namespace
+) -> int:
+    """Runs `--cleanup`, which writes no report."""
     try:
-        journal = ProbeJournal.load(file)
-    except InvalidFileError as error:
-        raise ProbeError(str(error)) from None
-    if journal.account != await _read_key_digest(account):
-        raise ProbeError(
-            f"{file} belongs to another API key: use that key, or delete the project {journal.project} manually"
-        )
-    _log(f"deleting the project {journal.project}")
-    leftovers = await clean_up(account._replace(observers=()), journal, settings.create_window, timeout)
-    for line in leftovers or ["nothing"]:
+        journal = ProbeJournal.load(args.cleanup)
+    except (InvalidFileError, OSError) as error:
+        return report_failure("probe", str(error))
+    await _clean_up(account, findings, journal, args.cleanup, settings, args)
+    return 2 if account.steps.failures else 0
+
+
+async def _clean_up(
+    account: AccountReader,
+    findings: ProbeFindings,
+    journal: ProbeJournal,
+    file: Path,
+    settings: Settings,
+    args: Namespace,
+) -> None:
+    """Deletes the project that a journal names. Removes the journal only if nothing is left."""
+    account = account._replace(observers=(findings.check_state,))
+    cleanup = ProjectCleanup(account, journal)
+    with account.steps.run("delete the project"):
+        if await cleanup.run(settings.create_window, _time_limit(args)):
+            file.unlink()  # noqa: ASYNC240
+    for line in cleanup.describe_leftovers() or ["nothing"]:
         _log(f"left: {line}")
-    if not leftovers:
-        file.unlink()  # noqa: ASYNC240
-    return not leftovers
 
 
 def _warn_of_leftovers(args: Namespace) -> None:

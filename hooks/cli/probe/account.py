@@ -1,34 +1,46 @@
-"""The probe's reads of the cloud. A failure that leaves a question open stops the probe."""
+"""The probe's reads of the cloud. A failure that leaves a question open ends the step."""
 
 from collections.abc import Callable
 from typing import NamedTuple, TypeVar
 
 from hooks.aruba.cloud.shapes import BodyParser
 from hooks.aruba.importing import FoundResource, ProjectContents, read_project
+from hooks.aruba.importing.discovery import REFUSAL_STATUSES
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, last_segment
+from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Listing, Reading
+from hooks.cli.probe.errors import ProbeError as ProbeError  # noqa: PLC0414 - exported with `or_raise`
+from hooks.cli.probe.steps import ProbeSteps, describe
+from hooks.cli.probe.waiting import POLL_INTERVAL
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.common.clock import Clock
 
-POLL_INTERVAL = 3.0
-"""Seconds between two reads of a wait, far below any rate limit."""
+LIST_ATTEMPTS = 3
+"""Reads of a list whose rows differ from its total, which may happen while the collection changes."""
 
 T = TypeVar("T")
 Observer = Callable[[str, FoundResource], None]
 """Receives the type of a response, `get` or `list`, and the resource in it."""
 
 
-class ProbeError(Exception):
-    """The probe cannot continue. The message says why."""
-
-
 def or_raise(result: T | Failure) -> T:
     if isinstance(result, Failure):
         raise ProbeError(result.text)
     return result
+
+
+def is_unavailable(kind: Kind, failure: Failure) -> bool:
+    """Whether a refused list means that the account lacks an optional service."""
+    return bool(kind.group) and len(kind.collection.placeholders) == 1 and failure.status in REFUSAL_STATUSES
+
+
+def is_changing(found: FoundResource) -> bool:
+    """Whether the state shows that the cloud is working on the resource."""
+    state = classify_state(found.kind.states, found.live.state)
+    return bool(found.live.state) and state in (StateClass.IN_PROGRESS, StateClass.DELETING)
 
 
 class _LiveWithoutId(Live):
@@ -50,6 +62,7 @@ class AccountReader(NamedTuple):
     catalog: Catalog
     cloud: RetryingCloud
     clock: Clock
+    steps: ProbeSteps
     observers: tuple[Observer, ...] = ()
 
     def kind_at(self, path: str) -> Kind | None:
@@ -58,6 +71,17 @@ class AccountReader(NamedTuple):
         return next((kind for kind in candidates if kind.collection.has(path) and not kind.invocation), None)
 
     async def list_resources(self, path: str) -> Listing | Failure:
+        """Reads a collection. An incomplete list is a failure, because the operator cannot rely on it either."""
+        for _ in range(LIST_ATTEMPTS):
+            listing = await self.list_any_rows(path)
+            if isinstance(listing, Failure) or listing.complete:
+                return listing
+            await self.clock.sleep(POLL_INTERVAL)
+        problem = describe(self.steps.last_exchange)
+        return Failure(Cause.TECHNICAL, f"the rows of a list under `values` do not match its total, so {problem}")
+
+    async def list_any_rows(self, path: str) -> Listing | Failure:
+        """Reads a collection, and also returns an incomplete list."""
         listing = await self.cloud.list_resources(path)
         if isinstance(listing, Failure):
             return listing
@@ -88,14 +112,25 @@ class AccountReader(NamedTuple):
     async def list_projects(self) -> list[FoundResource]:
         kind = self.catalog["Project"]
         listing = or_raise(await self.list_resources(kind.collection.path))
-        if not listing.complete:
-            raise ProbeError("the list of projects is incomplete: run the command again")
         return [FoundResource(kind, kind.collection.path, row) for row in listing.rows]
 
     async def survey_project(self, project: FoundResource) -> ProjectContents | Failure:
+        """Reads all resources of a project. Each list is a step of its own, so the result omits those that fail."""
         if not project.live.id:
-            raise ProbeError("the cloud lists a project without metadata.id, so its contents cannot be read")
-        return await read_project(self.catalog, project, self.list_resources, self.get_resource)
+            problem = "the cloud lists a project without metadata.id, so its contents cannot be read"
+            raise ProbeError(problem, problem)
+        return await read_project(self.catalog, project, self._list_as_step, self.get_resource)
+
+    async def _list_as_step(self, path: str) -> Listing:
+        kind = self.kind_at(path)
+        title = f"list the kind {kind}"
+        with self.steps.run(title):
+            listing = await self.list_resources(path)
+            if isinstance(listing, Failure) and kind is not None and is_unavailable(kind, listing):
+                self.steps.skip(title, f"the account cannot use this service (HTTP {listing.status})")
+            else:
+                return or_raise(listing)
+        return Listing((), complete=False, started=self.clock.now())
 
     async def read(self, found: FoundResource) -> Live | None:
         return or_raise(await self.get_resource(found.path, found.live.id)).live

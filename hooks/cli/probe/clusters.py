@@ -12,11 +12,13 @@ from hooks.aruba.kinds import nodepool
 from hooks.aruba.kinds.dbaas import private_address
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import Live
-from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
+from hooks.cli.probe.account import or_raise
 from hooks.cli.probe.data_loss import check_kept
+from hooks.cli.probe.errors import ProbeError
 from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, rejection_of
 from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork
+from hooks.cli.probe.waiting import POLL_INTERVAL
 from hooks.common.http import AsyncClient, HTTPError
 from hooks.common.http.errors import describe_connection_error
 from hooks.common.kube_types.objects import Raw, dig
@@ -41,36 +43,48 @@ EXIT_UNREACHABLE = 7
 
 
 async def probe_cluster(
-    session: ProbeSession, net: TrialNetwork, dbaas: CreatedResource, versions: tuple[str, str], connect: Connect
+    session: ProbeSession, net: TrialNetwork, dbaas: CreatedResource | None, versions: tuple[str, str], connect: Connect
 ) -> None:
     """Creates, probes and deletes a KaaS. `versions` are its Kubernetes version and the target of an upgrade."""
     version, later_version = versions
     target = {"type": "Ip", "value": NODE_CIDR}
     rule = {"protocol": "TCP", "port": DATABASE_PORT, "direction": "Ingress", "target": target}
-    await session.create("SecurityRule", "probe-nodes", rule, *net)
+    opening = await session.create_as_step("SecurityRule", "probe-nodes", rule, *net)
+    database_address = str(private_address(dbaas.found.live) or "") if dbaas and opening else ""
     before = await _list_resources(session, net)
     pools = [{"name": name, **NODE_POOL} for name in ("first", "second")]
     spec = {"kubernetesVersion": version, "nodeCIDR": NODE_CIDR, "nodePools": pools}
     kaas = await session.create("KaaS", "probe-kaas", spec, *net)
     await probe_project(session.account, net.project.found, session.findings)
-    access, provisioned = _probe_login(session, await _download_kubeconfig(session, kaas)), False
-    if access is not None:
-        try:
-            async with connect(access) as kube:
-                database_address = str(private_address(dbaas.found.live) or "")
-                provisioned = await _probe_from_inside(session, kube, database_address)
-        except (HTTPError, KubeconfigError, ValueError) as error:
-            cause = describe_connection_error(error) if isinstance(error, HTTPError) else str(error)
-            session.log(f"skipping the remaining checks inside the cluster: {cause}")
-    await _probe_pools(session, kaas)
-    await _probe_access(session, kaas)
-    await _probe_scheduled_upgrade(session, kaas, later_version)
+    provisioned = False
+    with session.step("use the kubeconfig of a KaaS"):
+        provisioned = await _probe_kubeconfig(session, kaas, database_address, connect)
+    with session.step("change the pools of a KaaS"):
+        await _probe_pools(session, kaas)
+    with session.step("restrict the API server of a KaaS"):
+        await _probe_access(session, kaas)
+    with session.step("schedule the upgrade of a KaaS"):
+        await _probe_scheduled_upgrade(session, kaas, later_version)
     before |= await _probe_deletion(session, net, kaas, before)
-    deadline = session.account.clock.monotonic() + DELETION_TIMEOUT
-    while (leftovers := await _list_resources(session, net) - before) and session.account.clock.monotonic() < deadline:
-        await session.account.clock.sleep(10 * POLL_INTERVAL)
+    wait, waited = session.begin_wait(), 0.0
+    while (leftovers := await _list_resources(session, net) - before) and waited < DELETION_TIMEOUT:
+        waited = await wait.pause("until the cloud has deleted what the cluster has created", 10 * POLL_INTERVAL)
     if leftovers or provisioned:
         session.findings.record("cluster-leftovers", ", ".join(sorted({kind for kind, _ in leftovers})))
+
+
+async def _probe_kubeconfig(session: ProbeSession, kaas: CreatedResource, address: str, connect: Connect) -> bool:
+    """Logs in to the cluster. Returns whether the cluster has made both a volume and a load balancer."""
+    access = _probe_login(session, await _download_kubeconfig(session, kaas))
+    if access is None:
+        return False
+    try:
+        async with connect(access) as kube:
+            return await _probe_from_inside(session, kube, address)
+    except (HTTPError, KubeconfigError, ValueError) as error:
+        cause = describe_connection_error(error) if isinstance(error, HTTPError) else str(error)
+        session.log(f"skipping the remaining checks inside the cluster: {cause}")
+        return False
 
 
 async def _probe_deletion(
@@ -101,7 +115,8 @@ async def _probe_pools(session: ProbeSession, kaas: CreatedResource) -> None:
     await session.retag(kaas)
     body = await session.build_put(kaas, {}, "tags")
     await _probe_autoscaling(session, kaas, body)
-    if not rejection_of(await session.send_put(kaas, body, {"nodePools": body["properties"]["nodePools"][:1]})):
+    first_pool = body["properties"]["nodePools"][:1]
+    if not session.record_refusal(await session.send_put(kaas, body, {"nodePools": first_pool})):
         live = kaas.found.kind.translated((await session.wait_ready(kaas.found)).live)
         session.findings.record("put-pools", "kept" if len(live.get("nodePools") or ()) > 1 else "")
 
@@ -109,12 +124,14 @@ async def _probe_pools(session: ProbeSession, kaas: CreatedResource) -> None:
 async def _probe_autoscaling(session: ProbeSession, kaas: CreatedResource, body: Raw) -> None:
     """Lets the last pool scale, so that reads show whether its bounds come back. A response may omit a bound of 0."""
     *others, last = body["properties"]["nodePools"]
+    result = None
     for minimum in (0, 1):
         pools = [*others, last | {"autoscaling": True, "minCount": minimum, "maxCount": last["nodes"]}]
-        if not rejection_of(await session.send_put(kaas, body, {"nodePools": pools})):
+        result = await session.send_put(kaas, body, {"nodePools": pools})
+        if not rejection_of(result):
             await session.wait_ready(kaas.found, _shows_autoscaling, MAX_ATTEMPTS)
             return
-    session.log("the cloud refused a pool with autoscaling, so its minCount and maxCount are not checked")
+    session.record_refusal(result)
 
 
 def _shows_autoscaling(live: Live) -> bool:
@@ -125,7 +142,7 @@ async def _probe_access(session: ProbeSession, kaas: CreatedResource) -> None:
     """Restricts the API server. A PUT can repeat only what the cloud shows, and no list looks like a hidden one."""
     spec = {"apiServer": {"allowedCIDRs": [ALLOWED_RANGE], "private": False}}
     body = await session.build_put(kaas, spec, "apiServer.allowedCIDRs")
-    if refusal := rejection_of(await session.send_put(kaas, body, {})):
+    if refusal := session.record_refusal(await session.send_put(kaas, body, {})):
         session.findings.note("cluster-access", f"an allow-list is refused with {refusal}")
         return
     live = (await session.wait_ready(kaas.found, lambda live: not _missing_access(live), MAX_ATTEMPTS)).live
@@ -219,7 +236,7 @@ async def _probe_from_inside(session: ProbeSession, kube: AsyncClient, address: 
         collection, _, name = path.partition("/")
         body = {"apiVersion": "v1", "kind": kind, "metadata": {"name": name}, "spec": spec}
         (await kube.post(f"{NAMESPACE_PATH}/{collection}", json=body)).raise_for_status()
-    deadline = clock.monotonic() + WORKLOAD_TIMEOUT
+    deadline, wait = clock.monotonic() + WORKLOAD_TIMEOUT, session.begin_wait()
     while True:
         statuses = [
             (await kube.get(f"{NAMESPACE_PATH}/{path}")).raise_for_status().json().get("status", {}) for path in objects
@@ -230,7 +247,7 @@ async def _probe_from_inside(session: ProbeSession, kube: AsyncClient, address: 
         provisioned = pvc.get("phase") == "Bound" and bool(balancer.get("loadBalancer", {}).get("ingress"))
         if (provisioned and pod.get("phase") in ("Succeeded", "Failed")) or clock.monotonic() > deadline:
             break
-        await clock.sleep(5 * POLL_INTERVAL)
+        await wait.pause("for the Pods, the volume and the load balancer in the cluster", 5 * POLL_INTERVAL)
     if address and exit_codes in ([0], [EXIT_UNREACHABLE]):
         session.findings.record("pods-reach", "no connection" if exit_codes[0] else "")
     return provisioned

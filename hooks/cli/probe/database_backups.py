@@ -9,12 +9,13 @@ from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.annotations import listing_delay
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
-from hooks.cli.probe.account import POLL_INTERVAL, or_raise
+from hooks.cli.probe.account import or_raise
 from hooks.cli.probe.data_loss import check_deletion, check_kept
 from hooks.cli.probe.databases import DBAAS_SPEC, PROBE_NAME, create_user
 from hooks.cli.probe.read_only import probe_project
 from hooks.cli.probe.session import CreatedResource, ProbeSession, error_status, rejection_of
 from hooks.cli.probe.trials import TrialNetwork
+from hooks.cli.probe.waiting import POLL_INTERVAL
 from hooks.cli.shared.backup_link import BackupLinkError, fetch_backup
 
 BACKUP_POLL = 60.0
@@ -94,12 +95,13 @@ async def _back_up_database(session: ProbeSession, net: TrialNetwork, prefix: st
     database = await session.create("DBaaSDatabase", PROBE_NAME, {"name": PROBE_NAME}, dbaas, net.project)
     clock, (too_early,) = session.account.clock, session.account.catalog["DBaaSBackup"].refusals
     start, parents = clock.now(), (database, dbaas, net.project)
+    wait = session.begin_wait()
     while True:
         waited = clock.now() - start
         backup = await session.try_create("DBaaSBackup", f"{prefix}-dump", {"zone": "ITBG-1"}, *parents)
         if waited > too_early.temporary_for or not rejection_of(backup):
             break
-        await clock.sleep(BACKUP_POLL)
+        await wait.pause("until the cloud accepts a backup of the new database", BACKUP_POLL)
     lag = f"after {waited.total_seconds():.0f} s" if waited.total_seconds() >= BACKUP_POLL else ""
     session.findings.record("database-lag", "later, or never" if rejection_of(backup) else lag)
     session.findings.record("database-backup-tags", "" if or_raise(backup).found.owner_tags else "no tags")

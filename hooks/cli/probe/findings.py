@@ -1,18 +1,23 @@
 """The assumptions about the cloud, what the probe has seen of them, and the report."""
 
-import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from types import MappingProxyType
 from typing import Any
 
 from hooks import __version__
+from hooks.aruba.cloud.exchanges import Exchange
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.needs import missing_members
+from hooks.cli.probe.anonymizing import anonymize, anonymize_state
 from hooks.cli.probe.needs import NeedChecker
+from hooks.cli.probe.steps import ProbeSteps
 from hooks.common.kube_types.objects import Raw
 
 ASSUMPTIONS = MappingProxyType(
     {
+        "known-states": "the operator knows each state of a resource",
         "missing": "an ID that does not exist returns 404",
         "list-tags": "if a GET shows tags, the list shows them too",
         "interfaces": "a server does not show its interfaces",
@@ -124,25 +129,58 @@ LIMITS = MappingProxyType(
     }
 )
 """What the confirmation of an assumption does not prove."""
-_WORD = re.compile(r"[A-Za-z]{1,40}")
-_PUBLIC_FIELDS = ("state", "type", "kind", "protocol", "direction", "billingPeriod")
-_MAX_DEPTH = 12
+STATE_ADVICE = "To declare it, add it to readyStates or pendingStates in the setting cloud-overrides"
+RESULTS = ("failed", "contradicted", "skipped", "observed", "confirmed", "not tried", "not checked")
+"""The order of the summary."""
 
 
 class ProbeFindings:
     """Collects a verdict for each assumption. One contradiction outweighs any number of confirmations."""
 
-    def __init__(self, needs: NeedChecker) -> None:
+    def __init__(self, needs: NeedChecker, steps: ProbeSteps) -> None:
         self.needs = needs
+        self.steps = steps
+        self._unknown_states: list[str] = []
+        self._refusals: dict[str, Exchange] = {}
         self._notes: dict[str, dict[str, None]] = {}
         self._differences: dict[tuple[str, str, str], set[str]] = {}
         self._observed: dict[str, str] = {}
         self._shapes: dict[str, list[Any]] = {}
 
     def record(self, key: str, contradiction: str = "") -> None:
-        """Confirms an assumption, or records what contradicts it. That text is published, so it quotes no response."""
+        """Confirms an assumption, or records what contradicts it. That text is published, so it quotes no response.
+
+        If the last exchange has failed, the report shows it with the contradiction.
+        """
         assert key in ASSUMPTIONS
-        self._observed[key] = self._observed.get(key) or contradiction
+        if self._observed.get(key):
+            return
+        self._observed[key] = contradiction
+        exchange = self.steps.last_exchange
+        if contradiction and exchange is not None and exchange.failed:
+            self._refusals[key] = exchange
+
+    def check_response(self, source: str, found: FoundResource) -> None:
+        """Checks the state and the needs of a resource, and keeps the shape of a response that lacks a need."""
+        self.needs.check(source, found)
+        self.check_state(source, found)
+        if self.needs.is_contradicted and missing_members(found.kind, found.live):
+            self.record_response(source, found)
+
+    def check_state(self, source: str, found: FoundResource) -> None:
+        """Records each state that the operator does not know, because it would wait for ever in that state."""
+        kind, state = found.kind, found.live.state
+        if not state or kind.states is States.EXISTS:
+            return
+        if classify_state(kind.states, state) is not StateClass.UNKNOWN:
+            self.record("known-states")
+            return
+        self.record_response(source, found)
+        seen = f"{anonymize_state(state)} of {kind}"
+        if seen not in self._unknown_states:
+            self._unknown_states.append(seen)
+            self._observed["known-states"] = ", ".join(self._unknown_states)
+            self.steps.log(f"the operator does not know the state {seen}. {STATE_ADVICE}")
 
     def note(self, key: str, text: str) -> None:
         """Adds to a verdict what it covers, or why there is none. That text is published too."""
@@ -162,11 +200,15 @@ class ProbeFindings:
 
     @property
     def is_empty(self) -> bool:
-        return not (self._observed or self.needs.is_contradicted)
+        """Whether the API has shown nothing, as after a refused login."""
+        statuses = [exchange.status for failure in self.steps.failures for exchange in failure.exchanges]
+        return not (self._observed or self.needs.is_contradicted or any(statuses))
 
-    @property
-    def is_contradicted(self) -> bool:
-        return any(self._observed.values()) or self.needs.is_contradicted
+    def exit_code(self) -> int:
+        """A missing need or an unknown state always gives 1, because it is itself the reason why steps have failed."""
+        if self.needs.is_contradicted or self._unknown_states:
+            return 1
+        return 2 if self.steps.failures else int(any(self._observed.values()))
 
     def verdict(self, key: str) -> str:
         return "not tried" if key not in self._observed else "contradicted" if self._observed[key] else "confirmed"
@@ -175,19 +217,30 @@ class ProbeFindings:
         limit = [LIMITS[key]] if key in LIMITS and self.verdict(key) == "confirmed" else []
         return [*self._notes.get(key, ()), *limit]
 
-    def format_lines(self) -> Iterator[str]:
+    def format_lines(self) -> list[str]:
+        """Returns the summary, with the problems first and the assumptions that were not tried last."""
+        results = sorted(self._results(), key=lambda row: RESULTS.index(row[0]))
+        return [f"{result:<12}  {text}" for result, text in results]
+
+    def _results(self) -> Iterator[tuple[str, str]]:
+        for failure in self.steps.failures:
+            yield "failed", f"{failure.step}; {failure.problem}"
+        for title, reason in self.steps.skipped.items():
+            yield "skipped", f"{title}; {reason}"
         for key, text in ASSUMPTIONS.items():
             seen = [f"seen: {self._observed[key]}"] if self._observed.get(key) else []
-            yield "; ".join([f"{self.verdict(key):<12}  {text}", *seen, *self._notes_on(key)])
+            yield self.verdict(key), "; ".join([text, *seen, *self._notes_on(key)])
         for (kind, member, difference), sources in sorted(self._differences.items()):
-            yield f"{'observed':<12}  {member} of {kind} is {difference} in: {', '.join(sorted(sources))}"
-        yield from self.needs.format_lines()
+            yield "observed", f"{member} of {kind} is {difference} in: {', '.join(sorted(sources))}"
+        yield from self.needs.results()
 
     def as_json(self) -> Raw:
-        verdicts = {
+        verdicts: Raw = {
             key: {"verdict": self.verdict(key), "seen": self._observed.get(key, ""), "notes": self._notes_on(key)}
             for key in ASSUMPTIONS
         }
+        for key, exchange in self._refusals.items():
+            verdicts[key]["exchange"] = self.steps.anonymizer.anonymize(exchange)
         differences = [
             {"kind": kind, "member": member, "difference": difference, "responses": sorted(sources)}
             for (kind, member, difference), sources in sorted(self._differences.items())
@@ -195,22 +248,9 @@ class ProbeFindings:
         return {
             "format": 1,
             "version": __version__,
+            **self.steps.as_json(),
             "assumptions": verdicts,
             "needs": [row._asdict() for row in self.needs.verdicts()],
             "differences": differences,
             "responses": self._shapes,
         }
-
-
-def anonymize(value: Any, name: str = "", depth: int = _MAX_DEPTH) -> Any:
-    """Keeps of a response only what cannot identify anybody: members, types, flags, and a few words such as states."""
-    if isinstance(value, Mapping):
-        return {key: anonymize(item, key, depth - 1) for key, item in value.items() if depth and _WORD.fullmatch(key)}
-    if isinstance(value, list):
-        shapes = [anonymize(item, name, depth - 1) for item in value if depth]
-        return [item for index, item in enumerate(shapes) if item not in shapes[:index]]
-    if not isinstance(value, str):
-        return value if value is None or isinstance(value, bool) else 0
-    if name == "uri" and value.count("/") > 1 and _WORD.fullmatch(collection := value.rstrip("/").split("/")[-2]):
-        return f"…/{collection}/…"
-    return value if not value or (name in _PUBLIC_FIELDS and _WORD.fullmatch(value)) else "…"

@@ -24,6 +24,8 @@ class ProbeJournal(BaseModel):
     last_create: AwareDatetime
     project_id: str = ""
     """Finds the project if lists lack its name."""
+    created: tuple[str, ...] = ()
+    """The paths of the created resources, which find them if their list cannot be read."""
 
     @classmethod
     def begin(cls, account: str, now: datetime) -> Self:

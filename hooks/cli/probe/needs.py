@@ -9,8 +9,6 @@ from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.needs import NEEDS, Need, needs_of
 
-VERDICTS = ("contradicted", "confirmed", "not checked")
-
 
 class NeedVerdict(NamedTuple):
     kind: str
@@ -39,6 +37,8 @@ class NeedChecker:
                 continue
             is_shown = need.is_met(kind, live)
             is_state = need.member.partition(".")[0] == "status"
+            if is_state and state is StateClass.UNKNOWN:  # such a state does not tell when the resource is ready
+                continue
             if is_shown or identifies or state is StateClass.READY or (is_state and not live.state):
                 resources = self._shown.setdefault((str(kind), need), {})
                 resources[source, found.item_path] = is_shown or resources.get((source, found.item_path), False)
@@ -61,10 +61,11 @@ class NeedChecker:
             return "contradicted"
         return "confirmed" if any(source == "get" for source, _ in resources) else "not checked"
 
-    def format_lines(self) -> Iterator[str]:
+    def results(self) -> Iterator[tuple[str, str]]:
+        """Yields the verdict and the text of each line of the summary."""
         groups: dict[tuple[str, str, str], list[str]] = {}
-        for row in sorted(self.verdicts(), key=lambda item: VERDICTS.index(item.verdict)):
+        for row in self.verdicts():
             advice = {"contradicted": "; seen: it is missing", "not checked": f"; run with {row.option}"}
             groups.setdefault((row.verdict, row.member, advice.get(row.verdict, "")), []).append(row.kind)
         for (verdict, member, suffix), kinds in groups.items():
-            yield f"{verdict:<12}  the operator needs {member} of {', '.join(kinds)}{suffix}"
+            yield verdict, f"the operator needs {member} of {', '.join(kinds)}{suffix}"

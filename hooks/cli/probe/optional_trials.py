@@ -15,12 +15,14 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.fields import set_at
 from hooks.aruba.model.wire import Call
 from hooks.cli.probe import database_backups, volumes
-from hooks.cli.probe.account import POLL_INTERVAL, ProbeError, or_raise
+from hooks.cli.probe.account import or_raise
 from hooks.cli.probe.data_loss import check_deletion
 from hooks.cli.probe.databases import PROBE_NAME
+from hooks.cli.probe.errors import ProbeError
 from hooks.cli.probe.read_only import probe_project
-from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, error_status, rejection_of
+from hooks.cli.probe.session import MAX_ATTEMPTS, CreatedResource, ProbeSession, error_status, rejection_of, require
 from hooks.cli.probe.trials import DELETION_STATES, TrialNetwork
+from hooks.cli.probe.waiting import POLL_INTERVAL
 from hooks.common.times import format_time, parse_time
 
 PSK_PATH = f"{CLIENT}.psk.secret"
@@ -30,12 +32,13 @@ JOB_DELAY, JOB_TIMEOUT = timedelta(minutes=5), 900.0
 
 
 async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
+    vpc = require(net.vpc, "VPC")
     other = await session.create("VPC", "probe-other", {}, net.project)
     await session.create("Subnet", "probe-far", {"cidr": "10.30.1.0/24"}, other, net.project)
     refs = {"remoteVpcReference": other}
-    peering = or_raise(await session.try_create("VPCPeering", "probe-peering", {}, net.vpc, net.project, by_field=refs))
+    peering = or_raise(await session.try_create("VPCPeering", "probe-peering", {}, vpc, net.project, by_field=refs))
     ranges = {"localCIDR": "10.20.1.0/24", "remoteCIDR": "10.30.1.0/24"}
-    route = await session.create("VPCPeeringRoute", "probe-route", ranges, peering, net.vpc, net.project)
+    route = await session.create("VPCPeeringRoute", "probe-route", ranges, peering, vpc, net.project)
     path = peering.found.kind.collection.at(other.found.ids)
     listing = or_raise(await session.account.list_resources(path))
     mirrors = [FoundResource(peering.found.kind, path, row) for row in listing.rows]
@@ -53,9 +56,10 @@ async def _probe_peering(session: ProbeSession, net: TrialNetwork) -> None:
 
 
 async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
+    vpc = require(net.vpc, "VPC")
     address, key = await session.create("ElasticIP", "probe-vpn", {}, net.project), secrets.token_hex(16)
     spec = {"cidr": "10.20.255.0/24", "peerAddress": UNUSED_PEER, "psk": {"cloudSite": "cloud", "onPremSite": "office"}}
-    parents = net.vpc, address, net.project
+    parents = vpc, address, net.project
     secret = {PSK_PATH: key.encode()}
     tunnel = or_raise(await session.try_create("VPNTunnel", "probe-tunnel", spec, *parents, secret=secret))
     session.findings.record("tunnel-key", "shown" if key in str(tunnel.found.live.body) else "")
@@ -67,13 +71,15 @@ async def _probe_vpn(session: ProbeSession, net: TrialNetwork) -> None:
     body = await session.build_put(tunnel, change, "ike.lifetime")
     set_at(body["properties"], PSK_PATH, secrets.token_hex(16))
     await session.check_change("tunnel-put", tunnel, change, "ike.lifetime", body)
-    subnets = or_raise(await session.account.list_resources(net.subnet.found.path)).rows
+    subnet_kind = session.account.catalog["Subnet"]
+    subnets_path = subnet_kind.collection.at(vpc.found.ids)
+    subnets = or_raise(await session.account.list_resources(subnets_path)).rows
     own_subnets = [row for row in subnets if row.id.lower() in tunnel.found.kind.part_ids(tunnel.found.live)]
     session.findings.record("tunnel-subnet", "" if own_subnets else "not named")
     await session.delete(route)
     await session.delete(tunnel)
     for row in own_subnets:
-        await _check_disappears(session, "tunnel-subnet", net.subnet.found._replace(live=row))
+        await _check_disappears(session, "tunnel-subnet", FoundResource(subnet_kind, subnets_path, row))
 
 
 async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
@@ -89,6 +95,7 @@ async def _probe_job(session: ProbeSession, net: TrialNetwork) -> None:
     await session.check_change("job-pause", daily, {"enabled": False}, "enabled")
     spec = {"action": "PowerOff", "at": format_time(clock.now() + JOB_DELAY)}
     await session.create("ScheduledJob", "probe-once", spec, server, net.project)
+    session.log(f"a job should stop the server in {JOB_DELAY.total_seconds():.0f} s")
     polls = round(JOB_TIMEOUT / POLL_INTERVAL)
     found = await session.wait_ready(server.found, lambda live: live.state != "Active", polls)
     record("job-runs", "the server did not stop" if found.live.state == "Active" else "")
@@ -114,8 +121,7 @@ async def _probe_keys(session: ProbeSession, net: TrialNetwork) -> None:
     else:
         record("kmip-form", next((f"no PEM in {name}" for name in ("cert", "key") if not read_pem(name, result)), ""))
     record("kmip-delete", error_status(await session.send(delete_request(kmip.found.kind, kmip.found.item_path))))
-    while not await session.is_gone(kmip.found):  # otherwise it could be the reason for the refusal
-        await session.account.clock.sleep(POLL_INTERVAL)
+    await session.wait_gone(kmip.found)  # otherwise it could be the reason for the refusal
     refusal = rejection_of(await session.account.cloud.write(delete_request(kms.found.kind, kms.found.item_path)))
     record("keys-hold", "" if refusal else "accepted")
 
@@ -167,10 +173,12 @@ async def _check_disappears(
     session: ProbeSession, key: str, found: FoundResource, states: tuple[str, ...] = DELETION_STATES
 ) -> None:
     """Waits until the resource is gone, and records a contradiction if it stays. Deletes nothing."""
+    wait = session.begin_wait()
     for _ in range(5 * MAX_ATTEMPTS):
-        if await session.is_gone(found, states):
+        row = await session.account.find_in_list(found)
+        if row is None or row.state.lower() in states:
             return session.findings.record(key)
-        await session.account.clock.sleep(POLL_INTERVAL)
+        await wait.pause(f"until the list drops {found}")
     return session.findings.record(key, "it stays")
 
 

@@ -1,7 +1,7 @@
 """Which resources the options of the probe create, what they cost, and which option checks a kind."""
 
 from argparse import Namespace
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from datetime import timedelta
 from types import MappingProxyType
 from typing import NamedTuple, Self
@@ -23,13 +23,13 @@ class ProbeScope(NamedTuple):
     network: bool
     billable: bool
     managed: bool
-    trials: tuple[Trial, ...]
+    trials: Mapping[str, Trial]
 
     @classmethod
     def of(cls, args: Namespace) -> Self:
-        chosen = tuple(
-            trial for name, trial in TRIALS.items() if name in args.trial or (args.all and name != MONTHLY_TRIAL)
-        )
+        chosen = {
+            name: trial for name, trial in TRIALS.items() if name in args.trial or (args.all and name != MONTHLY_TRIAL)
+        }
         billable, managed = args.billable or args.all, args.managed or args.all
         return cls(bool(args.network or billable or managed or chosen), billable, managed, chosen)
 
@@ -45,5 +45,5 @@ class ProbeScope(NamedTuple):
             yield f"and {BILLABLE_RESOURCES}"
         if self.managed:
             yield f"and {MANAGED_RESOURCES}"
-        for trial in self.trials:
+        for trial in self.trials.values():
             yield f"and {trial.creates}, which may be BILLED"

@@ -8,7 +8,9 @@ from hooks.aruba.kinds.cloudserver import subnet_ids
 from hooks.aruba.kinds.dbaas import private_address
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.live import COPIES, Live, last_segment, users
+from hooks.aruba.model.states import StateClass, classify_state
 from hooks.cli.probe.account import AccountReader, or_raise
+from hooks.cli.probe.errors import ProbeError
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.common.times import parse_time
 
@@ -23,24 +25,36 @@ async def probe_project(account: AccountReader, project: FoundResource, findings
     findings.record("missing", f"HTTP {missing.status}" if isinstance(missing, Failure) else "")
     for kind in account.catalog:
         for found in [item for item in resources if item.kind is kind][:MAX_PER_KIND]:
-            row, live = await account.find_in_list(found), await account.read(found)
-            if row is None or live is None:
-                continue
-            findings.record_response("list", found._replace(live=row))
-            findings.record_response("get", found._replace(live=live))
-            if live.tags:
-                findings.record("list-tags", "" if set(row.tags) == set(live.tags) else f"no tags on a {kind}")
-            if str(kind) == "CloudServer":
-                await _check_server(account, row, live, resources, findings)
-            elif check := {"SecurityRule": _check_rule, "DBaaS": _check_dbaas, "KaaS": _check_kaas}.get(str(kind)):
-                check(live, findings)
-            elif kind.collection.by_name:
-                findings.record(
-                    "date-form",
-                    _check_date_format(row.get("creationDate")) or _check_date_format(live.get("creationDate")),
-                )
-            elif kind.source is not None:
-                await _check_copy_links(account, str(kind.source.read(live)), resources, findings)
+            with account.steps.run(f"read the kind {kind}"):
+                await _check_resource(account, found, resources, findings)
+
+
+async def _check_resource(
+    account: AccountReader, found: FoundResource, resources: Sequence[FoundResource], findings: ProbeFindings
+) -> None:
+    kind = found.kind
+    row, live = await account.find_in_list(found), await account.read(found)
+    if row is None:
+        return
+    findings.record_response("list", found._replace(live=row))
+    if live is None:
+        if classify_state(kind.states, row.state) is StateClass.READY:
+            summary = "a GET does not find a resource that the list shows as ready"
+            raise ProbeError(f"{summary}: {found}", summary)
+        return
+    findings.record_response("get", found._replace(live=live))
+    if live.tags:
+        findings.record("list-tags", "" if set(row.tags) == set(live.tags) else f"no tags on a {kind}")
+    if str(kind) == "CloudServer":
+        await _check_server(account, row, live, resources, findings)
+    elif check := {"SecurityRule": _check_rule, "DBaaS": _check_dbaas, "KaaS": _check_kaas}.get(str(kind)):
+        check(live, findings)
+    elif kind.collection.by_name:
+        findings.record(
+            "date-form", _check_date_format(row.get("creationDate")) or _check_date_format(live.get("creationDate"))
+        )
+    elif kind.source is not None:
+        await _check_copy_links(account, str(kind.source.read(live)), resources, findings)
 
 
 async def _check_server(

@@ -20,7 +20,6 @@ async def probe_tags(session: ProbeSession, server: CreatedResource) -> None:
     kept_tags = [tag for tag in server.found.live.tags if tag != FIRST_TAG]
     result = await session.send_patch(server, [*kept_tags, SECOND_TAG])
     if isinstance(result, Failure):
-        session.log(result.text)
         session.findings.record(key, error_status(result))
         return
 
@@ -41,7 +40,6 @@ async def probe_resize(session: ProbeSession, server: CreatedResource) -> None:
     key = "patch-resize"
     result = await session.send_patch(server, list(server.found.live.tags), {"variant": LARGER_FLAVOR})
     if isinstance(result, Failure):
-        session.log(result.text)
         if "FlavorId" in result.text:  # a trial account gets this error for a create too (api §10.3)
             session.findings.note(key, f"this account may not use {LARGER_FLAVOR}")
         else:

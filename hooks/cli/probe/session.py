@@ -6,7 +6,8 @@ Each response to these writes, and each later read, is compared with the request
 from __future__ import annotations
 
 import secrets
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from datetime import timedelta
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any, NamedTuple
@@ -18,15 +19,18 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.kind import Action, Put
+from hooks.aruba.model.kind import Action, Kind, Put
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, classify_state
 from hooks.aruba.model.wire import Call
 from hooks.aruba.needs import missing_members
-from hooks.cli.probe.account import POLL_INTERVAL, AccountReader, ProbeError, or_raise, with_id
+from hooks.cli.probe.account import AccountReader, is_changing, or_raise, with_id
+from hooks.cli.probe.anonymizing import anonymize_path, anonymize_state
 from hooks.cli.probe.comparison import RequestComparison, is_hidden
+from hooks.cli.probe.errors import MissingResourceError, ProbeError
 from hooks.cli.probe.findings import ProbeFindings
 from hooks.cli.probe.journal import ProbeJournal
+from hooks.cli.probe.waiting import POLL_INTERVAL, Wait
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw
 
@@ -34,6 +38,12 @@ MAX_ATTEMPTS = 20
 """Attempts of a write that the cloud rejects for the moment."""
 RETRIED_CAUSES = (Cause.NOT_READY, Cause.THROTTLED, Cause.BUSY)
 REFUSAL_DELAYS = (15.0, 45.0, 120.0, 120.0)
+RETRY_SHARE = 0.1
+"""The part of the time limit for which one refused write is repeated, so that time remains for the other steps."""
+MAX_LAG = 300.0
+"""Seconds after which reads must show that a resource was created, or that its deletion has begun."""
+MAX_UNKNOWN_STATE = 30.0
+"""Seconds for which a wait continues in an unknown state, which may be a short transition."""
 FIRST_TAG, SECOND_TAG = "probing", "probed"
 
 
@@ -52,19 +62,28 @@ class ProbeSession:
     """Sends the probe's writes and records findings. Methods have no timeout; the caller sets one for the probe."""
 
     def __init__(
-        self,
-        account: AccountReader,
-        findings: ProbeFindings,
-        journal: ProbeJournal,
-        file: Path,
-        log: Callable[[str], None],
+        self, account: AccountReader, findings: ProbeFindings, journal: ProbeJournal, file: Path, time_limit: timedelta
     ) -> None:
         self._comparison = RequestComparison(findings, account.clock)
         self.account = account._replace(observers=(*account.observers, self._comparison.compare))
         self.findings = findings
         self.journal = journal
         self._journal_file = file
-        self.log = log
+        self.step = account.steps.run
+        self.log = account.steps.log
+        self._retry_period = RETRY_SHARE * time_limit.total_seconds()
+        self._refused_kinds: set[str] = set()
+
+    def begin_wait(self) -> Wait:
+        return Wait(self.account.clock, self.log)
+
+    async def create_as_step(
+        self, kind: str, name: str, spec: Mapping[str, Any], *parents: CreatedResource | None
+    ) -> CreatedResource | None:
+        """Creates a resource in a step of its own. None stands for a resource that could not be created."""
+        with self.step(f"create the kind {kind}"):
+            return await self.create(kind, name, spec, *filter(None, parents))
+        return None
 
     async def create(
         self, kind: str, name: str, spec: Mapping[str, Any], *parents: CreatedResource, body: Raw | None = None
@@ -74,13 +93,22 @@ class ProbeSession:
     async def create_with_retries(
         self, kind: str, name: str, spec: Mapping[str, Any], *parents: CreatedResource, body: Raw | None = None
     ) -> CreatedResource | Failure:
-        """Repeats a refused create during its first minutes, as the operator does: a dependency may still be busy."""
-        for delay in REFUSAL_DELAYS:
+        """Repeats a refused create during its first minutes, as the operator does: a dependency may still be busy.
+
+        If that was in vain, later creates of the same kind are not repeated.
+        """
+        clock, wait = self.account.clock, self.begin_wait()
+        deadline = clock.monotonic() + self._retry_period
+        result = await self.try_create(kind, name, spec, *parents, body=body)
+        for delay in () if kind in self._refused_kinds else REFUSAL_DELAYS:
+            remaining = deadline - clock.monotonic()
+            if not rejection_of(result) or remaining <= 0:
+                break
+            await wait.pause(f"to create {kind} {name} again, in case a dependency is busy", min(delay, remaining))
             result = await self.try_create(kind, name, spec, *parents, body=body)
-            if not rejection_of(result):
-                return result
-            await self.account.clock.sleep(delay)
-        return await self.try_create(kind, name, spec, *parents, body=body)
+        if rejection_of(result):
+            self._refused_kinds.add(kind)
+        return result
 
     async def try_create(
         self,
@@ -98,6 +126,7 @@ class ProbeSession:
         `by_field` has the resources for particular references.
         """
         kind = self.account.catalog[kind_name]
+        _require_parents(kind, parents)
         objects = [
             _as_object(by_field.get(field.name, matching[0]).found, field.name)
             for field in kind.references
@@ -119,6 +148,8 @@ class ProbeSession:
         call, result = await self._post(call._replace(body=body or call.body))
         if isinstance(result, Failure):
             return result
+        if with_id(result).id:
+            self._update_journal(created=(*self.journal.created, f"{path}/{with_id(result).id}"))
         found = await self._find_created(FoundResource(kind, path, result), name, old_ids)
         if not with_id(result).id:  # so `send` could not know the resource
             self._compare_create(found._replace(live=with_id(result, found.live.id)), call)
@@ -156,14 +187,15 @@ class ProbeSession:
 
     async def _wait_until_visible(self, found: FoundResource, name: str, old_ids: set[str]) -> FoundResource:
         """Waits until the list has the resource and a GET finds it, and notes whether that took time."""
-        clock, start = self.account.clock, self.account.clock.monotonic()
+        clock, start, wait = self.account.clock, self.account.clock.monotonic(), self.begin_wait()
         waited = dict.fromkeys(("read-lag", "list-lag"), 0.0)
         states, any_name = [], found.kind.collection.cloud_names or found.kind.collection.tag_in_name
         while True:
             live = await self.account.read(found) if found.live.id else None
             rows = or_raise(await self.account.list_resources(found.path)).rows
             if not all(item.id for item in rows):
-                raise ProbeError(f"the cloud lists a {found.kind} without {found.kind.collection.id_member}")
+                problem = f"the cloud lists a {found.kind} without {found.kind.collection.id_member}"
+                raise ProbeError(problem, problem)
             named = (item for item in rows if (any_name or item.name == name) and item.id not in old_ids)
             row = next((item for item in rows if item.id == found.live.id), None) or next(named, None)
             states += [item.state for item in (live, row) if item is not None]
@@ -172,7 +204,12 @@ class ProbeSession:
             if row is not None and not found.live.id:
                 found = found._replace(live=row)
                 continue
-            await clock.sleep(POLL_INTERVAL)
+            reader = "the list" if row is None else "a GET"
+            if await wait.pause(f"until {reader} shows {found.kind} {name}") > MAX_LAG:
+                if row is not None:
+                    await self.account.read(found)  # so that the report shows this response instead of the list
+                problem = f"{reader} does not show the new {found.kind} after {MAX_LAG:.0f} s"
+                raise ProbeError(problem, problem)
             lagging = ["list-lag"] * (row is None) + ["read-lag"] * (live is None and bool(found.live.id))
             waited |= dict.fromkeys(lagging, clock.monotonic() - start)
         self._record_lags(found, waited, states)
@@ -186,37 +223,62 @@ class ProbeSession:
             self.findings.record("late-active", "Active, then InCreation" if early else "")
 
     async def wait_ready(
-        self, found: FoundResource, predicate: Callable[[Live], bool] = lambda _: True, polls: int = -1
+        self, found: FoundResource, predicate: Callable[[Live], bool] = lambda _: True, polls: int = 1
     ) -> FoundResource:
         """Waits until the resource is ready and `predicate` is true, for at most `polls` reads of a ready resource."""
-        without_state = 0
+        wait = self.begin_wait()
         while True:
             live = await self.account.read(found)
             state = classify_state(found.kind.states, live.state) if live else StateClass.GONE
             if live is None or state is StateClass.FAILED:
-                raise ResourceFailedError(f"{found} is {state.value}. {live.failure_reason if live else ''}".strip())
-            without_state = without_state + 1 if state is StateClass.IN_PROGRESS and not live.state else 0
-            if without_state > MAX_ATTEMPTS:
-                raise ProbeError(f"{found} shows no state, so it is unknown when it is ready")
+                message = f"{found} is {state.value}. {live.failure_reason if live else ''}".strip()
+                raise ResourceFailedError(message, f"the {found.kind} is {state.value}")
             if state is StateClass.READY:
                 polls -= 1
                 if predicate(live) or polls == 0:
                     return found._replace(live=live)
-            await self.account.clock.sleep(POLL_INTERVAL)
+                await wait.pause(f"until {found.kind} {live.name} shows the expected change")
+                continue
+            waited = await wait.pause(
+                f"until {found.kind} {live.name} is ready; its state is {live.state or 'missing'}"
+            )
+            _check_state_is_known(found._replace(live=live), waited)
+            if not live.state and waited > MAX_ATTEMPTS * POLL_INTERVAL:
+                problem = f"the {found.kind} shows no state, so it is unknown when it is ready"
+                raise ProbeError(problem, problem)
+
+    async def wait_until(self, found: FoundResource, condition: str, predicate: Callable[[Live], bool]) -> None:
+        """Waits for the effect of an action, and fails if a ready resource does not show it in time."""
+        ready = await self.wait_ready(found, predicate, round(MAX_LAG / POLL_INTERVAL))
+        if not predicate(ready.live):
+            problem = f"after {MAX_LAG:.0f} s, the {found.kind} does not show that it {condition}"
+            raise ProbeError(problem, problem)
 
     async def send(self, call: Call) -> Live | Failure:
-        """Sends a write, and repeats it only if the cloud says that it is too early."""
-        attempts = MAX_ATTEMPTS
+        """Sends a write, and repeats it only if the cloud says that it is too early. Prints a failure at once."""
+        clock, wait = self.account.clock, self.begin_wait()
+        deadline = clock.monotonic() + min(self._retry_period, MAX_ATTEMPTS * POLL_INTERVAL)
+        last_error = None
         while True:
             if call.method == "POST":
-                self._update_journal(last_create=self.account.clock.now())
+                self._update_journal(last_create=clock.now())
             result = await self.account.cloud.write(call)
             if not isinstance(result, Failure):
                 self._compare_write(call, result)
-            attempts -= 1
-            if not attempts or not isinstance(result, Failure) or result.cause not in RETRIED_CAUSES:
                 return result
-            await self.account.clock.sleep(result.retry_after or POLL_INTERVAL)
+            if (result.status, result.detail) != last_error:
+                self.log(f"{call.method} {anonymize_path(call.path)}: {result.text}")
+            last_error = result.status, result.detail
+            if result.cause not in RETRIED_CAUSES or clock.monotonic() >= deadline:
+                return result
+            await wait.pause("to repeat this request, in case it was too early", result.retry_after or POLL_INTERVAL)
+
+    def record_refusal(self, result: object) -> str:
+        """Like `rejection_of`, for a request that the operator sends too: it fails the step, which then continues."""
+        rejection = rejection_of(result)
+        if isinstance(result, Failure):
+            self.account.steps.fail(ProbeError(result.text))
+        return rejection
 
     def _update_journal(self, **changes: object) -> None:
         self.journal = self.journal.model_copy(update=changes)
@@ -273,7 +335,6 @@ class ProbeSession:
             Call("PUT", created.found.item_path, body or await self.build_put(created, spec, field))
         )
         if isinstance(result, Failure):
-            self.log(result.text)
             return self.findings.record(key, f"HTTP {result.status} for a {kind}")
         desired = desired_values(kind, _edit(created.subject, spec).references)[field]
 
@@ -306,20 +367,47 @@ class ProbeSession:
         call = delete_request(found.kind, found.item_path)
         if isinstance(result := await self.send(call._replace(query={**call.query, **query})), Failure):
             return result
-        while not await self.is_gone(found):
-            await self.account.clock.sleep(POLL_INTERVAL)
+        await self.wait_gone(found)
         self.findings.record("deleted-list", "" if await self.account.find_in_list(found) is None else "Deleted")
         reading = await self.account.cloud.get_resource(found.path, found.live.id)
         self.findings.record("deleted-read", f"HTTP {reading.status}" if isinstance(reading, Failure) else "")
         return None
 
-    async def is_gone(self, found: FoundResource, states: tuple[str, ...] = ("deleted",)) -> bool:
-        row = await self.account.find_in_list(found)
-        return row is None or row.state.lower() in states
+    async def wait_gone(self, found: FoundResource) -> None:
+        """Waits for the end of a deletion. Fails if the resource stays in a state in which nothing happens."""
+        wait = self.begin_wait()
+        while (row := await self.account.find_in_list(found)) is not None and row.state.lower() != "deleted":
+            waited = await wait.pause(
+                f"until {found.kind} {row.name} is deleted; its state is {row.state or 'missing'}"
+            )
+            _check_state_is_known(found._replace(live=row), waited)
+            if waited > MAX_LAG and not is_changing(found._replace(live=row)):
+                problem = f"the {found.kind} still exists {MAX_LAG:.0f} s after its DELETE"
+                raise ProbeError(problem, problem)
+
+
+def require(created: CreatedResource | None, kind: str) -> CreatedResource:
+    """Returns the resource, or skips the running step if it could not be created."""
+    if created is None:
+        raise MissingResourceError(kind)
+    return created
+
+
+def _require_parents(kind: Kind, parents: Sequence[CreatedResource]) -> None:
+    available = {str(parent.found.kind) for parent in parents}
+    for field in kind.references:
+        if field.to is not None and not field.optional and field.to.kind not in available:
+            raise MissingResourceError(field.to.kind)
+
+
+def _check_state_is_known(found: FoundResource, waited: float) -> None:
+    if waited >= MAX_UNKNOWN_STATE and classify_state(found.kind.states, found.live.state) is StateClass.UNKNOWN:
+        problem = f"the {found.kind} remains in the unknown state {anonymize_state(found.live.state)}"
+        raise ProbeError(problem, problem)
 
 
 def rejection_of(result: object) -> str:
-    """Returns `HTTP 4xx` for a rejection, or "". Any other failure stops the probe, because its effect is unknown."""
+    """Returns `HTTP 4xx` for a rejection, or "". Any other failure ends the step, because its effect is unknown."""
     if not isinstance(result, Failure):
         return ""
     if result.cause not in (Cause.SEMANTIC, Cause.CONFLICT, Cause.NOT_READY):
@@ -328,7 +416,7 @@ def rejection_of(result: object) -> str:
 
 
 def error_status(result: object) -> str:
-    """Returns `HTTP 4xx` or the like for a failure. Stops the probe if there was no response, which proves nothing."""
+    """Returns `HTTP 4xx` or the like for a failure. Ends the step if there was no response, which proves nothing."""
     if isinstance(result, Failure) and not result.status:
         raise ProbeError(result.text)
     return f"HTTP {result.status}" if isinstance(result, Failure) else ""

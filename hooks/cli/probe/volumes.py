@@ -32,7 +32,7 @@ async def _probe_incremental(session: ProbeSession, full: CreatedResource, *pare
     key = "incremental-stays"
     incremental = await session.try_create("Backup", "probe-changes", {"type": "Incremental"}, *parents)
     if isinstance(incremental, Failure):
-        session.findings.note(key, f"an Incremental backup is refused with {rejection_of(incremental)}")
+        session.findings.note(key, f"an Incremental backup is refused with {session.record_refusal(incremental)}")
     elif await check_deletion(session, key, full, incremental.found):
         try:
             result = await session.try_create("VolumeRestore", "probe-changes", {}, incremental, *parents)

@@ -16,7 +16,7 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.cli import probe
-from hooks.cli.probe.findings import ASSUMPTIONS, anonymize
+from hooks.cli.probe.findings import ASSUMPTIONS
 from hooks.cli.probe.optional_trials import TRIALS
 from hooks.common.http import Response
 from tests.support.foreign_project import make_foreign_project
@@ -202,11 +202,6 @@ def test_the_probe_asks_before_it_creates_anything_and_keeps_an_old_journal(tmp_
     assert "--cleanup probe-journal.json" in capsys.readouterr().err
 
 
-def test_an_anonymized_response_keeps_its_structure_but_no_names_or_ids():
-    body = {"name": "shop", "10.0.0.1": 1, "size": 20, "state": "Active", "type": "a b", "uri": "/projects/1/vpcs/2"}
-    assert anonymize([body, body]) == [{"name": "…", "size": 0, "state": "Active", "type": "…", "uri": "…/vpcs/…"}]
-
-
 async def test_the_simulator_can_replay_a_report(tmp_path):
     """The variable PROBE_REPORT may name the report of a real account. A failure shows what the simulator lacks."""
     if not (file := os.environ.get("PROBE_REPORT")):
@@ -214,20 +209,41 @@ async def test_the_simulator_can_replay_a_report(tmp_path):
             tmp_path, {"serverLinks": "noVolumes", "uniqueNames": False, "deletedRead": 403}
         )
         await cloud.probe("--billable")
-    report = json.loads((Path(file) if file else cloud.report).read_text())
-    contradicted = assumptions_with(report, "contradicted")
-    replay = ProbedCloud(tmp_path)
+    await replay_report(json.loads((Path(file) if file else cloud.report).read_text()), tmp_path)
+
+
+async def test_a_report_without_the_members_for_failed_steps_can_be_replayed(tmp_path):
+    cloud = await cloud_with_quirks(tmp_path, {"deletedRead": 403})
+    await cloud.probe("--network")
+    report = json.loads(cloud.report.read_text())
+    del report["failures"], report["skipped"], report["assumptions"]["known-states"]
+    del report["assumptions"]["deleted-read"]["exchange"]
+    report["assumptions"]["withdrawn"] = {"verdict": "contradicted", "seen": "works", "notes": []}
+    await replay_report(report, tmp_path)
+
+
+async def replay_report(report, folder: Path) -> None:
+    """Probes a simulator that has the quirks of the report, and asserts that it shows all that the report shows."""
+    # An older report may have assumptions that the operator no longer makes.
+    contradicted = {key: seen for key, seen in assumptions_with(report, "contradicted").items() if key in ASSUMPTIONS}
+    replay = ProbedCloud(folder)
     for key, observation in contradicted.items():
         quirks = [quirk for *_, known, quirk in QUIRKS + MANAGED_QUIRKS + TRIAL_QUIRKS + DATA_QUIRKS if known == key]
-        assert quirks, f"no quirk for {key}"
+        assert quirks, f"the simulator has no quirk for {key}: {report['assumptions'][key]}"
         await replay.set_quirks(next((quirk for quirk in quirks if str(*quirk.values()) in observation), quirks[0]))
-    skipped = assumptions_with(report, "not tried").keys()
-    options = ["--billable", *(["--managed"] if MANAGED_ASSUMPTIONS - skipped else [])]
-    await replay.probe(*options, *(["--trial", *TRIALS] if TRIAL_ASSUMPTIONS - skipped else []))
-    assert replay.assumptions_with("contradicted").keys() == contradicted.keys()
-    replayed = json.loads(replay.report.read_text())["responses"]
+    tried = report["assumptions"].keys() - assumptions_with(report, "not tried").keys()
+    options = ["--billable", *(["--managed"] if MANAGED_ASSUMPTIONS & tried else [])]
+    await replay.probe(*options, *(["--trial", *TRIALS] if TRIAL_ASSUMPTIONS & tried else []))
+    replayed = json.loads(replay.report.read_text())
+    reproduced = {(failure["step"], failure["problem"]) for failure in replayed["failures"]}
+    for failure in report.get("failures", ()):
+        message = f"the simulator does not reproduce {json.dumps(failure, indent=1, ensure_ascii=False)}"
+        assert (failure["step"], failure["problem"]) in reproduced, message
+    for need in report["needs"]:
+        assert need["verdict"] != "contradicted" or need in replayed["needs"], f"the simulator does not lack {need}"
+    assert replay.assumptions_with("contradicted").keys() & report["assumptions"].keys() == contradicted.keys()
     for name, shapes in report["responses"].items():
-        assert member_paths(shapes) <= member_paths(replayed[name]), name
+        assert member_paths(shapes) <= member_paths(replayed["responses"].get(name, [])), name
 
 
 def member_paths(shapes, path: str = "") -> set[str]:
