@@ -16,7 +16,7 @@ from hooks.cli.probe.account import AccountReader, is_changing, is_unavailable, 
 from hooks.cli.probe.errors import ProbeError
 from hooks.cli.probe.journal import ProbeJournal
 from hooks.cli.probe.steps import FailedStep, describe
-from hooks.cli.probe.waiting import Wait
+from hooks.cli.probe.waiting import POLL_INTERVAL, Wait
 from hooks.common.text import list_first, one_line
 
 STALL_LIMIT = timedelta(minutes=10)
@@ -38,6 +38,8 @@ class ProjectCleanup:
     def __init__(self, account: AccountReader, journal: ProbeJournal) -> None:
         self._account = account
         self._journal = journal
+        self._created = list(dict.fromkeys(journal.created))
+        """The paths of the created resources that may still exist."""
         self._remaining: list[FoundResource] | None = None
         """None until the project has been read."""
         self._without_id: list[FoundResource] = []
@@ -72,7 +74,9 @@ class ProjectCleanup:
                 if not self._unreadable or not (found.kind.held_by or found.kind.inventory):
                     await self._delete(found)
             kinds = list_first(sorted({str(found.kind) for found in remaining}))
-            await wait.pause(f"until these kinds are deleted: {kinds}" if kinds else "until the lists can be read")
+            backoff = max(POLL_INTERVAL, (clock.now() - last_progress).total_seconds() / 4)
+            goal = f"until these kinds are deleted: {kinds}" if kinds else "until the lists can be read"
+            await wait.pause(goal, backoff)
         return True
 
     def describe_leftovers(self) -> list[str]:
@@ -132,23 +136,31 @@ class ProjectCleanup:
         return Listing(tuple(row for row in rows if row.id), complete=True, started=self._account.clock.now())
 
     async def _list_rows(self, path: str) -> list[Live]:
-        """Lists a collection. If the list cannot be read, each resource that the journal names is read by its ID."""
+        """Lists a collection. Each resource that the journal names, but the list does not show, is read by its ID."""
         listing, kind = await self._account.list_any_rows(path), self._account.kind_at(path)
-        if isinstance(listing, Listing) and listing.complete:
-            return list(listing.rows)
         exchange = self._account.steps.last_exchange
-        created_ids = [item.rpartition("/")[2] for item in self._journal.created if item.rpartition("/")[0] == path]
-        if isinstance(listing, Listing):
-            self._unreadable[path] = _Problem(describe(exchange), exchange)
-        elif created_ids or kind is None or not is_unavailable(kind, listing):
-            self._unreadable[path] = _Problem(listing.text, exchange)
         rows = list(listing.rows) if isinstance(listing, Listing) else []
-        for resource_id in created_ids:
-            if not any(row.id == resource_id for row in rows):
-                reading = await self._account.get_resource(path, resource_id)
-                if not isinstance(reading, Failure) and reading.live is not None:
-                    rows.append(reading.live)
+        created = [item for item in self._created if item.rpartition("/")[0] == path]
+        if isinstance(listing, Failure):
+            if created or kind is None or not is_unavailable(kind, listing):
+                self._unreadable[path] = _Problem(listing.text, exchange)
+        elif not listing.complete:
+            self._unreadable[path] = _Problem(describe(exchange), exchange)
+        listed = {f"{path}/{row.id}".lower() for row in rows}
+        for item_path in created:
+            if item_path.lower() not in listed:
+                rows += await self._read_created(item_path)
         return rows
+
+    async def _read_created(self, item_path: str) -> list[Live]:
+        path, _, resource_id = item_path.rpartition("/")
+        reading = await self._account.get_resource(path, resource_id)
+        if isinstance(reading, Failure):
+            return []
+        if reading.live is None:
+            self._created.remove(item_path)
+            return []
+        return [reading.live]
 
     async def _delete(self, found: FoundResource) -> None:
         """Sends the DELETE, and prints the first refusal at once.

@@ -25,7 +25,7 @@ class ProbeJournal(BaseModel):
     project_id: str = ""
     """Finds the project if lists lack its name."""
     created: tuple[str, ...] = ()
-    """The paths of the created resources, which find them if their list cannot be read."""
+    """The paths of the created resources, which find them if their list does not show them."""
 
     @classmethod
     def begin(cls, account: str, now: datetime) -> Self:

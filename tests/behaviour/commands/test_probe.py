@@ -212,7 +212,7 @@ async def test_the_simulator_can_replay_a_report(tmp_path):
     await replay_report(json.loads((Path(file) if file else cloud.report).read_text()), tmp_path)
 
 
-async def test_a_report_without_the_members_for_failed_steps_can_be_replayed(tmp_path):
+async def test_the_simulator_also_reproduces_a_report_of_an_older_version(tmp_path):
     cloud = await cloud_with_quirks(tmp_path, {"deletedRead": 403})
     await cloud.probe("--network")
     report = json.loads(cloud.report.read_text())

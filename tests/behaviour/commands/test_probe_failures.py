@@ -6,7 +6,7 @@ import re
 import pytest
 
 from hooks.cli.probe.findings import RESULTS
-from hooks.fakes.aruba_cloud import ADMIN_PATH
+from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC, Simulator
 from tests.behaviour.commands.test_probe import replay_report
 from tests.behaviour.commands.test_probe_trials import RewritingCloud
 from tests.support.foreign_project import make_foreign_project
@@ -176,6 +176,7 @@ async def test_an_unknown_state_is_a_contradiction_and_ends_the_wait(tmp_path, c
 
 async def test_a_short_unknown_state_is_a_contradiction_but_fails_no_step(tmp_path):
     cloud = RewritingCloud(tmp_path, '"Deleting"', '"Removing"')
+    cloud.hosts["cloud.test"] = Simulator(LoopClock(), timings=REALISTIC).app
     assert (await cloud.probe("--network"), await cloud.resources()) == (1, [])
     assert "Removing of VPC" in cloud.assumptions_with("contradicted")["known-states"]  # only the cleanup sees it
     assert read_report(cloud)["failures"] == []
