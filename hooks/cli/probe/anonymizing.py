@@ -10,7 +10,7 @@ from http import HTTPStatus
 from typing import Any
 
 from hooks.aruba.cloud.exchanges import Exchange
-from hooks.aruba.cloud.masking import HIDDEN
+from hooks.aruba.cloud.masking import HIDDEN, confidential_values
 from hooks.aruba.cloud.paths import PROJECTS
 from hooks.aruba.cloud.problem import read_json
 from hooks.aruba.model.failure import Failure
@@ -107,7 +107,7 @@ class ExchangeAnonymizer:
         self._seen_bodies: set[int] = set()
 
     def learn(self, exchange: Exchange) -> None:
-        """Collects the names and the members of a request and of a successful response."""
+        """Collects the names, the secrets and the members of a request and of a successful response."""
         bodies = [exchange.content or b""]
         if not exchange.failed and not isinstance(exchange.response, Failure):
             bodies.append(exchange.response.body)
@@ -116,7 +116,9 @@ class ExchangeAnonymizer:
                 continue
             self._seen_bodies.add(hash(body))
             document = read_json(body)
-            self._names.update(name.lower() for name in _find_names(document))
+            self._names.update(
+                name.lower() for name in (*_find_names(document), *confidential_values(document)) if name
+            )
             for member, value in _walk(anonymize(document)):
                 self._terms.add(member.lower())
                 if isinstance(value, str):
@@ -177,7 +179,7 @@ class ExchangeAnonymizer:
     def _is_public(self, word: str, before: str, after: str) -> bool:
         if word.lower() in self._terms or self._is_field(word):
             return True
-        if not _PROSE.fullmatch(word):
+        if not all(_PROSE.fullmatch(part) for part in word.split("_")):
             return False
         neighbours = {item.strip("'\"`:").lower() for item in (*before.split()[-2:], *after.split()[:2])}
         if neighbours & _INTRODUCES_TERM:
@@ -191,9 +193,9 @@ class ExchangeAnonymizer:
         """Whether a word looks like a field or an error code, such as `billingPlan`, `properties.tier` or `E1042`."""
         if not _FIELD_PATH.fullmatch(word):
             return False
-        has_known_part = any(part.lower() in self._terms for part in re.split("[._]", word) if part)
+        begins_with_member = word.lstrip("$.").partition(".")[0].lower() in self._terms
         is_camel_case = re.search(r"[a-z]\d*[A-Z]", word) is not None
-        return has_known_part or is_camel_case or word.isupper()
+        return begins_with_member or is_camel_case or word.isupper()
 
 
 def _shape_with_counts(response: Any) -> Any:

@@ -266,9 +266,10 @@ class ProbeSession:
             if not isinstance(result, Failure):
                 self._compare_write(call, result)
                 return result
-            if (result.status, result.detail) != last_error:
-                self.log(f"{call.method} {anonymize_path(call.path)}: {result.text}")
-            last_error = result.status, result.detail
+            error = result.text.replace(f", trace {result.trace}", "")  # each attempt has another trace
+            if error != last_error:
+                self.log(f"{call.method} {anonymize_path(call.path)}: {error}")
+            last_error = error
             if result.cause not in RETRIED_CAUSES or clock.monotonic() >= deadline:
                 return result
             await wait.pause("to repeat this request, in case it was too early", result.retry_after or POLL_INTERVAL)

@@ -10,6 +10,7 @@ from hooks.common.http.pool import RawResponse
 
 ID = "a5f0c2d19b7e4c3d8a6f1e20"
 PATH = f"/projects/{ID}/providers/Aruba.Network/vpcs"
+NAMES = ("shop", "my old site")
 
 
 def exchange(status, response, request=None):
@@ -23,12 +24,9 @@ def published(response, request=None, status=400):
     anonymizer = ExchangeAnonymizer(terms=["VPC"], names=["acme"])
     rows = [{"metadata": {"name": name, "location": None}, "status": {"state": "Active"}} for name in NAMES]
     last = exchange(status, response, request)
-    for item in (exchange(200, {"values": rows}), last):
+    for item in (exchange(200, {"values": rows}, {"password": "swordfish"}), last):
         anonymizer.learn(item)
     return anonymizer.anonymize(last)["response"]
-
-
-NAMES = ("shop", "my old site")
 
 
 def test_an_anonymized_response_keeps_its_structure_but_no_names_or_ids():
@@ -63,6 +61,7 @@ def test_a_list_keeps_its_total():
         {"title": "Quota Exceeded", "status": 400, "errors": [{"fieldName": "Tier", "message": "Can't be null."}]},
         {"errors": {"Properties.BillingPlan": ["The Tier field is required."], "Name": ["must be unique"]}},
         {"fault": {"reason": "'billingPlan' is required for a VPC in the state 'Active'"}},
+        {"error": {"code": "payment_required", "message": "metadata.tier is missing"}},
         [{"msg": "Il metodo di pagamento non è valido", "code": 1042}],
     ],
     ids=str,
@@ -75,10 +74,11 @@ def test_an_error_in_any_format_keeps_its_text(error):
     ("text", "shown"),
     [
         ("the name SHOP is taken by my old site", "the name … is taken by …"),
+        ("swordfish was used before", "… was used before"),  # the password of an earlier request
         ("acme has no credit", "… has no credit"),
         (f"VPC {ID} is in use (by {PATH})", "VPC … is in use (by …)"),
         ("write to anna@example.org or see https://example.org/x", "write to … or see …"),
-        ("203.0.113.7, 2001:db8::1 and db.example.org are taken", "…, … and … are taken"),
+        ("203.0.113.7, 2001:db8::1 and db.location.example are taken", "…, … and … are taken"),
         ("account ARU-123456 owes 1234567", "account … owes …"),
         ("the contract of Mario Rossi for 'bakery' has ended", "the contract of … … for '…' has ended"),
     ],
