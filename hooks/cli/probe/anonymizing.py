@@ -55,7 +55,8 @@ def anonymize(value: Any, name: str = "", depth: int = _MAX_DEPTH) -> Any:
 
 
 def anonymize_state(state: str) -> str:
-    """Returns a state unchanged if it is a short number, or consists of up to three words."""
+    """Returns a state as the cloud has sent it, if it is a short number or consists of up to three words."""
+    state = state.partition(" (declared ")[0]  # the ending that the setting cloud-overrides adds
     words = state.split(" ")
     is_public = len(words) <= 3 and all(_IDENTIFIER.fullmatch(word) or re.fullmatch(r"\d{0,3}", word) for word in words)
     return state if is_public else OMITTED

@@ -10,7 +10,7 @@ from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC, Simulator
 from tests.behaviour.commands.test_probe import replay_report
 from tests.behaviour.commands.test_probe_trials import RewritingCloud
 from tests.support.foreign_project import make_foreign_project
-from tests.support.probing import ProbedCloud, cloud_with_quirks
+from tests.support.probing import ENVIRON, ProbedCloud, cloud_with_quirks
 from tests.support.time import LoopClock
 
 INVALID = {"title": "Invalid", "errors": [{"fieldName": "NetworkTier", "errorMessage": "NetworkTier cannot be null"}]}
@@ -183,13 +183,18 @@ async def test_a_short_unknown_state_is_a_contradiction_but_fails_no_step(tmp_pa
 
 
 @pytest.mark.quick
-async def test_a_probe_that_only_reads_reports_an_unknown_state(tmp_path, capsys):
+async def test_a_probe_that_only_reads_reports_an_unknown_state_until_it_is_declared(tmp_path, capsys, monkeypatch):
     cloud = RewritingCloud(tmp_path, "never", "")
     await make_foreign_project(cloud.http)
     cloud.old, cloud.new = '"state":"Active"', '"state":"Online"'
     assert await cloud.probe() == 1
     assert "Online of VPC" in cloud.assumptions_with("contradicted")["known-states"]
     assert not re.search(r"confirmed .* status\.state of .*VPC\b", capsys.readouterr().out)
+    kinds = re.findall(r"Online of (\w+)", cloud.assumptions_with("contradicted")["known-states"])
+    overrides = {kind: {"readyStates": ["Online"]} for kind in kinds}
+    monkeypatch.setitem(ENVIRON, "ARUBA_CLOUD_OVERRIDES", json.dumps(overrides))
+    assert await cloud.probe() == 0
+    assert read_report(cloud)["responses"]["get VPC"][0]["status"]["state"] == "Online"
 
 
 @pytest.mark.parametrize(
@@ -257,6 +262,14 @@ async def test_the_report_says_where_the_time_limit_was_reached(tmp_path, capsys
     assert failure["problem"] == "the time limit was reached"
     assert [exchange["method"] for exchange in failure["exchanges"]] == ["POST", "GET"]
     assert "waiting until Subnet probe-advanced is ready; its state is InCreation" in capsys.readouterr().err
+
+
+async def test_a_listed_resource_that_a_get_does_not_find_fails_its_step(tmp_path):
+    cloud = ProbedCloud(tmp_path)
+    await make_foreign_project(cloud.http)
+    await refuse(cloud, "GET", "/vpcs/[0-9a-f]+$", {"title": "Not Found"}, 404)
+    assert await cloud.probe() == 2
+    assert failure_of(cloud, "read the kind VPC")["exchanges"][0]["status"] == 404
 
 
 @pytest.mark.quick
