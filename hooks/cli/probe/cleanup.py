@@ -8,7 +8,7 @@ from hooks.aruba.cloud.exchanges import Exchange
 from hooks.aruba.engine.act.requests import delete_request, flag_request
 from hooks.aruba.importing import FoundResource, read_project
 from hooks.aruba.model.catalog import refers
-from hooks.aruba.model.failure import Failure
+from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import States
 from hooks.aruba.model.wire import Listing
@@ -170,6 +170,8 @@ class ProjectCleanup:
         """
         kind, cloud, steps = found.kind, self._account.cloud, self._account.steps
         result = await cloud.write(delete_request(kind, found.item_path))
+        if isinstance(result, Failure) and result.cause is Cause.GONE and found.item_path in self._created:
+            self._created.remove(found.item_path)  # a GET may still show a deleted resource
         error = result.text if isinstance(result, Failure) else ""
         earlier = self._deletions.get(found.item_path)
         if error and not (earlier and earlier.text):
