@@ -4,7 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   name: dbaases.arubacloud.com
   annotations:
-    component-operator.cs.sap.com/kind-description: '{"data":true,"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReference","kind":"Subnet","idField":"status.subnetID"},{"field":"spec.securityGroupReference","kind":"SecurityGroup","idField":"status.securityGroupID"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.engine"},{"field":"spec.flavorName"},{"field":"spec.zone"},{"field":"spec.sizeGB","grows":true,"ifFailed":"status.sizeGB"},{"field":"spec.billingPeriod"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.subnetReference","ifFailed":"restore"},{"field":"spec.securityGroupReference","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
+    component-operator.cs.sap.com/kind-description: '{"data":true,"external":true,"instructions":["arubacloud.com/"],"protectedBy":[{"annotation":"arubacloud.com/deletion-protection","namespace":true,"field":"status.inheritedPolicies.deletion-protection"}],"pausedBy":[{"annotation":"arubacloud.com/suspend","namespace":true,"field":"status.inheritedPolicies.suspend"},{"annotation":"arubacloud.com/mode","off":"manage","namespace":true,"field":"status.inheritedPolicies.mode","on":"observe"}],"orphanedBy":[{"annotation":"arubacloud.com/delete-policy","off":"delete","namespace":true,"field":"status.inheritedPolicies.delete-policy","on":"orphan"},{"annotation":"arubacloud.com/delete-policy","off":"delete","field":"status.origin","on":"Adopted","inherited":false}],"adoptWith":{"arubacloud.com/adoption-policy":"always"},"partOf":[{"field":"spec.projectReference","kind":"Project","idField":"status.projectID"},{"field":"status.projectReference","kind":"Project","idField":"status.projectID"}],"uses":[{"field":"spec.subnetReference","kind":"Subnet","idField":"status.subnetID"},{"field":"spec.securityGroupReference","kind":"SecurityGroup","idField":"status.securityGroupID"},{"field":"spec.elasticIPReference","kind":"ElasticIP","idField":"status.elasticIPID"}],"idField":"status.resourceID","releasedBy":"arubacloud.com/allow-delete","irreversible":[{"field":"spec.region"},{"field":"spec.projectReference","ifFailed":"restore"},{"field":"spec.engine"},{"field":"spec.flavorName","ifFailed":"restore"},{"field":"spec.zone"},{"field":"spec.sizeGB","grows":true,"ifFailed":"status.sizeGB"},{"field":"spec.billingPeriod","ifFailed":"restore"},{"field":"spec.vpcReference","ifFailed":"restore"},{"field":"spec.subnetReference","ifFailed":"restore"},{"field":"spec.securityGroupReference","ifFailed":"restore"},{"field":"spec.elasticIPReference","ifFailed":"restore"}],"rename":{"from":"arubacloud.com/moved-from","done":"arubacloud.com/handed-over","externalName":"arubacloud.com/resource-name"}}'
 spec:
   group: arubacloud.com
   scope: Namespaced
@@ -112,7 +112,8 @@ spec:
                   description: 'Engine and version: mysql-8.0, mssql-2022-web, mssql-2022-standard or mssql-2022-enterprise.'
                   type: string
                 flavorName:
-                  description: Flavor of the server, for example DBO2A4 with 2 CPUs and 4 GB of memory.
+                  description: Flavor of the server, for example DBO2A4 with 2 CPUs and 4 GB of memory. A change may restart
+                    the server.
                   type: string
                 zone:
                   description: Data center of the server, for example ITBG-1. If the command `import` has written a manifest
@@ -399,6 +400,31 @@ spec:
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
+                edits:
+                  description: The fields that the operator changes only after an edit of the spec, and never to correct
+                    drift.
+                  type: array
+                  items:
+                    description: What the operator knows about a field that only an edit changes. An empty value means no
+                      reference.
+                    type: object
+                    properties:
+                      field:
+                        description: Name of the field in the spec.
+                        type: string
+                      settled:
+                        description: The last value of the spec that needed no request. Any other value counts as an edit.
+                        type: string
+                      sent:
+                        description: The value that the cloud has accepted since, or may have.
+                        type: string
+                      ignored:
+                        description: Whether the cloud has accepted that value without applying it. The operator does not
+                          send it again.
+                        type: boolean
+                    required:
+                      - field
+                      - settled
                 sizeGB:
                   description: Size of the storage in the cloud. If an increase was refused, spec.sizeGB can be set back
                     to this value.
@@ -503,16 +529,6 @@ spec:
               fieldPath: .spec.engine
             - rule: |-
                 !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.flavorName) && has(oldSelf.spec) && has(oldSelf.spec.flavorName) && self.spec.flavorName == oldSelf.spec.flavorName)
-                || (!(has(self.spec) && has(self.spec.flavorName)) && !(has(oldSelf.spec) && has(oldSelf.spec.flavorName)))
-                || (has(oldSelf.status.differingFields) && 'flavorName' in oldSelf.status.differingFields)
-              message: flavorName cannot be changed once the resource exists. Revert the edit. For another value, add a
-                second DBaaS, copy the data with the database's own tools, such as mysqldump, and switch the application
-                to it
-              reason: FieldValueForbidden
-              fieldPath: .spec.flavorName
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
                 || (has(self.spec) && has(self.spec.zone) && has(oldSelf.spec) && has(oldSelf.spec.zone) && self.spec.zone == oldSelf.spec.zone)
                 || (!(has(self.spec) && has(self.spec.zone)) && !(has(oldSelf.spec) && has(oldSelf.spec.zone)))
                 || (has(oldSelf.status.differingFields) && 'zone' in oldSelf.status.differingFields)
@@ -526,24 +542,6 @@ spec:
                 || (has(self.spec) && has(self.spec.sizeGB) && self.spec.sizeGB >= oldSelf.spec.sizeGB)
                 || (has(self.spec) && has(self.spec.sizeGB) && has(oldSelf.status.sizeGB) && self.spec.sizeGB >= oldSelf.status.sizeGB)
                 || (has(oldSelf.status.differingFields) && 'sizeGB' in oldSelf.status.differingFields)
-              message: sizeGB can only grow once the resource exists. Revert the edit, or create another DBaaS with a new
-                name
+              message: sizeGB can only grow once the resource exists. Set it to at least status.sizeGB
               reason: FieldValueForbidden
               fieldPath: .spec.sizeGB
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.billingPeriod) && has(oldSelf.spec) && has(oldSelf.spec.billingPeriod) && self.spec.billingPeriod == oldSelf.spec.billingPeriod)
-                || (!(has(self.spec) && has(self.spec.billingPeriod)) && !(has(oldSelf.spec) && has(oldSelf.spec.billingPeriod)))
-                || (has(oldSelf.status.differingFields) && 'billingPeriod' in oldSelf.status.differingFields)
-              message: billingPeriod cannot be changed once the resource exists. Revert the edit, or create another DBaaS
-                with a new name
-              reason: FieldValueForbidden
-              fieldPath: .spec.billingPeriod
-            - rule: |-
-                !has(oldSelf.status) || !has(oldSelf.status.resourceID) || oldSelf.status.resourceID == ''
-                || (has(self.spec) && has(self.spec.elasticIPReference)) == (has(oldSelf.spec) && has(oldSelf.spec.elasticIPReference))
-                || (has(oldSelf.status.differingFields) && 'elasticIPReference' in oldSelf.status.differingFields)
-              message: elasticIPReference cannot be added or removed once the resource exists. Revert the edit, or create
-                another DBaaS with a new name
-              reason: FieldValueForbidden
-              fieldPath: .spec.elasticIPReference

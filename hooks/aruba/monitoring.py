@@ -5,6 +5,7 @@ from collections.abc import Callable
 from hooks.aruba.cloud.exchanges import Exchange, log_exchange
 from hooks.aruba.credentials.vault_reader import LookupOutcome
 from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.ports import KeptResource
 from hooks.aruba.settings import Settings
 from hooks.common.clock import Clock
 from hooks.common.telemetry import Telemetry
@@ -115,6 +116,17 @@ class PeerMonitor:
         if self._settings().vault_enabled:
             self._metrics.count_key_failure(tenant, "refused")
         self._telemetry.log.warning("the cloud refuses the API key", tenant=tenant, error=text)
+
+
+def log_kept_resource(telemetry: Telemetry, resource: KeptResource) -> None:
+    """Logs a resource that may still be billed. The Event about it is lost if its Namespace is being deleted."""
+    telemetry.log.info(
+        "the resource is kept in the cloud",
+        tenant=resource.tenant,
+        resourceKind=resource.kind,
+        resourceID=resource.id,
+        path=resource.path,
+    )
 
 
 def _create_outcome(status: int) -> str:

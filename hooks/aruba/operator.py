@@ -20,7 +20,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import GROUP, VERSION
 from hooks.aruba.model.ports import Outputs, Ports
-from hooks.aruba.monitoring import PeerMonitor
+from hooks.aruba.monitoring import PeerMonitor, log_kept_resource
 from hooks.aruba.names import NAME
 from hooks.aruba.schedules.controller import schedule_controller
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
@@ -99,7 +99,8 @@ def assemble(  # noqa: PLR0913 - the assembly gets every port by name
         observe_refusal=monitoring.record_refused_key,
     )
     new_delayer = partial(ReplyDelayer, clock.sleep, current.replicas)
-    ports = Ports(cloud_port, kube_port, kube_port, Outputs(kube_port.secrets, cloud_port.download))
+    outputs = Outputs(kube_port.secrets, cloud_port.download)
+    ports = Ports(cloud_port, kube_port, kube_port, outputs, partial(log_kept_resource, telemetry))
     read_engine_settings = _derive_from_settings(read_settings, engine_settings)
     by_plural = build_controllers(catalog, ports, read_engine_settings, new_delayer)
     if has_schedules(catalog):

@@ -517,6 +517,30 @@ async def test_a_revert_after_a_rollback_applies_the_values_that_the_rollback_ha
         assert (str(rule["spec"]["port"]), volume["spec"]["sizeGB"]) == ("80", 40)
 
 
+async def test_the_refused_revert_of_a_grown_disk_names_the_live_size() -> None:
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
+        await platform.deploy(PROJECT, disk(sizeGB=500))
+        message = await platform.deploy(PROJECT, disk(sizeGB=40), state="Error")
+        assert "The live value of spec.sizeGB is 500" in message
+        assert "Revert the edit" not in message
+
+
+@pytest.mark.parametrize(("answer", "flavor"), [("works", "DBO4A8"), ("refused", "DBO1A2"), ("ignored", "DBO1A2")])
+async def test_a_rollback_keeps_the_flavor_of_a_database_server_unless_its_change_has_failed(answer, flavor) -> None:
+    async with running_both_operators() as platform:
+        await platform.system.set_quirks(flavorChange=answer)
+        await platform.deploy(*NETWORK, dbaas(), **HISTORY)
+        await platform.deploy(
+            *NETWORK, dbaas(flavor="DBO4A8"), state="Ready" if answer == "works" else "Error", **HISTORY
+        )
+        await platform.roll_back()
+        since = len(await platform.system.calls())
+        server = await platform.system.until_reason("DBaaS", "shop", "Available")
+        assert server["spec"]["flavorName"] == flavor
+        await asyncio.sleep(120)
+        assert await platform.system.writes(since) == []
+
+
 @pytest.mark.parametrize("names", ["ab", "abc"])  # each letter is a successive name of the disk
 async def test_a_rollback_keeps_the_new_name_of_a_renamed_object(names: str) -> None:
     async with running_both_operators() as platform:

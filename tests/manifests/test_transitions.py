@@ -95,6 +95,8 @@ def test_the_immutable_fields_have_a_rule_with_a_message(crd_of, kind):
         assert rule["message"].startswith(f"{name} {end} once the resource exists")
         if name == "kubernetesVersion":
             assert rule["message"].endswith("Set it to status.kubernetesVersion")
+        elif name == "sizeGB":
+            assert rule["message"].endswith("Set it to at least status.sizeGB")
         elif name in CATALOG[kind].edit_advice:
             assert "Revert the edit" in rule["message"]
         elif "Policy is Replace" not in rule["message"]:

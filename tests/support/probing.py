@@ -38,8 +38,11 @@ MANAGED_QUIRKS = [
     ("grants-hold", {"grantsGoAlong": True}),  # a database or user is deleted with its grants
     ("put-size", {"sizeOptional": True}),  # a PUT of a DBaaS without `storage` keeps the size
     ("put-omits", {"putResetsOmitted": True}),  # a PUT resets the optional settings that it omits
-    # A PUT of a DBaaS with another flavor is accepted.
-    *(("flavor-fixed", {"flavorChange": value}) for value in ("works", "ignored")),
+    *(
+        (f"dbaas-{name}", {f"{name}Change": answer})
+        for name in ("flavor", "address", "billing")
+        for answer in ("refused", "ignored")
+    ),
     ("cluster-details", {"thinCluster": True}),  # a KaaS shows no management IP, pod range, or subnet and group names
     ("cluster-pools", {"poolsMisnamed": True}),  # responses have `nodesPool` instead of `nodePools`
     ("put-pools", {"putKeepsPools": True}),  # a node pool that a PUT omits is kept

@@ -16,4 +16,4 @@ spec:
   values:
     image: nginx:1.29
     replicas: 1
-    database: {flavor: DBO1A2, backups: 3, protected: false}  # the flavor cannot be changed later
+    database: {flavor: DBO1A2, backups: 3, protected: false}

@@ -16,4 +16,4 @@ spec:
   values:
     image: nginx:1.28
     replicas: 2
-    database: {flavor: DBO2A4, backups: 14, protected: true}  # the flavor cannot be changed later
+    database: {flavor: DBO2A4, backups: 14, protected: true}

@@ -238,12 +238,12 @@ class CloudClient:
             return Failure(Cause.SEMANTIC, str(error), sent=False)
 
     def _attribute_failure(self, failure: Failure, tenant: str, connection: _Connection) -> Failure:
-        """Adds whose key is refused or lacks a permission, if each tenant has its own, and reports a refused key."""
+        """Adds which key is refused or lacks a permission, and reports a refused key."""
         location = connection.credential.location
         is_refused = failure.cause is Cause.CREDENTIALS
-        if location and (is_refused or failure.lacks_permission):
-            text = f"{failure.text}. The key of tenant {tenant} is the Vault secret {location}"
-            failure = failure._replace(text=text)
+        if is_refused or failure.lacks_permission:
+            source = f". The key of tenant {tenant} is the Vault secret {location}" if location else ""
+            failure = failure._replace(text=failure.text + source, account=connection.credential.account)
         if is_refused:
             self._observe_refusal(tenant, failure.text)
         return failure

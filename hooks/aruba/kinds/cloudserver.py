@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field
 
+from hooks.aruba.kinds.elasticip import billing_period
 from hooks.aruba.kinds.samples import PROJECT_FIELD, VPC_FIELD, ZONAL_FIELDS
 from hooks.aruba.model.kind import (
     Action,
@@ -34,6 +35,7 @@ from hooks.aruba.model.marks import (
 )
 from hooks.aruba.model.resize import Rebuild, Resize, ResizeRecord
 from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema, SecretKey
+from hooks.common.text import one_line
 
 POWER_STATES = {"active": "On", "running": "On", "stopped": "Off", "poweredoff": "Off", "shutdown": "Off"}
 
@@ -99,9 +101,15 @@ class CloudServerSpec(InVpcSpec):
     flavorName: Annotated[str, At("flavorName"), ReadBy(flavor), CaseInsensitive(), Column("Flavor")]
     """Flavor of the server, for example CSO2A4 with 2 CPUs and 4 GB of memory."""
     resizePolicy: Annotated[Literal["Refuse", "Replace"] | None, Ignored("it only permits a resize")] = None
-    """With Replace, an edit of flavorName replaces the server, with downtime. The default is Refuse."""
+    """With Replace, an edit of flavorName replaces the server, with downtime. The default is Refuse.
+
+    The new server does not keep a monthly or yearly billing period.
+    """
     rebuildPolicy: Annotated[Literal["Refuse", "Replace"] | None, Ignored("it only permits a rebuild")] = None
-    """With Replace, an edit of the boot volume, key pair or user data replaces the server. The default is Refuse."""
+    """With Replace, an edit of the boot volume, key pair or user data replaces the server. The default is Refuse.
+
+    The new server does not keep a monthly or yearly billing period.
+    """
     vpcReference: Annotated[Ref, To("VPC"), At("vpc")]
     """The VPC of the server's subnets."""
     subnetReferences: Annotated[tuple[Ref, ...], To("Subnet"), At("subnets"), ReadBy(subnet_ids), Field(min_length=1)]
@@ -167,12 +175,16 @@ def flavor_fits_image(spec: CloudServerSpec, referenced: Mapping[str, Mapping[st
 
 
 def replacement_losses(spec: CloudServerSpec, live: Live) -> Iterator[str]:
-    """Yields what a new server may not get. No create request can ask for a private address (api §8.9)."""
+    """Yields what a new server may not get. The published create has no private IP or billing period (api §8.9)."""
     address = private_addresses(live)
     yield f"its private address may change{f' from {address}' if address else ''}"
     key_pair = last_segment(live.get("keyPair.uri"))
     if key_pair and spec.keyPairReference is None:
         yield f"the new server does not get the key pair {key_pair}"
+    period = billing_period(live)
+    if period != "Hour":
+        name = one_line(str(period), 32) if period else "the present one"
+        yield f"the new server gets the default billing period instead of {name}, so prepaid time may be lost"
 
 
 def flavor_advice(spec: CloudServerSpec) -> str:

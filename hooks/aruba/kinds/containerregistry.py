@@ -13,12 +13,12 @@ from hooks.aruba.model.impossible import matches
 from hooks.aruba.model.kind import Check, Collection, Impossible, Kind, Names, Prerequisite, Put, ReferenceCheck
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, Column, Exclusive, ReadBy, To
-from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref
+from hooks.aruba.model.schema import EditedStatus, InVpcSpec, Ref
 from hooks.common.kube_types.objects import raw_at
 
 
 class ContainerRegistrySpec(InVpcSpec):
-    """A managed registry for container images. Its password cannot be set or read through the API."""
+    """A managed registry for container images. No published request sets or returns its password."""
 
     size: Annotated[Literal["Small", "Medium", "HighPerf"], At("size"), Column("Size")] = "Small"
     """Size of the registry, by the number of concurrent clients."""
@@ -50,7 +50,7 @@ def password_state(live: Live) -> str | None:
     return None if is_set is None else "Set" if is_set else "Missing"
 
 
-class ContainerRegistryStatus(CommonStatus):
+class ContainerRegistryStatus(EditedStatus):
     """Observed state of a ContainerRegistry."""
 
     url: Annotated[str | None, ReadBy(public_url), Column("URL")] = None
@@ -113,7 +113,10 @@ CONTAINER_REGISTRY = Kind(
     status=ContainerRegistryStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Container/registries"),
     fixed={"preset": False},
-    changes=(Put(("tags", "billingPeriod"), body=("billingPlan", "publicIp")),),
+    changes=(
+        Put(("tags", "billingPeriod"), body=("billingPlan", "publicIp")),
+        Put(("elasticIPReference",), body=("billingPlan", "publicIp"), edit_only=True),
+    ),
     checks=(Check(("adminUsername",), username_is_free),),
     impossible=(Impossible(matches("self.adminUsername", "[Aa][Dd][Mm][Ii][Nn]"), RESERVED_NAME_TEXT),),
     reference_checks=(ReferenceCheck("volumeReference", volume_must_not_be_bootable),),

@@ -12,7 +12,7 @@ from hooks.aruba.model.impossible import has
 from hooks.aruba.model.kind import Check, Collection, Holder, Impossible, Kind, Names, Put, Refusal, Translation
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.marks import At, AtLeast, CaseInsensitive, Column, Exclusive, Grows, Of, ReadBy, To
-from hooks.aruba.model.schema import CommonStatus, InVpcSpec, Ref, Schema
+from hooks.aruba.model.schema import EditedStatus, InVpcSpec, Ref, Schema
 from hooks.common.kube_types.objects import Raw, raw_at
 
 _NETWORK = ("vpc", "subnet", "securityGroup", "elasticIp")
@@ -39,7 +39,7 @@ class DBaaSSpec(InVpcSpec):
     engine: Annotated[str, At("engine.id"), CaseInsensitive(), Column("Engine")]
     """Engine and version: mysql-8.0, mssql-2022-web, mssql-2022-standard or mssql-2022-enterprise."""
     flavorName: Annotated[str, At("flavor.name"), CaseInsensitive(), Column("Flavor", priority=1)]
-    """Flavor of the server, for example DBO2A4 with 2 CPUs and 4 GB of memory."""
+    """Flavor of the server, for example DBO2A4 with 2 CPUs and 4 GB of memory. A change may restart the server."""
     zone: Annotated[str, At("dataCenter"), CaseInsensitive()] = "ITBG-1"
     """Data center of the server, for example ITBG-1.
 
@@ -66,7 +66,7 @@ def private_address(live: Live) -> Any:
     return live.get("privateIpAddress") or live.get("engine.privateIpAddress")
 
 
-class DBaaSStatus(CommonStatus):
+class DBaaSStatus(EditedStatus):
     """Observed state of a DBaaS."""
 
     sizeGB: Annotated[int | None, At("storage.sizeGb"), Column("Size", type="integer")] = None
@@ -133,6 +133,12 @@ def flavor_advice(spec: DBaaSSpec) -> str:
 
 
 _AUTOSCALING = ("autoscaling.enabled", "autoscaling.freeGB", "autoscaling.stepGB")
+_PUT = Put(
+    ("tags", "sizeGB", *_AUTOSCALING),
+    body=("engine", "flavor", "dataCenter", "storage", "billingPlan", "networking", "autoscaling"),
+    translated=True,
+    required=("zone",),
+)
 _SAMPLE = {
     "engine": "mysql-8.0",
     "flavorName": "DBO2A4",
@@ -150,11 +156,10 @@ DBAAS = Kind(
     status=DBaaSStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Database/dbaas"),
     changes=(
-        Put(
-            ("tags", "sizeGB", *_AUTOSCALING),
-            body=("engine", "flavor", "dataCenter", "storage", "billingPlan", "networking", "autoscaling"),
-            translated=True,
-            required=("zone",),
+        _PUT,
+        *(
+            _PUT._replace(fields=(name,), edit_only=True)
+            for name in ("flavorName", "elasticIPReference", "billingPeriod")
         ),
     ),
     translation=Translation(to_request, from_response, normalize),
@@ -168,14 +173,13 @@ DBAAS = Kind(
     ),
     refusals=(
         Refusal(r"\bEngine\b.*not found", engine_advice),
-        Refusal(r"\bFlavor\b.*not found", flavor_advice),
+        Refusal(r"\bFlavor\b.*not found", flavor_advice, also_changes=True),
         Refusal(r"\bDataCenter cannot be modified", zone_advice, also_changes=True),
     ),
-    edit_advice=dict.fromkeys(
-        ("flavorName", "engine"),
-        "Revert the edit. For another value, add a second DBaaS, copy the data with the database's own tools, such as"
-        " mysqldump, and switch the application to it",
-    ),
+    edit_advice={
+        "engine": "Revert the edit. For another value, add a second DBaaS, copy the data with the database's own tools,"
+        " such as mysqldump, and switch the application to it",
+    },
     held_by=(Holder("Aruba.Database/backups", "dbaas", "nothing confirms that a backup outlives its DBaaS"),),
     recreate=False,
     irreplaceable=True,

@@ -139,7 +139,7 @@ def newer_version_note(spec: KaaSSpec, live: Live) -> str | None:
     if version_numbers(running) <= version_numbers(spec.kubernetesVersion):
         return None
     advice = f"set spec.kubernetesVersion to {running}"
-    return f"the cluster runs {running} and cannot be downgraded to {spec.kubernetesVersion}: {advice}"
+    return f"the cluster runs {running} and the operator does not downgrade it to {spec.kubernetesVersion}: {advice}"
 
 
 def version_advice(spec: KaaSSpec) -> str:

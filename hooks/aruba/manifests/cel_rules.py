@@ -93,6 +93,8 @@ def _transition_rule(kind: Kind, mutability: Mutability, name: str) -> CelRule |
         verb = "be raised" if field.version else "grow" if field.default is not None else "be turned on or raised"
         if field.version:
             advice = f"Set it to status.{name}"
+        elif name in kind.status.model_fields:  # the refused edit may itself be a revert
+            advice = f"Set it to at least status.{name}"
         return _build_rule(
             _cel_or(NOT_CREATED, *_cel_not_decreased(field), *_cel_undo_increase(kind, name), *exemptions),
             f"{name} can only {verb} once the resource exists. {advice}",

@@ -124,7 +124,7 @@ def _irreversible(kind: Kind, field: FieldSpec) -> IrreversibleField | None:
         return IrreversibleField(field=path, grows=field.grows, ifFailed=actual)
     is_password = field.confidential and field.name in kind.mutable
     needs_new_resource = mutability in (Mutability.REPLACES, Mutability.RENAMES, Mutability.REBUILDS)
-    if needs_new_resource or field.keyed or field.exclusive or is_password:
+    if needs_new_resource or field.keyed or field.exclusive or is_password or field in kind.edit_only:
         return IrreversibleField(field=path, ifFailed=RESTORE)
     return IrreversibleField(field=path) if mutability is not Mutability.FREE or field.on_delete else None
 

@@ -65,6 +65,7 @@ _RECORDS = (
     "lastChange",
     "waitingChanges",
     "appliedSpec",
+    "edits",
     "boundReferences",
     "account",
     "namesakes",
@@ -94,13 +95,13 @@ Aruba's Terraform and Crossplane providers lack them too. The reasons are from t
 | Type | Why |
 |---|---|
 | backup policy, assignment | A policy needs an assignment, and a reported deletion of an assignment never finished |
-| backup of a KaaS | The API cannot restore such a backup, and the only reported backup failed |
+| backup of a KaaS | The published API has no request to restore such a backup, and the only reported backup failed |
 | folder | Creating one returns no ID, and a Project is the operator's top-level kind |
 | image | In the only report, the image never became ready and could not be deleted |
 | alert rule | Its values are undocumented, and the API path for alert rules returned 404 |
-| bare metal | The API cannot delete it |
+| bare metal | The published API has no request to delete it |
 | VPS | Creating one returns no body, and no client supports it |
-| load balancer, alert, metric, audit event | The API can only read them |
+| load balancer, alert, metric, audit event | The published API only reads them |
 """
 
 Row = tuple[str, ...]

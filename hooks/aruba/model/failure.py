@@ -61,6 +61,8 @@ class Failure(NamedTuple):
     """The fields of the request that the API names as faulty."""
     remedies: tuple[Advice, ...] = ()
     """The advice that names a command or an annotation."""
+    account: str = ""
+    """The digest of the API key, if the key was refused or lacks a permission."""
 
     @property
     def category(self) -> str:

@@ -114,6 +114,8 @@ class Put(NamedTuple):
     method: str = "PUT"
     keeps_other_tags: bool = False
     """Tags that the spec has never had are no difference, and are not removed. The status needs `managedTags`."""
+    edit_only: bool = False
+    """The request changes one field, and only after an edit of that field. The status needs `edits`."""
 
 
 class Action(NamedTuple):
@@ -420,6 +422,9 @@ class Kind:
             if name not in kinds:
                 raise ValueError(f"{self.names.kind}: the path needs {{{name}}}, but no reference leads there")
         for change in self.changes:
+            is_edit_only = isinstance(change, Put) and change.edit_only
+            if is_edit_only and (len(change.fields) != 1 or "edits" not in self.status.model_fields):
+                raise ValueError(f"{self.names.kind}: a Put with edit_only needs exactly one field, and EditedStatus")
             for name in change.fields:
                 if name not in self.by_name:
                     raise ValueError(f"{self.names.kind}: a change names the unknown field {name}")
@@ -446,6 +451,12 @@ class Kind:
     def mutable(self) -> frozenset[str]:
         """The fields that a request can change. An edit of any other field is refused."""
         return frozenset(name for change in self.changes for name in change.fields)
+
+    @cached_property
+    def edit_only(self) -> tuple[FieldSpec, ...]:
+        """The mutable fields whose drift is never corrected."""
+        puts = (change for change in self.changes if isinstance(change, Put) and change.edit_only)
+        return tuple(self.by_name[put.fields[0]] for put in puts)
 
     @cached_property
     def attachments(self) -> tuple[FieldSpec, ...]:
@@ -542,7 +553,7 @@ class Kind:
     def hidden_required_fields(self, live: Live) -> list[str]:
         """Returns the fields that a PUT must repeat, although the cloud does not show them for this resource."""
         required = (name for change in self.changes if isinstance(change, Put) for name in change.required)
-        return [name for name in required if not self.by_name[name].read(live)]
+        return [name for name in dict.fromkeys(required) if not self.by_name[name].read(live)]
 
     def uses(self, kind: str) -> list[FieldSpec]:
         """Returns the references to a kind, except for the one to the owner."""

@@ -76,6 +76,16 @@ class Outputs(NamedTuple):
     download: Callable[[str, str, Deadline], Awaitable[Raw | Failure]]
 
 
+class KeptResource(NamedTuple):
+    """A resource that remains in the cloud although its object is removed."""
+
+    tenant: str
+    kind: str
+    id: str
+    path: str
+    """The API path of its collection, which has the ID of the project."""
+
+
 class Ports(NamedTuple):
     """The interfaces that a pass needs."""
 
@@ -84,6 +94,7 @@ class Ports(NamedTuple):
     clock: PassClock
     outputs: Outputs | None = None
     """A plan has none, so it neither downloads nor writes a Secret."""
+    log_kept: Callable[[KeptResource], None] = lambda resource: None
 
 
 Asker, Clock = Requester, PassClock  # released names

@@ -293,7 +293,8 @@ ALLOW_RESTORE = Remedy(
 )
 DOWNLOAD_BACKUP = Remedy(
     "download-backup",
-    "You want to restore a database backup into a database or DBaaS other than the original. The cloud cannot do that.",
+    "You want to restore a database backup into a database or DBaaS other than the original. The published "
+    "request has no such option.",
     "For any other database, delete this object, and load the backup with a database client. To save it to a file",
     "kubectl aruba download {name} -n {namespace}",
 )

@@ -194,6 +194,26 @@ class CommonStatus(Schema):
     """Ready, Stalled, one condition for each phase that the object has been in, and others such as DeletionBlocked."""
 
 
+class EditRecord(Schema):
+    """What the operator knows about a field that only an edit changes. An empty value means no reference."""
+
+    field: str
+    """Name of the field in the spec."""
+    settled: str
+    """The last value of the spec that needed no request. Any other value counts as an edit."""
+    sent: str | None = None
+    """The value that the cloud has accepted since, or may have."""
+    ignored: bool | None = None
+    """Whether the cloud has accepted that value without applying it. The operator does not send it again."""
+
+
+class EditedStatus(CommonStatus):
+    """The status fields of kinds with a `Put` that has `edit_only`."""
+
+    edits: list[EditRecord] | None = None
+    """The fields that the operator changes only after an edit of the spec, and never to correct drift."""
+
+
 class RotatingStatus(CommonStatus):
     """The status fields of kinds with a `Rotate`."""
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.observe.rebuild import OMITTED, parse_values
 from hooks.aruba.engine.observe.seed_minimum import raise_to_minimums
-from hooks.aruba.engine.observe.values import as_set
+from hooks.aruba.engine.observe.values import actual_values, as_set
 from hooks.aruba.engine.read.other_object import ids_in
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.status import read_status
@@ -228,8 +228,8 @@ class PlanSimulation:
         remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in events else ""
         self.planned.append(action(call, PlanVerb.CHANGE, fields, remark, warnings=tuple(disruptions(kind, *states))))
         self.planned += (action(None, PlanVerb.DESTROY, item=name) for name in removed_items(kind, *states))
-        for field in (field for field in kind.attachments if field.exclusive):
-            before, after = (as_set(field.read(state)) for state in states)
+        for field in (field for field in kind.references if field.exclusive and field.name in kind.mutable):
+            before, after = (as_set(actual_values(kind, state)[field.name]) for state in states)
             for detached_id in before - after:
                 self._resources.release(detached_id)
 

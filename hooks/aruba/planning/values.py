@@ -59,8 +59,11 @@ def removed_items(kind: Kind, before: Live, after: Live) -> Iterator[str]:
 
 
 def disruptions(kind: Kind, before: Live, after: Live) -> Iterator[str]:
-    """Yields a warning for each item of a keyed list that the cloud must rebuild for a change."""
+    """Yields a warning for each change that may disrupt a service, such as a rebuilt item of a keyed list."""
     olds, news = actual_values(kind, before), actual_values(kind, after)
+    for field in kind.edit_only:
+        if olds[field.name] != news[field.name]:
+            yield f"the cloud may refuse or ignore the change of {field.name}, or interrupt the service for it"
     for field in kind.keyed:
         assert field.keyed is not None
         for name, _, _ in keyed.changed_parts(field, olds[field.name] or {}, news[field.name], field.keyed.disruptive):

@@ -5,15 +5,24 @@ from __future__ import annotations
 import secrets
 from base64 import b64encode
 from datetime import datetime
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from hooks.aruba.engine.act.requests import delete_request
+from hooks.aruba.engine.observe.edits import as_text, shown_value
 from hooks.aruba.model.failure import Cause, Failure
-from hooks.aruba.model.live import Live
+from hooks.aruba.model.fields import set_at, without_none
+from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.wire import Call
 from hooks.cli.probe.account import ProbeError
 from hooks.cli.probe.data_loss import check_kept
-from hooks.cli.probe.session import CreatedResource, ProbeSession, ResourceFailedError, rejection_of
+from hooks.cli.probe.session import (
+    MAX_ATTEMPTS,
+    CreatedResource,
+    ProbeSession,
+    ResourceFailedError,
+    error_status,
+    rejection_of,
+)
 from hooks.cli.probe.trials import TrialNetwork
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
@@ -38,7 +47,7 @@ class DatabaseLogin(NamedTuple):
 
 
 async def probe_dbaas(session: ProbeSession, net: TrialNetwork) -> CreatedResource:
-    """Creates, probes and returns a DBaaS. It has no public address, and no rule lets anybody in."""
+    """Creates, probes and returns a DBaaS. No rule lets anybody in, also while it has a public address."""
     dbaas = await session.create("DBaaS", "probe-dbaas", DBAAS_SPEC, *net)
     login = await create_user(session, dbaas, net.project)
     await _probe_passwords(session, login)
@@ -53,7 +62,9 @@ async def probe_dbaas(session: ProbeSession, net: TrialNetwork) -> CreatedResour
         session.findings.record("put-harmless", "the DBaaS has failed")
         raise
     await check_kept(session, "put-harmless", "the PUT", dbaas.found, database.found, login.user.found, grant.found)
-    return await _probe_updates(session, dbaas)
+    await _probe_updates(session, dbaas)
+    await _probe_edits(session, dbaas, net.project)
+    return dbaas._replace(found=await session.wait_ready(dbaas.found))
 
 
 async def probe_deletion(session: ProbeSession, dbaas: CreatedResource) -> None:
@@ -150,7 +161,7 @@ async def _probe_names(session: ProbeSession, database: CreatedResource) -> None
         record("name-case", upper_case)
 
 
-async def _probe_updates(session: ProbeSession, dbaas: CreatedResource) -> CreatedResource:
+async def _probe_updates(session: ProbeSession, dbaas: CreatedResource) -> None:
     """Repeats the operator's PUT, and then sends bodies that the operator avoids."""
     record = session.findings.record
     body = await session.build_put(dbaas, {}, "tags")
@@ -160,7 +171,46 @@ async def _probe_updates(session: ProbeSession, dbaas: CreatedResource) -> Creat
         live = dbaas.found.kind.translated((await session.wait_ready(dbaas.found)).live)
         if (enabled := live.get("autoscaling.enabled")) is not None:
             record("put-omits", "" if enabled else "autoscaling is off")
-    refusal = rejection_of(await session.send_put(dbaas, body, {"flavor": {"name": LARGER_FLAVOR}}))
-    found = await session.wait_ready(dbaas.found)
-    record("flavor-fixed", "" if refusal else "works" if found.live.get("flavor.name") == LARGER_FLAVOR else "ignored")
-    return dbaas._replace(found=found)
+
+
+async def _probe_edits(session: ProbeSession, dbaas: CreatedResource, project: CreatedResource) -> None:
+    """Changes the flavor, the public address and the billing period, and undoes each change that works.
+
+    The billing period is last, so that a month is billed only for the smallest flavor.
+    """
+    address = await session.create("ElasticIP", "probe-dbaas-address", {}, project)
+    edits = (
+        ("dbaas-flavor", "flavorName", LARGER_FLAVOR, DBAAS_SPEC["flavorName"]),
+        ("dbaas-address", "elasticIPReference", address.found.item_path, None),
+        ("dbaas-billing", "billingPeriod", "Month", "Hour"),
+    )
+    for key, name, new, old in edits:
+        if await _try_edit(session, key, dbaas, name, new, "the change"):
+            await _try_edit(session, key, dbaas, name, old, "the change back")
+
+
+async def _try_edit(session: ProbeSession, key: str, dbaas: CreatedResource, name: str, value: Any, label: str) -> bool:
+    """Sends the operator's PUT with another value of one field. Returns whether the cloud may have applied it."""
+    kind = dbaas.found.kind
+    field = kind.by_name[name]
+    assert field.at is not None
+    body = await session.build_put(dbaas, {}, "tags")
+    set_at(body["properties"], field.at.path, value)
+    body["properties"] = without_none(body["properties"])
+    result = await session.send_put(dbaas, body, {})
+    if isinstance(result, Failure):
+        session.log(result.text)
+        session.findings.record(key, f"{label} is refused with {error_status(result)}")
+        return False
+    wanted = as_text(last_segment(value) if field.to else value)
+
+    def read(live: Live) -> str | None:
+        return shown_value(kind, field, live)
+
+    found = await session.wait_ready(dbaas.found, lambda live: read(live) in (None, wanted), MAX_ATTEMPTS)
+    if read(found.live) is None:
+        session.findings.note(key, f"{label} is accepted, but the DBaaS does not show the value")
+        return True
+    is_applied = read(found.live) == wanted
+    session.findings.record(key, "" if is_applied else f"{label} is ignored")
+    return is_applied

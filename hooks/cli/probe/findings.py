@@ -70,7 +70,9 @@ ASSUMPTIONS = MappingProxyType(
         "put-harmless": "a PUT of a DBaaS keeps its state, databases, users and grants",
         "put-size": "a PUT of a DBaaS without its size is refused",
         "put-omits": "a PUT of a DBaaS keeps the autoscaling that it omits",
-        "flavor-fixed": "a PUT of a DBaaS with another flavor is refused",
+        "dbaas-flavor": "a PUT changes the flavor of a DBaaS",
+        "dbaas-address": "a PUT gives a DBaaS a public address, and removes it",
+        "dbaas-billing": "a PUT changes the billing period of a DBaaS",
         "cluster-details": "a KaaS shows its management address and the range of its Pods",
         "cluster-pools": "a KaaS shows its pools in nodePools",
         "cluster-access": "a KaaS shows who can reach its API server, so that a PUT can repeat it",
@@ -121,6 +123,7 @@ LIMITS = MappingProxyType(
     {
         "volume-grows": "the API cannot show the size that a server sees",
         "patch-resize": "the API cannot show a restart, or the memory that the server sees",
+        "dbaas-flavor": "the API cannot show a restart, or the memory that the server sees",
         "put-harmless": "the API cannot show a restart, or the tables",
         "database-download-format": "only the start of the file is checked, and it is not loaded",
         "database-restore-scope": "the API cannot show whether the tables of that database are overwritten",

@@ -34,7 +34,9 @@ BILLABLE_RESOURCES = (
     "backup, all BILLED by the hour"
 )
 MANAGED_RESOURCES = (
-    "a DBO1A2 database server and a cluster of two K2A4 nodes with a volume and a load balancer, all BILLED by the hour"
+    "a DBO1A2 database server with an address, and a cluster of two K2A4 nodes with a volume and a load balancer, all "
+    "BILLED by the hour. The database server is also resized to DBO1A4, and switched to monthly billing and back, so "
+    "it may be BILLED FOR A MONTH"
 )
 
 

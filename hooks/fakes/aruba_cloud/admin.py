@@ -44,6 +44,9 @@ class TokenChange(_Body):
     revoke: str | None = None
     lifetime: float | None = Field(None, ge=0)
     clients: dict[str, str] = Field(default_factory=dict)
+    """Secrets by client ID. Each client ID is an account of its own, unless `accounts` has it."""
+    accounts: dict[str, str] = Field(default_factory=dict)
+    """By client ID: an earlier client ID whose account it shares, as the second key of a rotation does."""
 
 
 class Kubeconfig(_Body):
@@ -164,7 +167,7 @@ class AdminApi:
 
     def tokens(self, request: Request, body: bytes) -> Any:
         change, tokens = TokenChange.model_validate_json(body), self.world.tokens
-        tokens.clients |= change.clients
+        tokens.add_clients(change.clients, change.accounts)
         if change.lifetime is not None:
             tokens.lifetime = change.lifetime
         return {"revoked": tokens.revoke(change.revoke) if change.revoke else 0, "lifetime": tokens.lifetime}

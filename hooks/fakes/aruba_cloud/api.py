@@ -24,9 +24,9 @@ ORIGINAL_PATH = "original_path"  # scope member: the path before the conversion 
 
 @dataclass(frozen=True)
 class ApiRequest:
-    """An authenticated request. `client` is the token's client ID; `path` keeps the case in which it was sent."""
+    """An authenticated request. `account` owns the token; `path` keeps the case in which it was sent."""
 
-    client: str
+    account: str
     path: str
     ids: Mapping[str, str]
     query: Mapping[str, str]
@@ -44,12 +44,12 @@ def endpoint(world: World, path: str, handlers: Mapping[str, Handler]) -> Route:
     async def handle(request: Request) -> Response:
         body = read_body("", await request.body())
         world.settle()
-        client = world.tokens.owner(request.headers.get("authorization", ""), world.now())
-        if client is None:
+        account = world.tokens.owner(request.headers.get("authorization", ""), world.now())
+        if account is None:
             raise ApiError(401, "Unauthorized")
         handler = handlers["GET" if request.method == "HEAD" else request.method]
         original, origin = request.scope[ORIGINAL_PATH], str(request.base_url).rstrip("/")
-        return handler(ApiRequest(client, original, request.path_params, dict(request.query_params), body, origin))
+        return handler(ApiRequest(account, original, request.path_params, dict(request.query_params), body, origin))
 
     return Route(path, handle, methods=list(handlers))
 
@@ -64,8 +64,8 @@ async def handle_error(world: World, request: Request, raised: Exception) -> Res
 
 
 def can_see_project(request: ApiRequest, project: Resource) -> bool:
-    """Whether the client may see a project: its own, or one without an owner."""
-    return project.owner in (None, request.client)
+    """Whether the account may see a project: its own, or one without an owner."""
+    return project.owner in (None, request.account)
 
 
 def locate(world: World, request: ApiRequest, kind: Kind) -> Resource:

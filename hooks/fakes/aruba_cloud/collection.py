@@ -57,7 +57,9 @@ class Collection:
         if self.world.quirks.order_refused == self.kind.name:
             raise invalid(("Ecommerce.SubscriptionServices.OrderId", "invalid"))
         self._check_name(parent, request)
-        resource = self.create_resource(parent, self._with_unsafe_defaults(request.body), request.query, request.client)
+        resource = self.create_resource(
+            parent, self._with_unsafe_defaults(request.body), request.query, request.account
+        )
         thin_create, body = self.world.quirks.thin_create, self.body(resource)
         if tag_loss := self.world.quirks.drops_tags.get(self.kind.name):
             resource.hidden["dropped_tags"], resource.tags = resource.tags, []

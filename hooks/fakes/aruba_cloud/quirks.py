@@ -198,8 +198,12 @@ class Quirks(BaseModel):
     """Has no effect. It is accepted so that existing scripts can still set it."""
     size_optional: bool = False
     """A PUT of a DBaaS without `storage` keeps the size. Off: it returns 400."""
-    flavor_change: Literal["works", "ignored"] | None = None
-    """What a PUT of a DBaaS does with another flavor. Off: 400."""
+    flavor_change: Literal["works", "ignored", "refused"] | None = "works"
+    """What a PUT of a DBaaS does with another flavor. null means `refused`."""
+    address_change: Literal["works", "ignored", "refused"] = "works"
+    """What a PUT of a DBaaS does with another elastic IP, or without the one that the DBaaS has."""
+    billing_change: Literal["works", "ignored", "refused"] = "works"
+    """What a PUT of a DBaaS does with another billing period."""
     put_resets_omitted: bool = False
     """A PUT of a DBaaS, KaaS or tunnel resets the optional settings that it omits. Off: they stay."""
     put_resets_databases: bool = False

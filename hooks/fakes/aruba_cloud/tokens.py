@@ -37,9 +37,19 @@ class TokenIssuer:
 
     def __init__(self, clients: Mapping[str, str], ids: IdGenerator) -> None:
         self.clients = dict(clients)
+        self.accounts: dict[str, str] = {}
+        """The account of each client ID that has none of its own. An account is named after its first client ID."""
         self.lifetime = DEFAULT_LIFETIME
         self._ids = ids
         self._tokens: dict[str, _Token] = {}
+
+    def add_clients(self, secrets: Mapping[str, str], accounts: Mapping[str, str]) -> None:
+        """Adds clients, and joins those in `accounts` to the account of another client. Raises ValueError."""
+        if unknown := {*accounts, *accounts.values()} - {*self.clients, *secrets}:
+            raise ValueError(f"accounts names unknown client IDs: {', '.join(sorted(unknown))}")
+        self.clients |= secrets
+        for client, other in accounts.items():
+            self.accounts[client] = self.accounts.get(other, other)
 
     def grant(self, authorization: str, form: Mapping[str, Any], now: datetime) -> dict[str, Any]:
         """Issues a token for the credentials in the HTTP Basic header or the form; raises OAuthError if wrong."""
@@ -56,9 +66,9 @@ class TokenIssuer:
         return self._issue(client, now)
 
     def owner(self, authorization: str, now: datetime) -> str | None:
-        """Returns the client ID of a valid token."""
+        """Returns the account of a valid token."""
         token = self._find_token(authorization)
-        return token.client if token and token.expires > now else None
+        return self.accounts.get(token.client, token.client) if token and token.expires > now else None
 
     def client_of(self, authorization: str) -> str | None:
         """Returns the client ID of a token, even if it has expired."""

@@ -56,7 +56,10 @@ async def test_the_deletion_of_a_resource_in_use_waits(kind: str, name: str) -> 
         await system.until_reason(kind, name, "InUse", within=5)
         await asyncio.sleep(700 if name == "shop-data" else 60)  # one case outlasts the phase timeout of 600 s
         message = (await system.status(kind, name))["message"]
-        assert message == f"Still used by {SERVER}. Delete it first, or remove the reference from its spec"
+        assert (
+            message
+            == f"Still used by {SERVER}. Remove the reference from its spec, or delete it if you no longer need it"
+        )
         assert is_active_and_ready(await system.get("CloudServer", "shop") or {})
         assert await system.writes(since) == []
         await system.delete("CloudServer", "shop")

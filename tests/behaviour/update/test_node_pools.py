@@ -383,7 +383,7 @@ async def test_bad_input_names_the_field_and_the_next_edit_corrects_it() -> None
             ("nodePools", [MAIN_POOL | {"nodes": 0}], "spec.nodePools[main] needs at least 1 node"),
             ("nodePools", [MAIN_POOL | {"autoscaling": {"min": 3, "max": 2}}], "autoscaling.min is above max"),
             ("nodePools", [MAIN_POOL | {"flavorName": "K9A9"}], "flavorName of spec.nodePools (K9A9)"),
-            ("nodePools", [MAIN_POOL | {"zone": "ITBG-2"}], "spec.nodePools[main].zone cannot change from ITBG-1 to"),
+            ("nodePools", [MAIN_POOL | {"zone": "ITBG-2"}], "does not change spec.nodePools[main].zone from ITBG-1 to"),
             ("kubernetesVersion", "1.99.0", "does not offer spec.kubernetesVersion 1.99.0"),
         ):
             await edit(system, KAAS, field, value)

@@ -76,7 +76,8 @@ async def test_a_server_names_the_key_pair_that_was_created_again() -> None:
         await until_status(system, "CloudServer", "Active", "ChangeRefused", stalled=True, within=120)
         new = (await system.status("KeyPair", "shop"))["resourceID"]
         assert whole_message(await system.status("CloudServer", "shop")) == (
-            f"The cloud cannot change this: spec.keyPairReference is {new} (KeyPair default/shop), the cloud has {old}"
+            "The operator cannot change this: "
+            f"spec.keyPairReference is {new} (KeyPair default/shop), the cloud has {old}"
             ". This CloudServer continues to use its current resource. Refer to the object that manages "
             "that resource, or remove the reference. To use the other resource, create another CloudServer"
         )

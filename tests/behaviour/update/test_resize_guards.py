@@ -293,3 +293,15 @@ async def test_plan_shows_the_replacement_and_the_command_why_shows_an_obstacle(
         assert "is not resized" in (await plan_report(system, items[-1])).data["problems"][0]["message"]
         await run_command(system, "why cs shop")  # cs is short for CloudServer
         assert "because BlockStorage default/shop-data is Deleting" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(("period", "named"), [("Year", "Year"), (None, "the present one")])
+async def test_plan_and_event_name_the_billing_period_that_a_resize_loses(period, named) -> None:
+    async with running_server() as (system, old_id):
+        await system.admin("POST", f"resources/{old_id}", {"properties": {"billingPlan": {"billingPeriod": period}}})
+        warning = f"the new server gets the default billing period instead of {named}"
+        result = await plan_report(system, *stack(flavorName=NEW_FLAVOR, resizePolicy="Replace"))
+        assert any(warning in line for line in result.lines)
+        await resize(system)
+        [message] = await system.until(lambda: system.event_messages(reason="Resizing"))
+        assert warning in message

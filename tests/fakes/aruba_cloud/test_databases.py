@@ -57,8 +57,8 @@ async def test_a_dbaas_blocks_the_deletion_of_its_network_and_is_deleted_with_it
         ({}, {"engine": None}, 400),
         ({}, {"dataCenter": None}, 400),
         ({}, {"storage": {"sizeGb": 19}}, 400),  # the storage cannot shrink from 20 GB
-        ({}, {"flavor": {"name": "DBO4A8"}}, 400),  # another flavor
-        ({"flavorChange": "works"}, {"flavor": {"name": "DBO4A8"}}, 200),
+        ({}, {"flavor": {"name": "DBO4A8"}}, 200),  # another flavor
+        *(({"flavorChange": answer}, {"flavor": {"name": "DBO4A8"}}, 400) for answer in ("refused", None)),
         ({}, {"storage": None}, 400),
         ({"sizeOptional": True}, {"storage": None}, 200),  # a PUT without `storage` keeps the size
         ({"sameSizeRefused": True}, {}, 200),  # this quirk has no effect; it is kept for existing scripts

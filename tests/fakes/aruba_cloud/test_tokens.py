@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from hooks.fakes.aruba_cloud import token_path
+from hooks.fakes.aruba_cloud import ADMIN_PATH, token_path
 from tests.fakes.aruba_cloud.harness import CloudClient
 
 
@@ -90,3 +90,15 @@ async def test_a_project_belongs_to_the_client_that_made_it(cloud: CloudClient) 
         assert (response.status_code, response.json()["title"]) == (403, "Forbidden")
     assert [value["metadata"]["name"] for value in (await cloud.get("/projects"))["values"]] == ["open"]
     assert (await cloud.get(shared["uri"]))["metadata"]["name"] == "open"
+
+
+async def test_clients_of_one_account_share_their_projects(cloud: CloudClient) -> None:
+    uri = await cloud.create("/projects", "mine", {}, has_location=False)
+    for client, earlier in (("second", "one"), ("third", "second")):
+        await cloud.admin("POST", "/tokens", {"clients": {client: "s"}, "accounts": {client: earlier}})
+        await cloud.login(client, "s")
+        assert (await cloud.call("GET", uri)).status_code == 200
+    mistyped = {"clients": {"fourth": "s"}, "accounts": {"fourth": "onw"}}
+    response = await cloud.client.post(f"{ADMIN_PATH}/tokens", json=mistyped)
+    assert response.status_code == 400
+    assert "unknown client IDs: onw" in response.text

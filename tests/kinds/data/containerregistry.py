@@ -46,11 +46,10 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
         "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), valid=SECOND),
         "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
-        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), valid=SECOND),
         # The tests create `second`, a bootable volume, and `plain`, which is not bootable.
         "volumeReference": ImmutableValues(rejected_by_rule(SECOND, "VolumeMustNotBeBootable"), valid=ref("plain")),
     },
-    edits={"tags": TAGS, "billingPeriod": ("Month", "Year")},
+    edits={"tags": TAGS, "billingPeriod": ("Month", "Year"), "elasticIPReference": ()},
     other_spelling={"properties": {"size": "small"}, **LOWER_CASE_REGION},
     drift=({"properties": {"billingPlan": {"billingPeriod": "Year"}}}, "PUT"),  # a change, and the reaction
     recreated=False,

@@ -22,10 +22,10 @@ def put_properties(spec: Object) -> Object:
     numbers = {"availableSpace": scaling["freeGB"], "stepSize": scaling["stepGB"]}
     return {
         "engine": {"id": "mysql-8.0"},
-        "flavor": {"name": "DBO2A4"},
+        "flavor": {"name": spec["flavorName"]},
         "dataCenter": "ITBG-1",
         "storage": {"sizeGb": spec.get("sizeGB", 20)},
-        "billingPlan": {"billingPeriod": "Hour"},
+        "billingPlan": {"billingPeriod": spec["billingPeriod"]},
         "autoscaling": {"enabled": True, **numbers} if scaling.get("enabled", True) else {"enabled": False},
     }
 
@@ -51,17 +51,17 @@ DATA = KindData(  # __init__.py explains the fields and the imported constants
         "engine": ImmutableValues(
             rejected_by_cloud("oracle-1", "does not offer spec.engine oracle-1"), valid="mssql-2022-web"
         ),
-        "flavorName": ImmutableValues(rejected_by_cloud("DBO9A9", "does not offer spec.flavorName DBO9A9"), "DBO4A8"),
         "zone": ImmutableValues(rejected_by_cloud("ITBG-9", "'ITBG-9' is not one of"), valid="ITBG-2"),
-        "billingPeriod": ImmutableValues(valid="Month"),
         "vpcReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "VPCMustMatchSubnet")),
         "subnetReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSubnet"), valid=SECOND),
         "securityGroupReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchSecurityGroup"), SECOND),
-        "elasticIPReference": ImmutableValues(rejected_by_rule(ELSEWHERE, "ProjectMustMatchElasticIP"), valid=SECOND),
     },
     edits={
         "tags": TAGS,
         "sizeGB": (50, 60),
+        "flavorName": ("DBO4A8", "DBO1A2"),
+        "billingPeriod": ("Month", "Hour"),
+        "elasticIPReference": (),  # see tests/behaviour/update/test_edit_only_fields.py
         "autoscaling.enabled": (False, True),
         "autoscaling.freeGB": (3, 4),
         "autoscaling.stepGB": (10, 20),

@@ -169,7 +169,7 @@ def _remove_deleting_volumes(state: State) -> None:
 FIXES: dict[str, Callable[[State], None]] = {
     "validation failed: [": _correct_spec,
     "Correct the spec": _write_other_spec,
-    "The cloud cannot change this": _restore_old_value,
+    "The operator cannot change this": _restore_old_value,
     "arubacloud.com/resource-name=": partial(_annotate, RESOURCE_NAME, "unit-b"),
     "arubacloud.com/resource-id=": lambda state: _annotate(RESOURCE_ID, _named_ids(state)[0], state),
     "arubacloud.com/on-external-delete=recreate": partial(_annotate, ON_EXTERNAL_DELETE, "recreate"),

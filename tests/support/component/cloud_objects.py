@@ -40,9 +40,9 @@ def security_rule(port: int = 3306) -> str:
     )
 
 
-def dbaas(annotations: dict[str, str] | None = None) -> str:
+def dbaas(annotations: dict[str, str] | None = None, flavor: str = "DBO1A2") -> str:
     network = dict.fromkeys(("vpcReference", "subnetReference", "securityGroupReference"), "shop")
-    return cloud_manifest("DBaaS", "shop", annotations, engine="mysql-8.0", flavorName="DBO1A2", sizeGB=20, **network)
+    return cloud_manifest("DBaaS", "shop", annotations, engine="mysql-8.0", flavorName=flavor, sizeGB=20, **network)
 
 
 def database(annotations: dict[str, str] | None = None) -> str:

@@ -438,8 +438,7 @@ spec:
                 || (has(self.spec) && has(self.spec.sizeGB) && self.spec.sizeGB >= oldSelf.spec.sizeGB)
                 || (has(self.spec) && has(self.spec.sizeGB) && has(oldSelf.status.sizeGB) && self.spec.sizeGB >= oldSelf.status.sizeGB)
                 || (has(oldSelf.status.differingFields) && 'sizeGB' in oldSelf.status.differingFields)
-              message: sizeGB can only grow once the resource exists. Revert the edit, or create another BlockStorage with
-                a new name
+              message: sizeGB can only grow once the resource exists. Set it to at least status.sizeGB
               reason: FieldValueForbidden
               fieldPath: .spec.sizeGB
             - rule: |-

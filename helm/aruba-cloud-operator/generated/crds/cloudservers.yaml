@@ -112,13 +112,14 @@ spec:
                   type: string
                 resizePolicy:
                   description: With Replace, an edit of flavorName replaces the server, with downtime. The default is Refuse.
+                    The new server does not keep a monthly or yearly billing period.
                   type: string
                   enum:
                     - Refuse
                     - Replace
                 rebuildPolicy:
                   description: With Replace, an edit of the boot volume, key pair or user data replaces the server. The
-                    default is Refuse.
+                    default is Refuse. The new server does not keep a monthly or yearly billing period.
                   type: string
                   enum:
                     - Refuse

@@ -58,7 +58,7 @@ spec:
           priority: 1
       schema:
         openAPIV3Schema:
-          description: A managed registry for container images. Its password cannot be set or read through the API.
+          description: A managed registry for container images. No published request sets or returns its password.
           type: object
           properties:
             apiVersion:
@@ -377,6 +377,31 @@ spec:
                 lastHandledReconcileAt:
                   description: Last value of the annotation arubacloud.com/reconcile-at that the operator has handled.
                   type: string
+                edits:
+                  description: The fields that the operator changes only after an edit of the spec, and never to correct
+                    drift.
+                  type: array
+                  items:
+                    description: What the operator knows about a field that only an edit changes. An empty value means no
+                      reference.
+                    type: object
+                    properties:
+                      field:
+                        description: Name of the field in the spec.
+                        type: string
+                      settled:
+                        description: The last value of the spec that needed no request. Any other value counts as an edit.
+                        type: string
+                      sent:
+                        description: The value that the cloud has accepted since, or may have.
+                        type: string
+                      ignored:
+                        description: Whether the cloud has accepted that value without applying it. The operator does not
+                          send it again.
+                        type: boolean
+                    required:
+                      - field
+                      - settled
                 url:
                   description: Public URL of the registry.
                   type: string

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from hooks.aruba.engine.act.stale_calls import StaleCheck, check_before_secret
 from hooks.aruba.engine.decide import connection_secret as decide
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.failures import PERMISSION_ADVICE
+from hooks.aruba.engine.decide.failures import rule_for
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.fingerprint import Fingerprint
@@ -171,7 +171,8 @@ class _SecretWriter:
         readers = ((key.key, key.read), *key.more)
         values = {name: b"" if isinstance(response, Failure) else read(response) for name, read in readers}
         if isinstance(response, Failure) and response.lacks_permission:
-            text = f"{self._ctx.api_key_label} has no permission to download it. {PERMISSION_ADVICE}"
+            rule = rule_for(self._ctx, response, deleting=False)
+            text = rule.append_advice(f"{self._ctx.api_key_label} has no permission to download it")
             return _MissingValue(text, keep_old=True)
         failed = _MissingValue("the download from the cloud failed. The operator retries", keep_old=True)
         return values if all(values.values()) else failed

@@ -164,7 +164,9 @@ def put_body(subject: PutSubject, put: Put, fields: Collection[str], live: Live)
             requested = field.name in put.if_changed and field.name in fields
             if field.at is None or not (requested or field.at.path.split(".")[0] in put.body):
                 continue
-            if (value := _put_value(subject, put, field, field.name in fields, live)) is not None:
+            value = _put_value(subject, put, field, field.name in fields, live)
+            is_removed = field.to is not None and field.name in fields
+            if value is not None or is_removed:
                 set_at(properties, field.at.path, value)
         _drop_incomplete(kind, put, properties)
         body["properties"] = kind.translation.write(properties) if put.translated and kind.translation else properties
@@ -180,7 +182,8 @@ def _put_value(subject: PutSubject, put: Put, field: FieldSpec, is_changed: bool
     """Returns the value of a field in a PUT, or None if the cloud's member is repeated as it is."""
     kind, references, shown = subject.kind, subject.references, field.read(live)
     value = _request_value(field, references)
-    is_known = subject.created_by_us or field.name in kind.mutable or field.default is None or value != field.default
+    is_enforced = field.name in kind.mutable and field not in kind.edit_only
+    is_known = subject.created_by_us or is_enforced or field.default is None or value != field.default
     may_be_hidden = shown is None or (shown == [] and bool(value))
     is_missing = may_be_hidden and (is_known or field.name in put.required) and field.name not in put.only_if_shown
     if not (is_changed or is_missing):

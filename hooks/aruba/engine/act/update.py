@@ -124,7 +124,7 @@ def _check_items(assessment: Assessment, field: FieldSpec, live: Live) -> Failur
         return Failure(Cause.NOT_READY, text, sent=False)
     if changed := keyed.changed_parts(field, desired, actual, field.keyed.fixed):
         name, wanted, present = changed[0]
-        text = f"spec.{name} cannot change from {present} to {wanted}"
+        text = f"the operator does not change spec.{name} from {present} to {wanted}"
         advice = f"Set it to {present}, or give that entry a new {field.keyed.key} to replace it"
         return Failure(Cause.SEMANTIC, text, title="Fixed value", sent=False, advice=advice)
     return None

@@ -72,10 +72,7 @@ class Assessment(Context):
     @property
     def is_resend(self) -> bool:
         """Whether the next change is one that the cloud already accepted but does not show."""
-        previous, digest = self.previous, self.diff.changes[0].digest if self.diff.changes else None
-        if digest in previous.waiting_changes:
-            return previous.waiting_changes[digest].accepted
-        return previous.change_accepted and digest == previous.last_change
+        return bool(self.diff.changes) and self.previous.accepted_change(self.diff.changes[0].digest) is not None
 
     @property
     def attach_blockers(self) -> tuple[str, ...]:

@@ -9,8 +9,10 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.engine.read.context import Context, Goal
+from hooks.aruba.model.annotations import RESOURCE_ACCOUNT, recorded_value
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.common.reconcile import requeue
+from hooks.common.text import capitalize
 
 MINUTE, HOUR = 60.0, 3600.0
 QUICK_RETRY_PERIOD = 5 * MINUTE
@@ -78,9 +80,29 @@ MAX_BACKOFF_BY_REASON = MappingProxyType(
 """The maximum backoff after a failed create or change, by the reason in the status."""
 
 
-def rule_for(failure: Failure, deleting: bool) -> FailureRule:
+def rule_for(ctx: Context, failure: Failure, deleting: bool) -> FailureRule:
     rule = (DELETE_RULES if deleting else WRITE_RULES)[failure.cause]
-    return rule._replace(reason=failure.reason or rule.reason, advice=failure.advice or rule.advice)
+    advice = failure.advice or advise_on_changed_key(ctx, failure) or rule.advice
+    return rule._replace(reason=failure.reason or rule.reason, advice=advice)
+
+
+def advise_on_changed_key(ctx: Context, failure: Failure) -> str:
+    """Returns the advice if the API key that has failed is not the one that has worked before, else an empty string.
+
+    The new key may be another customer's, so nobody should grant it more. A new object has only the records of the
+    objects that it refers to. A key that may only read replaces the record in the status, but not that of the create.
+    """
+    if not failure.account:
+        return ""
+    accounts = {ctx.previous.account, *(other.status.get("account") for other in ctx.references.objects)}
+    if failure.lacks_permission:
+        accounts.add(recorded_value(ctx.parent.metadata, RESOURCE_ACCOUNT))
+    if accounts <= {failure.account, "", None}:
+        return ""
+    return (
+        f"{capitalize(ctx.api_key_label)} has changed. Restore the previous key, or store another key of the same"
+        " account with the same permissions"
+    )
 
 
 class Retry(NamedTuple):

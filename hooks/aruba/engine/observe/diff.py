@@ -15,6 +15,7 @@ from datetime import timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
+from hooks.aruba.engine.observe.edits import Edit, EditState, edit_digest, find_edits
 from hooks.aruba.engine.observe.hidden_fields import find_hidden_fields
 from hooks.aruba.engine.observe.owned_items import owned_keys
 from hooks.aruba.engine.observe.rebuild import built_values, edited_fields, undecided_fields
@@ -71,7 +72,7 @@ class UnmanagedLink(NamedTuple):
 
 
 class PendingChange(NamedTuple):
-    """One request that resolves the differences in `fields`; for an action, `add` and `remove` are IDs."""
+    """One request that resolves the differences in `fields`; for a reference, `add` and `remove` are IDs."""
 
     change: Change
     fields: tuple[str, ...]
@@ -115,6 +116,8 @@ class Diff(NamedTuple):
     """The fields that the cloud has accepted but does not show."""
     rebuilt: tuple[str, ...] = ()
     """The fields in `immutable` whose edit a rebuild can apply."""
+    edits: tuple[Edit, ...] = ()
+    """The state of the fields that only an edit changes. A difference that gets no request is in `immutable`."""
 
     @property
     def unresolved_fields(self) -> list[str]:
@@ -138,7 +141,33 @@ def compute_diff(ctx: Context, live: Live | None) -> Diff:
     unknown = dict.fromkeys(name for name in hidden if desired[name] is not None)
     diff = _compare_values(ctx, live, desired, {**actual, **unknown})
     diff = _refuse_redirected(ctx, diff._replace(hidden=hidden), live)
+    if ctx.kind.edit_only:
+        diff = _with_edits(ctx, diff, live, desired, actual)
     return _with_rebuild(ctx, diff, live) if ctx.kind.rebuild_fields else diff
+
+
+def _with_edits(ctx: Context, diff: Diff, live: Live, desired: Values, actual: Values) -> Diff:
+    """Adds a request for each edit of a field that only an edit changes, so that a refusal blocks no other change."""
+    edits = find_edits(ctx, live, desired, actual)
+    states = {edit.record.field: edit.state for edit in edits if edit.state is not EditState.NONE}
+    immutable = [item for item in diff.immutable if item.field not in states]
+    changes, waits = list(diff.changes), list(diff.waits)
+    for name, state in states.items():
+        if state is EditState.IGNORED:
+            immutable.append(ImmutableField(name, desired[name], actual[name]))
+        elif problems := [other.problem for other in ctx.references.for_field(name) if other.problem]:
+            waits += problems
+        else:
+            changes.append(_plan_edit(ctx.kind, ctx.kind.by_name[name], desired, actual))
+    return diff._replace(changes=tuple(changes), immutable=tuple(immutable), waits=tuple(waits), edits=edits)
+
+
+def _plan_edit(kind: Kind, field: FieldSpec, desired: Values, actual: Values) -> PendingChange:
+    put = next(change for change in kind.changes if field.name in change.fields)
+    pending = PendingChange(put, put.fields, edit_digest(field, desired))
+    if field.to is None:
+        return pending
+    return pending._replace(add=as_set(desired[field.name]), remove=as_set(actual[field.name]))
 
 
 def _with_rebuild(ctx: Context, diff: Diff, live: Live) -> Diff:
@@ -248,7 +277,9 @@ def _unconfirmed_fields(ctx: Context, desired: Values, actual: Values, desired_d
     else:
         edited = ctx.origin is Origin.CREATED and ctx.parent.metadata.generation > 1
     for put in ctx.kind.changes if edited or previous.last_change else ():
-        if isinstance(put, Put) and not (previous.change_accepted and previous.last_change == _digest_of(put, desired)):
+        if not isinstance(put, Put) or put.edit_only:
+            continue
+        if not (previous.change_accepted and previous.last_change == _digest_of(put, desired)):
             names = [name for name in put.fields if actual[name] is None and desired[name] is not None]
             is_dropped = ctx.kind.collection.drops_tags and not previous.applied_spec  # a new resource needs no PUT
             yield from (ctx.kind.by_name[name] for name in names if not (name == "tags" and is_dropped))
@@ -304,8 +335,8 @@ def _wrong_parents(ctx: Context, live: Live) -> Iterator[Violation]:
 
 
 def _is_changeable(kind: Kind, field: FieldSpec, desired: Values, actual: Values) -> bool:
-    """Whether a request can resolve the difference in this field."""
-    if field.name not in kind.mutable:
+    """Whether a request resolves the difference in this field, whatever has caused it."""
+    if field.name not in kind.mutable or field in kind.edit_only:
         return False
     return not (field.grows and field.exceeds(actual[field.name] or 0, desired[field.name]))
 

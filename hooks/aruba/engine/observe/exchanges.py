@@ -89,7 +89,7 @@ async def detach_first(ctx: Context, diff: Diff, kube: KubePort, deadline: Deadl
     previous, changes = ctx.previous, []
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
-        if not (field.exclusive and pending.add and pending.remove):
+        if not (field in ctx.kind.attachments and field.exclusive and pending.add and pending.remove):
             changes.append(pending)
             continue
         detach = pending._replace(digest=digest([pending.digest, "detach"]), add=frozenset())

@@ -62,7 +62,7 @@ def _with_replacement(ctx: Context, diff: Diff, live: Live | None) -> Diff:
     if not edited or unfixable:
         return diff
     if live.unremovable:
-        text = "The cloud never deletes this preset: add another object, or restore the old value"
+        text = "The cloud marks this preset as not deletable: add another object, or restore the old value"
         return diff._replace(irreplaceable=Message(text))
     if keeps_resource(ctx.policies, ctx.origin):
         undo = remedies.advise_step("To keep it as it is, restore the old value")

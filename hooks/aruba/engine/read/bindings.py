@@ -34,12 +34,17 @@ def recorded_bindings(previous: PreviousStatus) -> dict[str, ReferenceBinding]:
     return {parts[0]: ReferenceBinding(*parts) for parts in rows if len(parts) == len(ReferenceBinding._fields)}
 
 
+def _bindings_in_force(kind: Kind, previous: PreviousStatus) -> dict[str, ReferenceBinding]:
+    """Omits the bindings that an earlier release has recorded for fields that are mutable."""
+    return {name: binding for name, binding in recorded_bindings(previous).items() if name not in kind.mutable}
+
+
 def redirected_references(kind: Kind, references: ResolvedRefs, previous: PreviousStatus) -> tuple[OtherObject, ...]:
     """Returns the references with a new name that does not lead to the same resource, or to none yet.
 
     The name of a copy's source may come to mean another object without any edit, so it counts only after an edit.
     """
-    recorded = recorded_bindings(previous)
+    recorded = _bindings_in_force(kind, previous)
 
     def leads_elsewhere(new: ReferenceBinding) -> bool:
         old, field = recorded.get(new.field, new), kind.by_name[new.field]
@@ -52,12 +57,12 @@ def redirected_references(kind: Kind, references: ResolvedRefs, previous: Previo
 def lost_references(kind: Kind, references: ResolvedRefs, previous: PreviousStatus) -> tuple[OtherObject, ...]:
     """Returns the referenced objects that no longer have the resource with which this object's was last seen.
 
-    Another ID in a field that actions change is only an edit that is not applied yet.
+    Another ID in a mutable field is only an edit that is not applied yet.
     """
 
     def is_lost(reference: OtherObject) -> bool:
         recorded = previous.ids_of(kind.by_name[reference.field].id_field)
-        replaced = reference.id.lower() not in {"", *recorded} and kind.by_name[reference.field] not in kind.attachments
+        replaced = reference.id.lower() not in {"", *recorded} and reference.field not in kind.mutable
         return bool(recorded) and (reference.lost or replaced)
 
     return tuple(filter(is_lost, references.objects))
@@ -67,7 +72,7 @@ def next_bindings(kind: Kind, references: ResolvedRefs, previous: PreviousStatus
     """Returns the entries for the new `status`. A reference gets its first entry when it is known to be right."""
     if not status.get("resourceID"):
         return []
-    bindings, redirected = recorded_bindings(previous), redirected_references(kind, references, previous)
+    bindings, redirected = _bindings_in_force(kind, previous), redirected_references(kind, references, previous)
     for reference in references.objects:
         field, new = kind.by_name[reference.field], ReferenceBinding.from_object(reference)
         matched = new.id in ids_in(status, field.id_field) or (field.source and previous.applied_spec)

@@ -6,7 +6,7 @@ from hooks.common.kube_types.objects import Raw
 
 RESOURCE_FIELDS = frozenset(
     {
-        *("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces"),
+        *("origin", "appliedSpec", "defaultedFields", "hiddenFields", "replaces", "edits"),
         *("seenSecret", "sentSecret", "secretDigest", "pendingSecret"),
         *("volumeIDs", "flavorName", "resize", "builtFrom", "managedTags"),
     }

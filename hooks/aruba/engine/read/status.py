@@ -159,6 +159,12 @@ class PreviousStatus(NamedTuple):
         entries = [text.split() for text in strings_in(self.raw.get("waitingChanges"))]
         return {parts[0]: WaitingChange(parts[1] == ACCEPTED, parse_time(parts[2])) for parts in entries if parts[2:]}
 
+    def accepted_change(self, digest: str) -> WaitingChange | None:
+        """Returns the record of this change if the cloud has accepted it, whether or not it was sent last."""
+        last = WaitingChange(self.change_accepted, self.next_attempt)
+        change = last if digest == self.last_change else self.waiting_changes.get(digest)
+        return change if change is not None and change.accepted else None
+
     @property
     def remembered(self) -> Remembered:
         return read_remembered(self.raw)

@@ -8,12 +8,13 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import describe_fields
 from hooks.aruba.engine.decide.step import MAX_CHANGE_BACKOFF, is_change_given_up
 from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
+from hooks.aruba.engine.observe.edits import EditState
 from hooks.aruba.engine.observe.hidden_fields import find_uneditable_fields
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.ownership import fits_attempt_time
 from hooks.aruba.engine.observe.rebuild import built_values, has_consent
 from hooks.aruba.engine.observe.rotation import secret_error
-from hooks.aruba.engine.observe.values import value_pairs
+from hooks.aruba.engine.observe.values import digest, value_pairs
 from hooks.aruba.engine.read.bindings import lost_references
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.policies import keeps_resource
@@ -22,7 +23,7 @@ from hooks.aruba.engine.read.users import user_conflicts
 from hooks.aruba.engine.report.messages import EXPIRED_NOTE, format_value
 from hooks.aruba.engine.report.progress import PassReport, next_poll
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import DRIFT_POLICY, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME, CreateMark
+from hooks.aruba.model.annotations import DRIFT_POLICY, MOVED_FROM, RESOURCE_ID, RESOURCE_NAME, CreateMark, reconcile_at
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import Phase, Reason
@@ -34,6 +35,8 @@ from hooks.common.reconcile import requeue
 from hooks.common.text import capitalize, list_first, one_line
 
 CHANGE_BACK = advise_step("To keep the value of the spec, undo the change in the console if that is possible")
+FOLLOW_CLOUD = advise_step("Set the spec to the cloud's value (this changes nothing in the cloud)")
+GIVE_UP = advise_step("To give up, revert the edit")
 
 
 def report_updating(assessment: Assessment, outcome: Outcome) -> PassReport:
@@ -67,7 +70,7 @@ def report_without_effect(assessment: Assessment) -> PassReport | None:
     cause = f" ({live.failure_reason})" if live.failure_reason else ""
     text = f"The cloud has accepted the change of {fields}, but has not applied it{cause}"
     resend = remedies.SEND_AGAIN.advise(assessment.subject, value=assessment.previous.text_of("nextAttemptTime") or "1")
-    advice = (resend, advise_step("To give up, revert the edit"))
+    advice = (resend, GIVE_UP)
     phase = Phase.UPDATING if assessment.previous.was_active else Phase.WAITING
     after = next_poll(assessment)
     return PassReport(
@@ -115,7 +118,7 @@ def report_lost_with_reference(assessment: Assessment) -> PassReport | None:
 def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
     """Reports that nothing is left to send, with the differences that no request can resolve."""
     if assessment.diff.immutable or assessment.diff.protected or assessment.diff.drift:
-        parts = [_describe_immutable(assessment)] if assessment.diff.immutable else []
+        parts = list(_describe_unresolved(assessment))
         parts += assessment.diff.protected
         parts += [_describe_drift(assessment)] if assessment.diff.drift else []
         reason = "DetachBlocked" if assessment.diff.protected else "Drifted"
@@ -165,22 +168,48 @@ def _describe_rebuild(assessment: Assessment) -> Message:
     return Message(cause, (advise_step(consent), advise_step(undo)))
 
 
-def _describe_immutable(assessment: Assessment) -> Message:
-    if all(field.field in assessment.diff.rebuilt for field in assessment.diff.immutable):
+def _describe_unresolved(assessment: Assessment) -> Iterator[Message]:
+    """Describes the differences for which the operator sends no request, by cause."""
+    diff = assessment.diff
+    ignored_names = {edit.record.field for edit in diff.edits if edit.state is EditState.IGNORED}
+    unedited_names = {field.name for field in assessment.kind.edit_only} - ignored_names
+    if ignored := [field for field in diff.immutable if field.field in ignored_names]:
+        cause = f"The cloud has accepted the change, but has not applied it: {_format_fields(assessment, ignored)}"
+        resend = remedies.SEND_AGAIN.advise(assessment.subject, value=_new_reconcile_value(assessment))
+        yield Message(f"{cause}. The operator does not repeat the request", (GIVE_UP, resend))
+    if unedited := [field for field in diff.immutable if field.field in unedited_names]:
+        cause = f"The operator changes this only after an edit: {_format_fields(assessment, unedited)}"
+        yield Message(cause, (FOLLOW_CLOUD, advise_step("To apply the spec's present value, set it again after that")))
+    if fixed := [field for field in diff.immutable if field.field not in ignored_names | unedited_names]:
+        yield _describe_immutable(assessment, fixed)
+
+
+def _new_reconcile_value(assessment: Assessment) -> str:
+    """Returns a value that the annotation reconcile-at does not have yet, and that is the same in every pass."""
+    return digest(reconcile_at(assessment.parent.metadata))
+
+
+def _format_fields(assessment: Assessment, fields: Iterable[ImmutableField]) -> str:
+    return _format_differences((field.field, _label_wanted(assessment, field), field.actual) for field in fields)
+
+
+def _describe_immutable(assessment: Assessment, fields: list[ImmutableField]) -> Message:
+    shown = [field for field in fields if field.field not in assessment.diff.rebuilt]
+    if not shown:
         return _describe_rebuild(assessment)
-    shown = (field for field in assessment.diff.immutable if field.field not in assessment.diff.rebuilt)
-    differences = ((field.field, _label_wanted(assessment, field), field.actual) for field in shown)
-    way, resize = assessment.diff.irreplaceable or _immutable_advice(assessment), assessment.kind.resize
-    message = Message.join((Message(f"The cloud cannot change this: {_format_differences(differences)}"), way), ". ")
+    way, resize = assessment.diff.irreplaceable or _immutable_advice(assessment, fields), assessment.kind.resize
+    message = Message.join(
+        (Message(f"The operator cannot change this: {_format_fields(assessment, shown)}"), way), ". "
+    )
     if resize is not None and resize.field in assessment.diff.unresolved_fields:
         later = f"Only a later edit resizes the server, and only with spec.{resize.policy}: Replace"
         return message.with_advice(advise_step(later))
     return message
 
 
-def _immutable_advice(assessment: Assessment) -> Message:
+def _immutable_advice(assessment: Assessment, differences: list[ImmutableField]) -> Message:
     """Returns advice that keeps the resource. The difference usually comes from the cloud, as the CRD refuses edits."""
-    fields = [assessment.kind.by_name[field.field] for field in assessment.diff.immutable]
+    fields = [assessment.kind.by_name[field.field] for field in differences]
     if all(field.to is not None for field in fields):
         removable = all(field.optional and not (field.inherited or field.supplies) for field in fields)
         removable = removable and not has_consent(assessment)  # that would rebuild the server without it
@@ -188,13 +217,12 @@ def _immutable_advice(assessment: Assessment) -> Message:
         another = f"To use the other resource, create another {assessment.kind}"
         cause = f"This {assessment.kind} continues to use its current resource"
         return Message(cause, (advise_step(undo), advise_step(another)))
-    follow = advise_step("Set the spec to the cloud's value (this changes nothing in the cloud)")
     if assessment.origin is Origin.ADOPTED and not keeps_resource(assessment.policies, assessment.origin):
         keep = remedies.KEEP_WHEN_DELETED.advise(assessment.subject)
-        return Message("Deleting this object deletes the resource", (follow, keep))
+        return Message("Deleting this object deletes the resource", (FOLLOW_CLOUD, keep))
     if all(field.name in assessment.kind.replace.fields for field in fields):
-        return Message("A third value in the spec replaces the resource", (follow, CHANGE_BACK))
-    return Message(advice=(follow,) if assessment.origin is Origin.ADOPTED else (follow, CHANGE_BACK))
+        return Message("A third value in the spec replaces the resource", (FOLLOW_CLOUD, CHANGE_BACK))
+    return Message(advice=(FOLLOW_CLOUD,) if assessment.origin is Origin.ADOPTED else (FOLLOW_CLOUD, CHANGE_BACK))
 
 
 def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:
@@ -331,7 +359,7 @@ def _annotation_notes(assessment: Assessment) -> Iterator[Message]:
         yield Message(cause, (remedies.CORRECT_ID.advise(assessment.subject, id=resource_id),))
     if name and live is not None and live.name and name != live.name:
         yield Message(
-            f"the annotation {RESOURCE_NAME} is {name[:64]!r}, but a resource cannot be renamed: its name remains "
+            f"the annotation {RESOURCE_NAME} is {name[:64]!r}, but the operator renames no resource: its name remains "
             f"{live.name!r}"
         )
 

@@ -3,7 +3,7 @@
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect
+from hooks.aruba.engine.decide.objections import DELAYED, ObjectionEffect
 from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deleted_together import awaited_owner, outermost_deleting
@@ -43,10 +43,11 @@ from hooks.common.webhook_api.replies import RetryLater
 UNREACHABLE_CAUSES = frozenset({Cause.TECHNICAL, Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.NOT_VISIBLE})
 """The failures for which orphaning helps, because it needs neither credentials nor a response."""
 DELETING_MESSAGE = "Waiting until the cloud has deleted the resource"
-ONE_USER_ADVICE = "it first, or remove the reference from its spec"
-COPIES_ADVICE = "these first, if you no longer need their data"
+ONE_USER_ADVICE = "Remove the reference from its spec, or delete it if you no longer need it"
+USERS_ADVICE = "Remove the references from their specs, or delete them if you no longer need them"
+COPIES_ADVICE = "Delete these first, if you no longer need their data"
 """The reference of a copy to its source cannot be removed."""
-RESTORES_ADVICE = "these first, if you no longer need them"
+RESTORES_ADVICE = "Delete these first, if you no longer need them"
 RESTORE_CREDENTIALS = advise_step("Restore the API key or the access to it, so that the deletion can continue")
 WAIT_FOR_RETRY = advise_step("Wait for the next attempt")
 REPAIR = advise_step("Repair the resource in the cloud")
@@ -142,12 +143,12 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         report = _report_blocked(assessment, "Still used by ", users, "InUse")
         if all(user.deleting for user in users):
             return report
-        step = "them first, or remove the references from their specs" if len(users) > 1 else ONE_USER_ADVICE
+        step = USERS_ADVICE if len(users) > 1 else ONE_USER_ADVICE
         if all(user.kind.source is not None for user in users):
             step = COPIES_ADVICE
         elif all(user.kind.source or user.kind.invocation for user in users):
             step = RESTORES_ADVICE
-        return _warn_of_data_loss(assessment, report._replace(message=f"{report.message}. Delete {step}"))
+        return _warn_of_data_loss(assessment, report._replace(message=f"{report.message}. {step}"))
     if assessment.observation.failure is not None:
         return _report_unreachable(assessment, assessment.observation.failure)
     return _report_waiting_for_cloud(assessment)
@@ -281,7 +282,7 @@ def _report(
 
 def _report_objections(assessment: Assessment) -> PassReport:
     """Reports why nothing is deleted. Changes of an owner start no pass, so the first requeues are short."""
-    first, causes = assessment.objections[0], _describe_objections(assessment.objections)
+    first, causes = assessment.objections[0], _describe_objections(assessment)
     if first.effect is ObjectionEffect.ORPHAN:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, f"{ORPHANED_PREFIX}{first.text}", "Deleting", after=0.05)
     if first.effect is ObjectionEffect.PAUSE:
@@ -307,24 +308,26 @@ def _report_objections(assessment: Assessment) -> PassReport:
     return _or_keep(assessment, report._replace(stalled=True))
 
 
-def _describe_objections(objections: tuple[Objection, ...]) -> Message:
+def _describe_objections(assessment: Assessment) -> Message:
     """Joins the objections. If several reads have failed for the same cause, only the first of them is named."""
     messages: list[Message] = []
     seen_failures: set[str] = set()
-    for objection in objections:
+    for objection in assessment.objections:
         if objection.failure is None:
             messages.append(objection.message)
             continue
         digest = failure_digest(objection.failure.text)
         cause = "" if digest in seen_failures else objection.text
         seen_failures.add(digest)
-        messages.append(Message(cause, (_advise_on_failure(objection.failure), *objection.advice), objection.objects))
+        messages.append(
+            Message(cause, (_advise_on_failure(assessment, objection.failure), *objection.advice), objection.objects)
+        )
     return Message.join(messages)
 
 
-def _advise_on_failure(failure: Failure) -> Advice:
+def _advise_on_failure(assessment: Assessment, failure: Failure) -> Advice:
     """Returns the step that lets the deletion continue. It precedes `keep-resource`, which leaves a billed resource."""
-    if advice := failures.rule_for(failure, deleting=True).advice:
+    if advice := failures.rule_for(assessment, failure, deleting=True).advice:
         return advise_step(advice)
     return RESTORE_CREDENTIALS if failure.cause is Cause.CREDENTIALS else WAIT_FOR_RETRY
 
@@ -388,7 +391,7 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
     """Reports a DELETE that was refused or has an unknown result. The next pass reads the resource before a retry."""
     if failure.cause is Cause.BUSY:
         return retry_cloud(failure, 1)
-    rule = failures.rule_for(failure, deleting=True)
+    rule = failures.rule_for(assessment, failure, deleting=True)
     began = assessment.previous.phase_start if _has_started(assessment) else None
     wait, refused_since = failures.plan_retry(assessment, failure, rule, began)
     report = PassReport(
@@ -408,13 +411,13 @@ def _report_request_failed(assessment: Assessment, failure: Failure) -> PassRepo
     if failure.cause in UNREACHABLE_CAUSES:
         report = _or_keep(assessment, report)
     if report.advice and (rule.advice or failure.cause in UNREACHABLE_CAUSES):
-        advice = (_advise_on_failure(failure), *report.advice)
+        advice = (_advise_on_failure(assessment, failure), *report.advice)
         report = report._replace(message=f"Delete failed: {failure.text}", advice=advice)
     return report
 
 
 def _report_unreachable(assessment: Assessment, failure: Failure) -> PassReport:
-    rule = failures.rule_for(failure, deleting=True)
+    rule = failures.rule_for(assessment, failure, deleting=True)
     accepted = assessment.previous.delete_accepted and assessment.previous.next_attempt is None
     return PassReport(
         Phase.DELETING,
@@ -424,5 +427,5 @@ def _report_unreachable(assessment: Assessment, failure: Failure) -> PassReport:
         failure=failure,
         restart_clock=not _has_started(assessment),
         requeue_after=min(requeue.MAX_WAIT, failure.retry_after or requeue.POLL_INTERVAL),
-        advice=(_advise_on_failure(failure), remedies.KEEP_RESOURCE.advise(assessment.subject)),
+        advice=(_advise_on_failure(assessment, failure), remedies.KEEP_RESOURCE.advise(assessment.subject)),
     )

@@ -49,7 +49,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
     if failure.cause is Cause.BUSY:
         return retry_cloud(failure, 1)
     failure, advice, retry_soon = _explain_refusal(assessment, failure)
-    rule = failures.rule_for(failure, deleting=False)
+    rule = failures.rule_for(assessment, failure, deleting=False)
     if retry_soon:
         rule = rule._replace(max_backoff=failures.MINUTE)
     began = None if assessment.edited else assessment.previous.phase_start  # an edit starts backoff and timeout again
@@ -114,7 +114,7 @@ def _assumption_advice(assessment: Assessment, failure: Failure) -> str:
 def _rotation_advice(assessment: Assessment, failure: Failure) -> str:
     """Explains a 403 to a new password. The cloud also responds in this way if it does not offer the request."""
     is_rotation = bool(assessment.diff.changes) and isinstance(assessment.diff.changes[0].change, Rotate)
-    if not is_rotation or not failure.lacks_permission:
+    if not is_rotation or not failure.lacks_permission or failures.advise_on_changed_key(assessment, failure):
         return ""
     return "Either the API key lacks a permission, or the cloud does not support this change"
 
@@ -143,7 +143,7 @@ def report_unreachable(assessment: Assessment, failure: Failure) -> PassReport |
         return report_unchanged(assessment, requeue.MAX_WAIT)
     if failure.cause is Cause.THROTTLED and not assessment.previous.phase:
         return retry_cloud(failure, 2)
-    rule = failures.rule_for(failure, deleting=False)
+    rule = failures.rule_for(assessment, failure, deleting=False)
     phase = current_phase(assessment)
     reason = Reason.SYNCHRONIZED if phase is Phase.ACTIVE else current_reason(assessment, phase)
     text = describe_lookup_failure(assessment, failure, rule)

@@ -116,7 +116,7 @@ def _report_failure(assessment: Assessment, request: ResizeRequest, failure: Fai
         text = f"The {_noun(assessment)} continues when the result of a request is known: {failure.text}"
         return _progress(assessment, text, requeue.USUAL_FIRST_POLL)
     report = _report_blocked(assessment, request, Message(failure.text, failure.remedies))
-    stalled = failure.reason == RESIZE_BLOCKED or failures.rule_for(failure, deleting=False).stalled
+    stalled = failure.reason == RESIZE_BLOCKED or failures.rule_for(assessment, failure, deleting=False).stalled
     return report._replace(stalled=stalled, backoff=wait, show_retry_time=True, requeue_after=requeue.POLL_INTERVAL)
 
 

@@ -14,6 +14,7 @@ from typing import Any
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import CLOUD_CHANGING_STEPS, PRESENT_STATES, Step
+from hooks.aruba.engine.observe.edits import as_text, recorded_edits, records_for_create
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
 from hooks.aruba.engine.observe.owned_items import item_records
 from hooks.aruba.engine.observe.ownership import conflict_record
@@ -21,7 +22,7 @@ from hooks.aruba.engine.observe.rebuild import edited_fields
 from hooks.aruba.engine.observe.rotation import secret_status
 from hooks.aruba.engine.observe.seed_minimum import minimum_fields
 from hooks.aruba.engine.observe.shared_tags import managed_tags
-from hooks.aruba.engine.observe.values import as_set
+from hooks.aruba.engine.observe.values import as_set, desired_values
 from hooks.aruba.engine.read.bindings import next_bindings, redirected_references
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.fingerprint import Fingerprint
@@ -79,6 +80,7 @@ def compose_status(step: Step, assessment: Assessment, outcome: Outcome, report:
     status["boundReferences"] = next_bindings(assessment.kind, assessment.references, assessment.previous, status)
     status.update(_secret_fields(step, assessment, outcome))
     status.update(built_from_field(step, assessment))
+    status.update(_edit_fields(step, assessment, outcome))
     if step is Step.ADOPT and isinstance(outcome, Done) and not outcome.rival:
         status.update(inherited_status(assessment))
     status.update(resize_fields(step, assessment, outcome))
@@ -215,6 +217,24 @@ def _cloud_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
     return fields
 
 
+def _edit_fields(step: Step, assessment: Assessment, outcome: Outcome) -> Raw:
+    """Returns `status.edits`, with the value that this pass has sent unless the cloud has clearly refused it."""
+    kind, diff = assessment.kind, assessment.diff
+    if step is Step.RECORD_INTENT:
+        return {"edits": None}
+    records = records_for_create(assessment) if step is Step.CREATE else [edit.record for edit in diff.edits]
+    may_be_applied = isinstance(outcome, Done) or (isinstance(outcome, Failure) and outcome.sent)
+    sent_fields = diff.changes[0].fields if step is Step.UPDATE and may_be_applied else ()
+    entries = []
+    for record in records:
+        entry = record.model_dump(exclude_none=True)
+        if record.field in sent_fields:
+            entry["sent"] = as_text(desired_values(kind, assessment.references)[record.field])
+            entry.pop("ignored", None)
+        entries.append(entry)
+    return {"edits": entries} if entries else {}
+
+
 def _has_added_tenant(assessment: Assessment) -> bool:
     """Whether a Project names a tenant although it was created without one. The CRD's rule cannot read annotations."""
     if assessment.kind.owner is not None or "tenant" not in assessment.parent.spec:
@@ -319,10 +339,20 @@ def _from_reference(assessment: Assessment, live: Live, mark: Of) -> Any:
     """Returns a status field of a referenced object while the cloud shows that the two are attached."""
     field = assessment.kind.by_name[mark.reference]
     attached = as_set(field.read(assessment.kind.translated(live)))
-    if not attached and field.name not in assessment.kind.mutable and assessment.origin is Origin.CREATED:
+    if not attached and field in assessment.kind.edit_only:
+        attached = as_set(_settled_id(assessment, field)) if assessment.origin is Origin.CREATED else attached
+    elif not attached and field.name not in assessment.kind.mutable and assessment.origin is Origin.CREATED:
         attached = as_set(assessment.references.ids(field))  # the create attached it, and the cloud may hide that
     objects = [ref for ref in assessment.references.for_field(mark.reference) if ref.id.lower() in attached]
     return objects[0].status.get(mark.field) if objects else None
+
+
+def _settled_id(assessment: Assessment, field: FieldSpec) -> str | None:
+    """Returns the ID that counts as attached while the cloud shows none. An edit counts only once it is applied."""
+    records = recorded_edits(assessment) | {edit.record.field: edit.record for edit in assessment.diff.edits}
+    if field.name in records:
+        return records[field.name].settled or None
+    return next(iter(assessment.previous.ids_of(field.id_field) or as_set(assessment.references.ids(field))), None)
 
 
 def _from_source(assessment: Assessment, live: Live, name: str, mark: OfSource) -> Any:
@@ -348,6 +378,9 @@ def _reference_id_fields(assessment: Assessment, live: Live) -> Raw:
             fields[field.id_field] = _source_id(assessment, field, live)
             continue
         desired, actual = assessment.references.ids(field), field.read(live) if field.at or field.read_by else None
+        if field in assessment.kind.edit_only:
+            fields[field.id_field] = actual or _settled_id(assessment, field)
+            continue
         recorded = assessment.previous.ids_of(field.id_field)
         confirmed = isinstance(actual, frozenset) and field.name not in live.assumed
         if not assessment.previous.confirmed and assessment.attempt.at is not None and confirmed:

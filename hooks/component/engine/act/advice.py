@@ -21,6 +21,7 @@ from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.workloads import value_at
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import Kinds
@@ -117,7 +118,15 @@ class RefusalExplainer(NamedTuple):
         recreate = step.consent or self._recreation(step, live)
         fields = list_first(_immutable_fields(failure))
         change = change or Message(f"a field cannot be changed: {fields}" if fields else "a field cannot be changed")
-        return Message.join((change, recreate, keep), ". ")
+        return Message.join((change, *self._describe_grown_fields(dependent, live), recreate, keep), ". ")
+
+    def _describe_grown_fields(self, dependent: Dependent, live: Raw) -> Iterator[Message]:
+        """Names the live sizes and versions that the manifest would change. Other values could be confidential."""
+        for field in self.kinds[dependent.key[:2]].irreversible:
+            pointer = field.field.split(".")
+            value = value_at(live, *pointer) if field.grows else None
+            if isinstance(value, int | str) and value != value_at(dependent.body, *pointer):
+                yield Message(f"The live value of {field.field} is {value}")
 
     async def _explain_stateful_set(self, dependent: Dependent, live: Raw, resource: ApiResource) -> Message:
         if dependent.key[:2] != STATEFUL_SET:

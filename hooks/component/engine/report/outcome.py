@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Container, Iterable, Mapping
 from datetime import datetime
 from typing import NamedTuple
@@ -39,6 +40,7 @@ REQUEUE_NOW = 0.01
 """The delay in seconds before a pass that only needs the stored status. Metacontroller ignores 0."""
 _MAX_STATE_LENGTH = 400
 _CANNOT_IMPERSONATE = 'cannot impersonate resource "serviceaccounts"'
+_DENIED_NAMESPACE = re.compile(r'User "[^"]+" cannot \w+ resource .* in the namespace "([a-z0-9-]+)"')
 """Only these words of the API server tell the operator's missing permission from one of the ServiceAccount."""
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
@@ -153,9 +155,14 @@ def failed(message: Message | str, code: int = 0) -> Outcome:
 
 def request_refused(failure: KubeFailure, namespace: str) -> Outcome:
     """Returns the outcome of a permanent failure for a Component in this Namespace."""
-    is_not_allowed = failure.code == 403 and _CANNOT_IMPERSONATE in failure.server_message
-    advice = (ALLOW_NAMESPACE.advise(namespace=namespace),) if is_not_allowed else ()
-    return failed(Message(failure.text, advice), failure.code)
+    denial = failure.server_message if failure.code == 403 else ""
+    if _CANNOT_IMPERSONATE in denial:
+        return failed(Message(failure.text, (ALLOW_NAMESPACE.advise(namespace=namespace),)), failure.code)
+    denied = _DENIED_NAMESPACE.search(denial)
+    if denied and denied[1] != namespace:
+        step = "Check that Namespace in the manifests. If it is intended, ask an administrator for a RoleBinding there"
+        return failed(f"{failure.text}. {step}", failure.code)
+    return failed(failure.text, failure.code)
 
 
 def retrying(message: Message | str, after: float) -> Outcome:

@@ -16,7 +16,7 @@ from hooks.fakes.aruba_cloud.network.security import SECURITY_GROUP
 from hooks.fakes.aruba_cloud.network.subnet import SUBNET
 from hooks.fakes.aruba_cloud.network.vpc import VPC
 from hooks.fakes.aruba_cloud.project.rules import PROJECT
-from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource
+from hooks.fakes.aruba_cloud.resource import Json, Kind, OnDone, Resource, unlink
 from hooks.fakes.aruba_cloud.rules import CreateRequest, KindRules
 from hooks.fakes.aruba_cloud.validation import ZONES, BodyReader, last_segment, read_billing_plan
 from hooks.fakes.aruba_cloud.world import World
@@ -64,7 +64,7 @@ class DBaaSRules(KindRules):
         resource.hidden["ready"] = when
 
     def apply_update(self, world: World, resource: Resource, metadata: BodyReader, properties: BodyReader) -> None:
-        """Engine, data center and network cannot change. A request must repeat them, and must have the size."""
+        """A request must repeat the engine, data center, VPC, subnet and security group, and must have the size."""
         stored, quirks = resource.properties, world.quirks
         if properties.nested("engine").text("id") != stored["engine"]["id"]:
             properties.add_error("Engine", NO_FLAVOR)
@@ -79,15 +79,18 @@ class DBaaSRules(KindRules):
         flavor = (
             _read_product(properties, "flavor", "name", FLAVORS) if "flavor" in properties else stored["flavor"]["name"]
         )
-        if flavor != stored["flavor"]["name"] and quirks.flavor_change is None:
+        if flavor != stored["flavor"]["name"] and quirks.flavor_change in ("refused", None):
             properties.add_error("Flavor", "Flavor cannot be modified")
+        address = _read_address(world, resource, properties)
         size = _read_size(properties, minimum=stored["storage"]["sizeGb"], required=not quirks.size_optional)
-        changed = {"billingPlan": read_billing_plan(properties), "autoscaling": _read_autoscaling(properties)}
+        changed = {"billingPlan": _read_plan(world, resource, properties), "autoscaling": _read_autoscaling(properties)}
         properties.check()
         stored |= {name: value for name, value in changed.items() if name in properties or quirks.put_resets_omitted}
         stored["storage"] = {"sizeGb": size or stored["storage"]["sizeGb"]}
         if quirks.flavor_change == "works":
             stored["flavor"] = _flavor_body(flavor)
+        if quirks.address_change == "works":
+            _set_address(world, resource, address)
 
     def on_updated(self, world: World, resource: Resource, when: datetime) -> None:
         for content in world.store.descendants(resource) if world.quirks.put_resets_databases else ():
@@ -119,6 +122,42 @@ def backups_of(world: World, service: Resource) -> list[Resource]:
     """Returns the backups of all databases of a service."""
     backups = world.store.children(service.project, "DBaaSBackup")
     return [backup for backup in backups if backup.hidden.get("service") is service]
+
+
+def _read_plan(world: World, service: Resource, properties: BodyReader) -> Json:
+    """Returns the billing plan that a PUT results in."""
+    current: Json = service.properties["billingPlan"]
+    plan = read_billing_plan(properties)
+    if "billingPlan" in properties and plan != current and world.quirks.billing_change == "refused":
+        properties.add_error("BillingPlan", "BillingPlan cannot be modified")
+    return current if world.quirks.billing_change == "ignored" else plan
+
+
+def _read_address(world: World, service: Resource, properties: BodyReader) -> Resource | None:
+    """Returns the elastic IP that a PUT asks for; raises an error if it is missing, not ready, or in use."""
+    current: Resource | None = service.hidden["network"].get("elasticIp")
+    uri = properties.nested("networking").text("elasticIpUri")
+    if last_segment(uri or "") == (current.id if current else ""):
+        return current
+    if world.quirks.address_change == "refused":
+        properties.add_error("ElasticIp", "ElasticIp cannot be modified")
+    if not uri:
+        return None
+    address = require_resource(world, service.project, ELASTIC_IP, uri, "elasticIp")
+    check_unused(address, "elasticIp")
+    return address
+
+
+def _set_address(world: World, service: Resource, address: Resource | None) -> None:
+    network = service.hidden["network"]
+    if address is network.get("elasticIp"):
+        return
+    if old := network.pop("elasticIp", None):
+        unlink(service, old)
+        lifecycle.refresh_state(old, world.now())
+    if address is not None:
+        network["elasticIp"] = address
+        bind_resource(service, address, world.now())
 
 
 def _read_product(reader: BodyReader, name: str, member: str, catalog: tuple[str, ...]) -> str:

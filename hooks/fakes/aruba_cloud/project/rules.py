@@ -43,7 +43,7 @@ def _read_properties(properties: BodyReader) -> Json:
 
 
 def _clear_other_defaults(world: World, resource: Resource) -> None:
-    """A client has at most one default project."""
+    """An account has at most one default project."""
     if not resource.properties["default"]:
         return
     for other in world.store.projects():

@@ -53,7 +53,7 @@ class FlatBodyCollection(Collection):
         if service is not None and not service.settled:
             raise not_settled(KMS.typology)
         body = {"metadata": {"name": BodyReader(request.body).text("name")}, "properties": request.body}
-        resource = self.create_resource(service, body, request.query, request.client)
+        resource = self.create_resource(service, body, request.query, request.account)
         thin = self.world.quirks.thin_create
         if thin in ("noBody", "204"):
             return Response(status_code=204 if thin == "204" else 201)

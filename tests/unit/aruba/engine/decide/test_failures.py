@@ -37,7 +37,7 @@ def test_every_cause_has_a_rule_for_writes_and_a_rule_for_deletions() -> None:
 @pytest.mark.parametrize("deleting", [False, True])
 @pytest.mark.parametrize("cause", Cause)
 def test_a_rule_has_reason_stalled_flag_and_maximum_backoff(cause: Cause, deleting: bool) -> None:
-    rule = rule_for(Failure(cause, "text"), deleting)
+    rule = rule_for(None, Failure(cause, "text"), deleting)
     assert (rule.reason, rule.stalled, rule.max_backoff) == EXPECTED_RULES[cause][deleting]
 
 
@@ -47,7 +47,7 @@ def test_the_advice_follows_the_text_of_the_failure() -> None:
 
 
 def test_a_failure_can_override_the_reason_of_its_rule() -> None:
-    rule = rule_for(Failure(Cause.IN_USE, "text", reason="SnapshotsExist"), deleting=True)
+    rule = rule_for(None, Failure(Cause.IN_USE, "text", reason="SnapshotsExist"), deleting=True)
     assert rule == DELETE_RULES[Cause.IN_USE]._replace(reason="SnapshotsExist")
 
 
@@ -58,7 +58,7 @@ def delay(
 
     `is_down` means that a replacement which deletes the old resource first is under way; `edited`, a changed spec.
     """
-    rule, began = rule_for(failure, goal is Goal.DELETE), EPOCH - timedelta(seconds=elapsed)
+    rule, began = rule_for(None, failure, goal is Goal.DELETE), EPOCH - timedelta(seconds=elapsed)
     previous = SimpleNamespace(refused_since=began, condition=lambda _: {"reason": rule.reason})
     parent = SimpleNamespace(metadata=SimpleNamespace(uid="uid"))
     ctx = SimpleNamespace(now=EPOCH, goal=goal, edited=edited, previous=previous, parent=parent, is_down=is_down)
@@ -68,7 +68,7 @@ def delay(
 @pytest.mark.parametrize("cause", Cause)
 def test_the_backoff_grows_with_the_elapsed_time_up_to_its_maximum(cause: Cause) -> None:
     failure = Failure(cause, "text")
-    rule = rule_for(failure, deleting=True)
+    rule = rule_for(None, failure, deleting=True)
     waits = [delay(failure, elapsed, Goal.DELETE) for elapsed in (0.0, 10.0, 100_000.0)]
     assert 1.6 <= waits[0] < 2.4  # two seconds, with 20% of jitter
     # Half of the elapsed ten seconds, with 20% of jitter.

@@ -1,0 +1,112 @@
+"""Follows the fields that only an edit changes, such as the flavor of a DBaaS (protocol §14).
+
+Changing such a field can interrupt a service or cost money. So a value that somebody has set in the cloud is reported,
+and never corrected. `status.edits` has the value from which the spec counts as edited, and what was sent since. An
+adoption and an upgrade of the operator begin without that record, so they send nothing.
+"""
+
+from enum import Enum, auto
+from typing import Any, NamedTuple
+
+from pydantic import ValidationError
+
+from hooks.aruba.engine.observe.values import Values, desired_values, digest, spec_digest
+from hooks.aruba.engine.read.context import Context
+from hooks.aruba.model.fields import FieldSpec
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.live import Live
+from hooks.aruba.model.schema import EditRecord
+
+
+class EditState(Enum):
+    NONE = auto()
+    """The field needs no request, although the cloud may have another value."""
+    PENDING = auto()
+    IGNORED = auto()
+    """The cloud has accepted the value of the spec, but shows another value."""
+
+
+class Edit(NamedTuple):
+    """The state of one field, with the record for the next status."""
+
+    state: EditState
+    record: EditRecord
+
+
+def edit_digest(field: FieldSpec, desired: Values) -> str:
+    """Returns the digest of the request that changes this field."""
+    return digest({field.name: desired[field.name]})
+
+
+def as_text(value: Any) -> str:
+    """Returns a value in the form of the record. The cloud's names and IDs do not depend on case."""
+    return str(value or "").strip().lower()
+
+
+def recorded_edits(ctx: Context) -> dict[str, EditRecord]:
+    """Returns the records of the status by field. An invalid list counts as missing."""
+    entries = ctx.previous.raw.get("edits")
+    try:
+        records = [EditRecord.model_validate(entry) for entry in entries] if isinstance(entries, list) else []
+    except ValidationError:
+        return {}
+    return {record.field: record for record in records}
+
+
+def records_for_create(ctx: Context) -> list[EditRecord]:
+    """Returns the values that a create sends, so that an edit during the creation is applied afterwards."""
+    desired = desired_values(ctx.kind, ctx.references)
+    return [EditRecord(field=field.name, settled=as_text(desired[field.name])) for field in ctx.kind.edit_only]
+
+
+def find_edits(ctx: Context, live: Live, desired: Values, actual: Values) -> tuple[Edit, ...]:
+    """Returns the state of each field. A reference without an ID decides nothing, so that it removes no address."""
+    recorded = recorded_edits(ctx)
+    edits = []
+    for field in ctx.kind.edit_only:
+        record = recorded.get(field.name)
+        if all(reference.id for reference in ctx.references.for_field(field.name)):
+            record = record or EditRecord(field=field.name, settled=_first_settled_value(ctx, field, desired, actual))
+            edits.append(_assess_edit(ctx, record, desired, shown_value(ctx.kind, field, live)))
+        elif record is not None:
+            edits.append(Edit(EditState.NONE, record))
+    return tuple(edits)
+
+
+def _first_settled_value(ctx: Context, field: FieldSpec, desired: Values, actual: Values) -> str:
+    """Returns the value of the spec, unless `appliedSpec` proves that the spec has just had the cloud's values."""
+    changed = {
+        other.name: actual[other.name]
+        for other in ctx.kind.edit_only
+        if as_text(desired[other.name]) != as_text(actual[other.name]) and (other.optional or actual[other.name])
+    }
+    was_edited = spec_digest(ctx.kind, {**desired, **changed}) == ctx.previous.applied_spec
+    return as_text(changed.get(field.name, desired[field.name]) if was_edited else desired[field.name])
+
+
+def shown_value(kind: Kind, field: FieldSpec, live: Live) -> str | None:
+    """Returns the cloud's value, or None if it is hidden. An optional member is absent if its siblings are shown."""
+    translated = kind.translated(live)
+    if (value := field.read(translated)) is not None:
+        return as_text(value)
+    parent = field.at.path.rpartition(".")[0] if field.at and field.optional else ""
+    return "" if parent and translated.get(parent) else None
+
+
+def _assess_edit(ctx: Context, record: EditRecord, desired: Values, shown: str | None) -> Edit:
+    field = ctx.kind.by_name[record.field]
+    wanted = as_text(desired[field.name])
+    settled = Edit(EditState.NONE, EditRecord(field=field.name, settled=wanted))
+    if wanted == shown:
+        return settled
+    may_be_our_value = record.sent is not None and (shown is None or record.sent in (shown, wanted))
+    if wanted == record.settled and not may_be_our_value:  # a revert undoes only what the operator has changed
+        return settled
+    accepted = ctx.previous.accepted_change(edit_digest(field, desired)) if record.sent == wanted else None
+    if accepted is not None and shown is None:
+        return settled
+    has_had_time = accepted is not None and (accepted.due is None or ctx.now >= accepted.due)
+    is_ignored = has_had_time or (record.sent == wanted and record.ignored)
+    if is_ignored and not ctx.reconcile_requested:
+        return Edit(EditState.IGNORED, record.model_copy(update={"ignored": True}))
+    return Edit(EditState.PENDING, record)
