@@ -16,6 +16,8 @@ from hooks.common.http.retry_after import parse_http_date, parse_retry_after
 from hooks.common.text import MAX_LINE_LENGTH, one_line, redact
 
 MAX_RETRY_AFTER = 600.0
+HIDDEN_TITLE = "Hidden"
+"""The title of a failure whose text quotes a confidential value."""
 QUOTA_ADVICE = "Ask Aruba to raise the quota, or delete resources that you no longer need"
 GATEWAY_ADVICE = "A gateway or firewall has rejected the request: check the proxy and the network"
 
@@ -101,7 +103,7 @@ def redact_failure(failure: Failure, credentials: Iterable[str], request: object
     )
     if failure.status and quotes(f"{text} {title} {detail}", (*secrets, *confidential_values(request))):
         text = f"the cloud answered {failure.status}; its text is hidden because it quotes a confidential value"
-        return failure._replace(text=text, title="Hidden", detail=text, trace="")
+        return failure._replace(text=text, title=HIDDEN_TITLE, detail=text, trace="")
     return failure._replace(text=text, title=title, detail=detail, trace=trace)
 
 

@@ -7,6 +7,7 @@ from base64 import b64encode
 from datetime import datetime
 from typing import Any, NamedTuple
 
+from hooks.aruba.cloud.errors import HIDDEN_TITLE
 from hooks.aruba.engine.act.requests import delete_request
 from hooks.aruba.engine.observe.edits import as_text, shown_value
 from hooks.aruba.model.failure import Cause, Failure
@@ -20,7 +21,6 @@ from hooks.cli.probe.session import (
     CreatedResource,
     ProbeSession,
     ResourceFailedError,
-    error_status,
     rejection_of,
 )
 from hooks.cli.probe.trials import TrialNetwork
@@ -119,11 +119,9 @@ async def _probe_passwords(session: ProbeSession, login: DatabaseLogin) -> None:
     record("password-call", f"HTTP {result.status}" if isinstance(result, Failure) else "")
     await _probe_password_rules(session, login)
     weak = f"{secrets.randbelow(10**6):06}"
-    body = login.body(weak)
-    result = await session.send(Call("POST", found.path, {"username": "weak", **body}))
+    result = await session.send(Call("POST", found.path, {"username": "weak", **login.body(weak)}))
     if isinstance(result, Failure) and rejection_of(result):
-        error_text = f"{result.text} {result.detail}".replace(result.trace, "")
-        record("password-quoted", "quoted" if weak in error_text or body["password"] in error_text else "")
+        record("password-quoted", "quoted" if result.title == HIDDEN_TITLE else "")
 
 
 async def _probe_password_rules(session: ProbeSession, login: DatabaseLogin) -> None:
@@ -199,8 +197,6 @@ async def _try_edit(session: ProbeSession, key: str, dbaas: CreatedResource, nam
     body["properties"] = without_none(body["properties"])
     result = await session.send_put(dbaas, body, {})
     if isinstance(result, Failure):
-        session.log(result.text)
-        session.findings.record(key, f"{label} is refused with {error_status(result)}")
         return False
     wanted = as_text(last_segment(value) if field.to else value)
 
