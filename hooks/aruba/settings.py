@@ -6,12 +6,17 @@ from datetime import timedelta
 from typing import ClassVar
 
 from hooks.aruba.cloud.overrides import Override, parse_overrides
+from hooks.aruba.kinds import discover
 from hooks.aruba.model.groups import parse_groups
 from hooks.aruba.model.phases import DEFAULT_PHASE_TIMEOUT, GROUP
 from hooks.aruba.model.wire import DEFAULT_LISTING_AGE
 from hooks.common.settings import CommonSettings
 from hooks.common.settings.base import parsed_by
 from hooks.common.settings.parsers import count, duration, file, flag, one_of, path, rate, text, url
+
+
+def _parse_overrides(raw: str) -> tuple[Override, ...]:
+    return parse_overrides(raw, discover())
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -62,7 +67,7 @@ class Settings(CommonSettings):
     phase_timeout: timedelta = field(default=DEFAULT_PHASE_TIMEOUT, metadata=parsed_by(duration(1)))
     propagation_window: timedelta = field(default=timedelta(minutes=1), metadata=parsed_by(duration(1)))
     listing_age: timedelta = field(default=DEFAULT_LISTING_AGE, metadata=parsed_by(duration(1)))
-    cloud_overrides: tuple[Override, ...] = field(default=(), metadata=parsed_by(parse_overrides))
+    cloud_overrides: tuple[Override, ...] = field(default=(), metadata=parsed_by(_parse_overrides))
     events: str = field(default="changes", metadata=parsed_by(one_of("all", "changes")))
     rate_limit: float = field(default=50.0, metadata=parsed_by(rate))
     replicas: int = field(default=1, metadata=parsed_by(count(1000)))

@@ -4,14 +4,13 @@ The client applies it to every request and response, so the engine does not know
 operator recognizes its resources, and no state that it declares can mean that a resource is gone.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 from difflib import get_close_matches
 from typing import Annotated, Any, NamedTuple
 
 from pydantic import BaseModel, ConfigDict, Field, StringConstraints, ValidationError
 
-from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Collection, Kind
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, States, classify_state, declare_state
@@ -112,13 +111,13 @@ def _spelling_in(parent: Raw, name: str) -> str:
 # Reading the setting
 
 
-def parse_overrides(raw: str) -> tuple[Override, ...]:
+def parse_overrides(raw: str, catalog: Iterable[Kind]) -> tuple[Override, ...]:
     """Parses the setting, which is a YAML map by kind. Raises a ValueError that names the faulty entry."""
     try:
         document = read_map("the YAML", raw.encode())
     except InvalidFileError as error:
         raise ValueError(f"{error}; expected a map such as ElasticIP: {{readyStates: [Unassigned]}}") from None
-    kinds = {str(kind): kind for kind in discover() if not kind.invocation}
+    kinds = {str(kind): kind for kind in catalog if not kind.invocation}
     overrides = []
     for name, given in document.items():
         if name not in kinds:

@@ -5,17 +5,19 @@ from copy import deepcopy
 import pytest
 
 from hooks.aruba.cloud.overrides import override_request, override_state, parse_overrides
+from hooks.aruba.kinds import discover
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.aruba.model.wire import Call
 
+KINDS = discover()
 VPCS = "/projects/p1/providers/Aruba.Network/vpcs"
 CLUSTERS = "/projects/p1/providers/Aruba.Container/kaas"
 BODY = {"metadata": {"name": "a", "location": {"value": "ITBG-Bergamo"}}, "properties": {"preset": False}}
 
 
 def sent(setting, method, path, body=BODY):
-    return override_request(parse_overrides(setting), Call(method, path, body)).body
+    return override_request(parse_overrides(setting, KINDS), Call(method, path, body)).body
 
 
 def test_members_are_omitted_and_added_in_a_copy():
@@ -73,7 +75,7 @@ def test_a_request_without_a_body_gets_none():
     ],
 )
 def test_declared_states_apply_to_their_kind(path, state, expected):
-    overrides = parse_overrides('VPC:\n  readyStates: [Up, Pending, ""]\n  pendingStates: [Wiring]')
+    overrides = parse_overrides('VPC:\n  readyStates: [Up, Pending, ""]\n  pendingStates: [Wiring]', KINDS)
     live = override_state(overrides, path, Live({"status": {"state": state, "failureReason": "kept"}}))
     assert (classify_state(States.SHOWN, live.state), live.failure_reason) == (expected, "kept")
     assert live.state.startswith(state)
@@ -111,4 +113,4 @@ def test_declared_states_apply_to_their_kind(path, state, expected):
 )
 def test_a_faulty_setting_is_refused(setting, fault):
     with pytest.raises(ValueError, match=fault):
-        parse_overrides(setting)
+        parse_overrides(setting, KINDS)
