@@ -163,6 +163,15 @@ def test_one_mistake_gives_one_error_at_its_line(run_check, file, old, new, line
     assert text in error
 
 
+def test_a_range_with_host_bits_is_a_warning_at_its_line(run_check, capsys):
+    manifests = (REPO_ROOT / "hooks/cli/first-steps.yaml").read_text().replace("0.0.0.0/0", "192.0.2.99/2", 1)
+    assert run_check({"cloud.yaml": manifests}, ".")[0] == []
+    assert main(["check", ".", "-o", "json"]) == 0
+    (warning,) = json.loads(capsys.readouterr().out)["warnings"]
+    assert "192.0.2.99/2 has host bits" in warning["message"]
+    assert "192.0.2.99/2" in manifests.splitlines()[warning["line"] - 1]
+
+
 def test_a_manifest_is_no_duplicate_of_itself_when_a_kustomization_or_a_component_includes_it(run_check):
     files = {
         "root.yaml": git_component("root", "apps"),

@@ -121,6 +121,7 @@ BLOCK_STORAGE = Kind(
         "snapshotReference": _RETURN_TO_COPY,
         "backupReference": _RETURN_TO_COPY,
     },
+    initial_content=("image", "snapshotReference", "backupReference"),
     recreate=False,
     max_job_duration=timedelta(minutes=45),  # a boot volume has needed 30 minutes to be deleted (api §7.2)
     created_quickly=is_empty,

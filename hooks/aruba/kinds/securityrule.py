@@ -106,6 +106,21 @@ def target_fits(spec: SecurityRuleSpec) -> str | None:
     return None
 
 
+def describe_host_bits(target: Any) -> str | None:
+    """Describes a range with host bits. They suggest a mistyped prefix length, which admits far more addresses."""
+    try:
+        interface = ip_interface(str(target))
+    except ValueError:
+        return None
+    address, network = interface.ip, interface.network
+    if address == network.network_address:
+        return None
+    return (
+        f"{target} has host bits, and means all {network.num_addresses:,} addresses of {network}. "
+        f"For this address alone, write {address}/{address.max_prefixlen}"
+    )
+
+
 def target_group(spec: SecurityRuleSpec) -> str | None:
     """Returns the API path of the security group in `target`."""
     return spec.target.value if spec.target.type == "SecurityGroup" else None
@@ -226,6 +241,7 @@ SECURITY_RULE = Kind(
     ),
     checks=(Check(("protocol", "port"), port_fits), Check(("target.type", "target.value"), target_fits)),
     impossible=IMPOSSIBLE,
+    likely_mistakes={"target.value": describe_host_bits},
     warning_if_kept="The rule still allows its traffic: to stop that, delete it in the cloud",
     pointers=(
         Pointer(target_group, "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups", "target.value"),

@@ -145,6 +145,7 @@ async def _check_objects(
         *relations.check_pod_inputs(valid, everything),
         *relations.check_chart_sources(valid, everything),
         *relations.check_policies(valid),
+        *relations.check_likely_mistakes(valid),
         *(() if args.allow_unlisted else relations.check_catalog(valid)),
         *await relations.check_cloud(valid, given, unusable, folder),
     ]

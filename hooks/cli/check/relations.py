@@ -11,6 +11,7 @@ from hooks.aruba.engine.read.policies import find_invalid_values
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID, SUSPEND
 from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.likely_mistakes import find_likely_mistakes
 from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.model.wire import Listing
@@ -22,7 +23,7 @@ from hooks.cli.plan.cloud import CloudPlan, simulate_manifests
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.rendered import RenderedObjects, is_cloud_object
 from hooks.cli.shared.checkout.discovery import is_component
-from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, error, unchecked
+from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity, error, unchecked
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.advice import Message
 from hooks.common.clock import SystemClock
@@ -116,6 +117,12 @@ def check_catalog(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
     for obj in (obj for obj in objects if is_cloud_object(obj.raw) and isinstance(obj.raw.get("spec"), dict)):
         for field, text in unpublished(obj.raw["spec"]):
             yield error(f"{text}. If the value is new, pass --allow-unlisted", obj, f"spec.{field}")
+
+
+def check_likely_mistakes(objects: Sequence[CheckedObject]) -> Iterator[CheckFinding]:
+    for obj in (obj for obj in objects if is_cloud_object(obj.raw)):
+        for field, text in find_likely_mistakes(discover(), obj.raw):
+            yield CheckFinding(Severity.WARNING, text, obj, field)
 
 
 class _EmptyCloud:

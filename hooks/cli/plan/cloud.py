@@ -13,6 +13,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.groups import missing_group_hint
+from hooks.aruba.model.likely_mistakes import find_likely_mistakes
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.planning import CloudReader, ShadowCloud, ShadowObjects, simulate
@@ -213,6 +214,8 @@ async def simulate_manifests(
     _check_cloud_reads(resources, [*outcomes, *planner.outcomes], refusals, objects, catalog)
     outcomes = with_blocked_successors(catalog, planned, outcomes, rendered)
     notes += _warn_of_rejections(manifests, planned, objects)
+    for item in () if delete else manifests:
+        notes += (f"{item['kind']} {path_name(item)}: {text}" for _, text in find_likely_mistakes(catalog, item))
     all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
     return CloudPlan(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals, objects)
 

@@ -44,13 +44,24 @@ def _is_return(old: OtherObject, new: OtherObject) -> bool:
 
 
 def _has_other_contents(old: OtherObject, new: OtherObject) -> bool:
-    """Whether the new object sets a value that the old resource can never get, such as another image or snapshot.
+    """Whether both objects name the image, snapshot or backup that they start from, and these differ."""
+    old_source, new_source = _initial_content(old), _initial_content(new)
+    return bool(old_source and new_source) and old_source != new_source
 
-    The specs are read as they were written, because `OtherObject.spec` omits the snapshot of an existing volume.
+
+def _initial_content(other: OtherObject) -> dict[str, str]:
+    """Returns the source by field, in one spelling.
+
+    The spec is read as it was written, because `OtherObject.spec` omits the snapshot of an existing volume.
     """
-    old_spec, new_spec = raw_at(old.raw, "spec"), raw_at(new.raw, "spec")
-    fixed = (f for f in new.kind.fields if f.name not in new.kind.mutable and (f.seed or (f.compared and not f.to)))
-    return any(raw_at(new_spec, field.name) not in (None, raw_at(old_spec, field.name)) for field in fixed)
+    sources = {}
+    for name in other.kind.initial_content:
+        value = raw_at(other.raw, f"spec.{name}")
+        if isinstance(value, dict):
+            sources[name] = f"{value.get('namespace') or other.namespace}/{value.get('name')}"
+        elif value:
+            sources[name] = str(value).lower()
+    return sources
 
 
 async def protect(objects: list[OtherObject], kube: KubePort, deadline: Deadline) -> Stale | KubeFailure | None:

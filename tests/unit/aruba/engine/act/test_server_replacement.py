@@ -354,6 +354,10 @@ async def test_a_record_without_its_annotation_is_removed_only_if_the_server_is_
         pytest.param(volume("new", spec={"image": None}), ["old-uid"], id="image omitted"),
         pytest.param(volume("new", spec={"tenant": "another"}), ["old-uid"], id="a field that is not compared"),
         pytest.param(volume("new", spec={"projectReference": ref("renamed")}), ["old-uid"], id="renamed project"),
+        pytest.param(volume("new", spec={"type": "Standard"}), ["old-uid"], id="type spelt out"),
+        pytest.param(volume("new", spec={"zone": "ITBG-1"}), ["old-uid"], id="zone spelt out"),
+        pytest.param(volume("new", spec={"image": "lu22-001"}), ["old-uid"], id="image in lower case"),
+        pytest.param(volume("old", spec={"image": None}), ["old-uid"], id="image of the old volume unknown"),
         pytest.param(volume("old", resourceID="OLD-ID"), ["old-uid"], id="ID in upper case"),
         pytest.param(volume("new", spec={"image": "LU24-001"}), [], id="another image"),
         pytest.param(volume("new", spec={"snapshotReference": ref("nightly")}), [], id="from a snapshot"),
@@ -368,6 +372,18 @@ async def test_a_rebuild_protects_the_old_boot_volume_if_the_new_one_may_be_its_
     await server.replace()
     assert server.protected_uids == protected
     assert server.cloud.requests == [f"DELETE {SERVER_URI}"]
+
+
+@pytest.mark.parametrize(
+    ("snapshot", "protected"), [({"name": "nightly", "namespace": "default"}, ["old-uid"]), ({"name": "weekly"}, [])]
+)
+async def test_a_rebuild_compares_the_snapshots_of_both_volumes_in_any_spelling(snapshot, protected):
+    old = volume("old", spec={"image": None, "snapshotReference": {"name": "nightly"}})
+    new = volume("new", age=60, spec={"image": None, "snapshotReference": snapshot})
+    server = EditedServer(NEW_VOLUME, old, new, resize=RECORD)
+    server.cloud.contents[path("BlockStorage")] = [row("old", used_by("CloudServer", "cloudserver"))]
+    await server.replace()
+    assert server.protected_uids == protected
 
 
 def without_data_volumes(*others):
