@@ -9,11 +9,16 @@ import yaml
 
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
+from hooks.component.engine.read.gitops_annotations import FLUX_PRUNE
+from hooks.component.model.flux import KUSTOMIZATION
+from hooks.component.model.status import Key
+from hooks.kube.transport import MERGE_PATCH
 from tests.support.artifacts import Repository, pack
+from tests.support.component.app import WIDGET_GROUP, widget
 from tests.support.component.git_team import REPOSITORY, child, folder, git_team
 from tests.support.component.rollbacks import claim
 from tests.support.component.runs import hook_job, with_helm_annotations
-from tests.support.component.user import config_map, secret
+from tests.support.component.user import config_map, crd_manifest, secret
 
 SETTINGS = config_map("settings")
 SHOP = folder("apps", child("shop")) | folder("shop", SETTINGS, claim("data"))
@@ -137,6 +142,89 @@ async def test_a_root_that_flux_would_prune_is_not_overlooked(tmp_path):
         output = await team.plan(SHOP)
         assert output.code == 2
         assert output.says("Component default/other Unknown: the checkout does not have it")
+
+
+async def apply_as_flux(team, name, *manifests, components=(), exists=True, **spec):
+    """Marks objects as applied by the Flux Kustomization default/NAME, which has them in its inventory if it exists."""
+    objects = [await team.user.apply(manifest) for manifest in manifests]
+    objects += [await team.user.live("Component", component) for component in components]
+    keys = list(map(Key.of, objects))
+    labels = dict(zip(FLUX_KUSTOMIZATION, ("default", name), strict=True))
+    for key in keys:
+        await team.user.patch(key.kind, key.name, {"metadata": {"labels": labels}})
+    if exists:
+        await team.user.apply(crd_manifest(KUSTOMIZATION.group, KUSTOMIZATION.kind))
+        await team.user.until_served(KUSTOMIZATION.kind)
+        spec = {"prune": True, "sourceRef": {"kind": "GitRepository", "name": REPOSITORY.name}} | spec
+        raw = {"apiVersion": f"{KUSTOMIZATION.group}/v1", "kind": KUSTOMIZATION.kind, "metadata": {"name": name}}
+        await team.user.apply(raw | {"spec": spec})
+        entries = [{"id": f"{key.namespace}_{key.name}_{key.group}_{key.kind}"} for key in keys]
+        path = f"/apis/{KUSTOMIZATION.group}/v1/namespaces/default/{KUSTOMIZATION.plural}/{name}/status"
+        status = {"status": {"inventory": {"entries": entries}}}
+        response = await team.user.client.patch(path, json=status, headers={"Content-Type": MERGE_PATCH})
+        assert response.is_success, response.text
+
+
+@pytest.mark.parametrize(
+    ("options", "risk"),
+    [
+        pytest.param({}, "deletesData", id="in the inventory", marks=pytest.mark.core),
+        pytest.param({"exists": False}, "mayDeleteData", id="only marked"),
+        pytest.param({"prune": False}, None, id="no pruning"),
+    ],
+)
+async def test_a_pvc_that_flux_applies_beside_the_components_is_not_overlooked(tmp_path, options, risk):
+    async with git_team(tmp_path, SHOP) as team:
+        exempt = yaml.safe_load(claim("exempt"))
+        exempt["metadata"]["annotations"] = {FLUX_PRUNE: "disabled"}
+        await apply_as_flux(team, "cluster", claim("media"), exempt, components=["root"], **options)
+        await team.user.apply(claim("by-hand"))
+        assert json.loads((await team.plan(SHOP | {"media.yaml": claim("media")})).json)["risks"] == {}
+        output = await team.plan(SHOP)
+        assert json.loads(output.json)["risks"] == ({risk: ["PersistentVolumeClaim default/media"]} if risk else {})
+        assert output.code == (2 if risk else 0)
+
+
+async def test_the_owner_of_a_pvc_that_flux_would_prune_is_not_overlooked(tmp_path):
+    async with git_team(tmp_path, SHOP) as team:
+        await team.user.install_crd(crd_manifest(WIDGET_GROUP))
+        await apply_as_flux(team, "databases", widget("db"), widget("stateless"))
+        owner = await team.user.live("Widget", "db")
+        reference = {"apiVersion": owner["apiVersion"], "kind": "Widget", "name": "db", "uid": owner["metadata"]["uid"]}
+        await team.user.apply(claim("db-1"))
+        await team.user.patch("PersistentVolumeClaim", "db-1", {"metadata": {"ownerReferences": [reference]}})
+        risks = json.loads((await team.plan(SHOP)).json)["risks"]
+        assert risks == {"deletesData": ["PersistentVolumeClaim default/db-1", "Widget default/db"]}
+
+
+@pytest.mark.parametrize(
+    ("options", "code"),
+    [({}, 2), ({"exists": False}, 0), ({"sourceRef": {"kind": "GitRepository", "name": "another"}}, 0)],
+    ids=["same source", "unknown source", "another source"],
+)
+async def test_the_only_component_of_a_kustomization_is_not_overlooked(tmp_path, options, code):
+    files = SHOP | folder("other", config_map("other"))
+    async with git_team(tmp_path, files) as team:
+        await team.user.apply(child("other"))
+        await team.user.until_state("Ready", "other")
+        await apply_as_flux(team, "team", components=["other"], **options)
+        assert not (await team.plan(files | {"other.yaml": child("other")})).says("WITH ITS DATA")
+        output = await team.plan(files)
+        assert output.code == code
+        assert output.says("the Flux Kustomization default/team may")
+
+
+async def test_a_larger_volume_is_marked_as_a_change_that_cannot_be_undone(tmp_path):
+    async with git_team(tmp_path, SHOP) as team:
+        await team.user.apply(claim("media"))
+        labelled = claim("data", apply_order=1)
+        assert json.loads((await team.plan(SHOP | folder("shop", SETTINGS, labelled))).json)["risks"] == {}
+        output = await team.plan(
+            SHOP | folder("shop", SETTINGS, claim("data", "2Gi")) | {"a.yaml": claim("media", "2Gi")}
+        )
+        volumes = [f"PersistentVolumeClaim default/{name}" for name in ("data", "media")]
+        assert json.loads(output.json)["risks"] == {"irreversible": volumes}
+        assert output.says("the change of spec.resources.requests.storage cannot be undone")
 
 
 async def test_objects_that_no_component_applies_count_as_changes(tmp_path):

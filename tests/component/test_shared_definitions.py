@@ -259,3 +259,18 @@ async def test_a_rollback_deletes_a_new_crd_unless_it_has_objects(user, folder, 
     await until_rolled_back(user, state="Pending")
     assert not (await user.status()).get("unconfirmed")
     assert bool(await live_uid(user, *CRD)) == is_used
+
+
+@pytest.mark.parametrize("ends_with", ["upgrade", "deletion"])
+async def test_skip_crds_keeps_a_crd_that_the_chart_has_already_dropped(user, ends_with) -> None:
+    without_crd = chart(settings=config_map("settings"))
+    await user.install_files(without_crd | {"crds/widgets.yaml": crd_manifest(WIDGET_GROUP)})
+    await user.deploy_files(chart(refused=config_map("Not_Valid")))
+    await user.until_status("Error")
+    if ends_with == "upgrade":
+        await user.deploy_files(without_crd, skipCrds=True)
+        await user.until_status("Ready")
+    else:
+        await user.patch("Component", "app", {"spec": {"skipCrds": True}})
+        await user.remove()
+    assert "deletionTimestamp" not in (await user.live(*CRD))["metadata"]

@@ -87,6 +87,8 @@ class PlannedAction(NamedTuple):
     warnings: tuple[str, ...] = ()
     item: str = ""
     """The item of a keyed list, such as `nodePools[old]`, if only that item is destroyed."""
+    irreversible_fields: tuple[str, ...] = ()
+    """The changed fields that can only grow."""
 
 
 class FinalStatus(NamedTuple):
@@ -226,7 +228,10 @@ class PlanSimulation:
         if kind.rotation and call.rotates:
             fields += (FieldChange(kind.rotation.field, "(hidden)", "(the value of the Secret)"),)
         remark = "drift: somebody changed it in the cloud" if "DriftCorrected" in events else ""
-        self.planned.append(action(call, PlanVerb.CHANGE, fields, remark, warnings=tuple(disruptions(kind, *states))))
+        change = action(call, PlanVerb.CHANGE, fields, remark, warnings=tuple(disruptions(kind, *states)))
+        growing = {field.name for field in kind.fields if field.grows}
+        grown = tuple(field.name for field in fields if field.name in growing and field.new)
+        self.planned.append(change._replace(irreversible_fields=grown))
         self.planned += (action(None, PlanVerb.DESTROY, item=name) for name in removed_items(kind, *states))
         for field in (field for field in kind.references if field.exclusive and field.name in kind.mutable):
             before, after = (as_set(actual_values(kind, state)[field.name]) for state in states)

@@ -1,7 +1,7 @@
 """Keeps a run from deleting data because values have changed that the user did not pass.
 
-The plan of `--diff` and the forecast of `remove` say what would be deleted. If they cannot, as with a Git repository,
-the operator is told to wait for a confirmation.
+The plan of `--diff` says what would be deleted. If it cannot, as with a Git repository, the operator is told to wait
+for a confirmation.
 """
 
 from collections.abc import Callable, Sequence
@@ -12,15 +12,14 @@ from hooks.cli.deploy.bundle import Bundle
 from hooks.cli.deploy.writes import DeployError
 from hooks.cli.plan.components import open_planner
 from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.remove.forecast import describe_loss, forecast_deletion
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.deletion_preview import describe_loss
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.protection import delete_policies
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.status import Key
-from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.offline import read_manifests
 from hooks.component.render.pool import Worker
 
@@ -32,8 +31,6 @@ async def check_data(
     component = read_component(live.component or {})
     if not isinstance(component, Component):
         return False
-    if not any(may_hold_data(item.key) for item in component.status.inventory):
-        return True
     try:
         lost = None if bundle.git else await _find_lost(preview_bundle(bundle, live), component, cluster, new_worker())
     except (CannotPlan, CommandError):
@@ -42,7 +39,8 @@ async def check_data(
         loss, reuse = describe_loss(component, lost), [remedies.REUSE_VALUES.advise()] * drops_values
         cause = f"nothing was applied, because {loss.cause}"
         raise DeployError(cause, *reuse, *loss.advice, remedies.DEPLOY_WITHOUT_DATA.advise())
-    return lost is not None or delete_policies(component).confirms_pruning
+    may_have_data = any(may_hold_data(item.key) for item in component.status.inventory)
+    return lost is not None or not may_have_data or delete_policies(component).confirms_pruning
 
 
 async def _find_lost(
@@ -51,10 +49,5 @@ async def _find_lost(
     """Returns the objects whose data is deleted if `objects` are applied, or None if the plan ends early."""
     async with open_planner(cluster, worker) as planner:
         plans = await planner.plan(read_manifests([(component.name, item) for item in objects]), component.namespace)
-    changes = [change for plan in plans for change in plan.changes]
-    lost = {change.key for change in changes if change.loses_data}
-    deleted = (change.key for change in changes if change.verb is ChangeVerb.DELETE)
-    if possible_owners := set(filter(may_hold_data, deleted)) - lost:  # a plan does not look for the PVCs that they own
-        forecasts = (await forecast_deletion(cluster, component)).forecasts
-        lost |= possible_owners & {entry.key for entry in forecasts if entry.loses_data}
+    lost = {change.key for plan in plans for change in plan.changes if change.loses_data}
     return sorted(lost) if lost or all(plan.is_complete for plan in plans) else None

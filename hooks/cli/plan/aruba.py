@@ -72,6 +72,8 @@ def _find_highlights(planned: Sequence[PlannedAction]) -> Iterator[Highlight]:
             yield Highlight(Risk.DELETES_DATA, subject)
         elif step.verb is PlanVerb.DESTROY and (step.item or step.warnings or (step.kind, step.path) in added):
             yield Highlight(Risk.REPLACES, subject)
+        elif step.irreversible_fields and (step.kind, step.path) not in added:
+            yield Highlight(Risk.IRREVERSIBLE, subject)
 
 
 def _identity(item: PlannedAction | FinalStatus) -> Raw:
@@ -92,6 +94,8 @@ def _build_entries(planned: Sequence[PlannedAction]) -> list[Raw]:
                 entry["fields"].setdefault(field.name, {"old": field.old})["new"] = field.new
         if step.irreversible:
             entry["irreversible"] = True
+        if step.irreversible_fields and entry["action"] is not PlanVerb.ADD:
+            entry["irreversibleFields"] = [*entry.get("irreversibleFields", ()), *step.irreversible_fields]
         if step.warnings:
             entry["warnings"] = list(dict.fromkeys((*entry.get("warnings", ()), *step.warnings)))
         if step.item:
@@ -114,6 +118,7 @@ def _format_entry(entry: Raw) -> Iterator[str]:
             yield f"    {name}: {new[:MAX_VALUE_LENGTH]}{'…' if new[MAX_VALUE_LENGTH:] else ''}"
         else:
             yield f"    {name}: {_format_value(values['old'])} → {new}"
+    yield from (f"    the change of {name} cannot be undone" for name in entry.get("irreversibleFields", ()))
 
 
 def _format_value(value: Any) -> str:

@@ -1,7 +1,7 @@
 """Reads what `plan FOLDER` previews: the root objects of a checkout, and the sources that stand for it."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import aclosing
 from pathlib import Path
 from secrets import token_bytes
@@ -15,16 +15,12 @@ from hooks.cli.shared.checkout.roots import read_roots, with_namespace
 from hooks.cli.shared.checkout.sources import OwnSources, source_of
 from hooks.cli.shared.source_folder import SourceFolder
 from hooks.cli.usage.render import KUBE_VERSION
-from hooks.common.advice import Message, Subject, Tool
 from hooks.common.clock import SystemClock
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
-from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.status import Key
 from hooks.component.planning.offline import ClusterFacts
-from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker, WorkerPool
@@ -40,6 +36,10 @@ class CheckoutRoots(NamedTuple):
     objects: list[CheckedObject]
     files: SourceFolder
     notes: list[str]
+    folder: str
+    """The planned folder, relative to the top of the repository."""
+    namespace: str
+    """The Namespace of the objects whose manifests have none."""
 
     def local_files(self, live_components: Iterable[Raw]) -> LocalFiles:
         """Returns the checkout with its sources. A repository without Components is known only from the live ones."""
@@ -65,16 +65,6 @@ class CheckoutRoots(NamedTuple):
         outside = (raw for raw in live_components if Key.of(raw) not in keys and _flux_source(raw))
         return [raw for raw in outside if _has_applied_any(raw, keys_by_folder[path_of_component(raw)])]
 
-    def find_removed(self, live_components: Sequence[Raw]) -> Iterator[ComponentPlan]:
-        """Yields the Components that Flux or Argo CD has applied with the roots, and that the checkout lacks."""
-        keys = {obj.key for obj in self.objects}
-        appliers = {Key.of(raw): Subject.of(*COMPONENT_KIND, raw["metadata"]).applier for raw in live_components}
-        pruners = {applier for key, applier in appliers.items() if key in keys}
-        for key, applier in appliers.items():
-            if key not in keys and applier in pruners and applier.tool in (Tool.FLUX, Tool.ARGO_CD):
-                cause = "the checkout does not have it, so the tool that has applied it may delete it WITH ITS DATA"
-                yield ComponentPlan(ComponentName(key.namespace, key.name), unknown=Message(cause), is_leaving=True)
-
 
 async def read_checkout(folder: Path, top: Path | None, namespace: str, worker: Worker) -> CheckoutRoots:
     """Finds the objects as `check` does. Raises `CannotPlan`, `InvalidFileError` and `OSError`."""
@@ -90,7 +80,8 @@ async def read_checkout(folder: Path, top: Path | None, namespace: str, worker: 
     notes = [f"not planned: {_describe(finding)}" for finding in findings]
     if encrypted := [str(obj.key) for obj in objects if "sops" in obj.raw]:
         notes.append(f"not planned, because it is encrypted and no Component applies it: {list_first(encrypted)}")
-    return CheckoutRoots([obj for obj in objects if "sops" not in obj.raw], checkout.files, notes)
+    readable = [obj for obj in objects if "sops" not in obj.raw]
+    return CheckoutRoots(readable, checkout.files, notes, checkout.folder, namespace)
 
 
 def replace_source(documents: Documents, folder: Path, namespace: str) -> LocalFiles:

@@ -13,10 +13,12 @@ from hooks.cli.plan.renames import rename_warning
 from hooks.cli.shared.live_edits import LiveEdits
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.decide.data_loss import DataLoss
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.report.diff import diff_lines
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.redaction import Redactor
+from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan
 
@@ -52,7 +54,8 @@ def build_report(
     }
     summary = _summarize(plans, counts, unknown, edited)
     succeeds = not any(plan.obstacles for plan in plans)
-    highlights = tuple(highlight for plan in plans for highlight in _find_highlights(plan))
+    highlights = [highlight for plan in plans for highlight in _find_highlights(plan)]
+    highlights += (highlight for change in direct_changes for highlight in _highlight_change(change))
     has_changes = bool(counts or unknown or edited)
     return PlanReport(lines, summary, data, has_changes, succeeds, highlights, is_long=True)
 
@@ -77,16 +80,28 @@ def _has_news(plan: ComponentPlan, edits: LiveEdits) -> bool:
 
 
 def _find_highlights(plan: ComponentPlan) -> Iterator[Highlight]:
-    for change in sorted(plan.changes, key=lambda change: change.key):
-        if change.loses_data:
-            yield Highlight(Risk.DELETES_DATA, str(change.key))
-        elif change.verb is ChangeVerb.RECREATE and change.key[:2] not in RUN_KINDS:
-            yield Highlight(Risk.REPLACES, str(change.key))
-        elif change.endangers_data:
-            yield Highlight(Risk.HOLDS_DATA, str(change.key))
-    yield from (Highlight(Risk.DELETES_DATA_LATER, str(key)) for key in plan.data_pruned_later)
+    for change in plan.changes:
+        yield from _highlight_change(change)
+    for key, loss in plan.data_pruned_later.items():
+        yield from _highlight_loss(Risk.DELETES_DATA_LATER, key, loss)
     if plan.unknown:
         yield Highlight(Risk.UNKNOWN, f"Component {plan.name}")
+
+
+def _highlight_change(change: ObjectChange) -> Iterator[Highlight]:
+    if change.loses_data:
+        risk = Risk.DELETES_DATA if change.loss.objects else Risk.MAY_DELETE_DATA
+        yield from _highlight_loss(risk, change.key, change.loss)
+    elif change.verb is ChangeVerb.RECREATE and change.key[:2] not in RUN_KINDS:
+        yield Highlight(Risk.REPLACES, str(change.key))
+    elif change.endangers_data:
+        yield from _highlight_loss(Risk.HOLDS_DATA, change.key, change.loss)
+    if change.irreversible:
+        yield Highlight(Risk.IRREVERSIBLE, str(change.key))
+
+
+def _highlight_loss(risk: Risk, key: Key, loss: DataLoss) -> Iterator[Highlight]:
+    return (Highlight(risk, str(lost)) for lost in loss.objects or (key,))
 
 
 def _warn_of_renames(plan: ComponentPlan) -> Iterator[Message]:
@@ -134,6 +149,8 @@ def _change_to_json(change: ObjectChange, redactor: Redactor) -> Raw:
         "name": change.key.name,
         "wave": change.wave.order,
         "remarks": change.remarks,
+        "dataLoss": {"objects": list(map(str, change.loss.objects)), "unknown": change.loss.unknown},
+        "irreversibleFields": change.irreversible,
         "diff": list(diff_lines(change.before, change.after, redactor)) if change.before and change.after else [],
     }
 

@@ -15,8 +15,10 @@ from hooks.cli.plan.component_report import build_report
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.rendered import RenderedObjects
+from hooks.cli.plan.root_pruning import RootPruning, find_root_pruning
 from hooks.cli.shared.cluster import ApiClient, open_client
 from hooks.cli.shared.components import component_path
+from hooks.cli.shared.deletion_preview import PreviewAccess
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.shared.progress import ProgressLine
 from hooks.cli.shared.source_folder import SourceFolder
@@ -92,11 +94,11 @@ async def plan_inputs(
 ) -> PlannedInputs:
     """Plans a checkout, or single objects. The cloud objects among them have a plan of their own."""
     local: LocalFiles | None = None
-    removed: dict[ComponentName, ComponentPlan] = {}
+    pruning = RootPruning([], [], [])
     if isinstance(inputs, CheckoutRoots):
         live = await planner.list_components()
         documents, local = inputs.documents(live), inputs.local_files(live)
-        removed = {plan.name: plan for plan in inputs.find_removed(live)}
+        pruning = await find_root_pruning(inputs, live, PreviewAccess(*await planner.open_cluster()))
     else:
         documents = inputs
         if source_folder:
@@ -108,6 +110,9 @@ async def plan_inputs(
         planner.notes.append(_IGNORES_CHECKOUT)
     manifests = [manifest for manifest in read_manifests(documents) if manifest.group != GROUP]
     plans = await planner.plan(manifests, namespace, local, progress)
+    planner.notes += pruning.notes
+    planner.direct_changes += pruning.changes
+    removed = {plan.name: plan for plan in pruning.components}
     return PlannedInputs([*(plan for plan in plans if plan.name not in removed), *removed.values()], documents)
 
 

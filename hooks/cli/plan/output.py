@@ -27,6 +27,8 @@ class Risk(StrEnum):
     """What a reviewer must not overlook, the worst first. Each value is a heading."""
 
     DELETES_DATA = "Deletes data"
+    MAY_DELETE_DATA = "May delete data"
+    IRREVERSIBLE = "Cannot be undone"
     REPLACES = "Replaces"
     HOLDS_DATA = "Deletes data after a confirmation"
     DELETES_DATA_LATER = "Prunes data once the Component can continue"

@@ -9,12 +9,13 @@ from collections.abc import Iterable, Sequence
 
 from hooks.cli.plan.cloud import plan_writes, print_cloud_plan
 from hooks.cli.remove import remedies
-from hooks.cli.remove.forecast import Deletion, Forecast, describe_loss, forecast_deletion
+from hooks.cli.remove.forecast import ComponentForecast, Forecast, forecast_deletion
 from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient, path_name
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import parse_component_name
+from hooks.cli.shared.deletion_preview import describe_loss
 from hooks.cli.shared.deployed import note_appliers, source_kind
 from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
@@ -52,7 +53,7 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         return 0
     neighbours = await list_neighbours(cluster, namespace, name)
     component = _check_removable(live.raw, sources, neighbours) if live else None
-    forecasts, obstacles, deleted = await forecast_deletion(cluster, component) if component else Deletion([])
+    forecasts, obstacles, deleted = await forecast_deletion(cluster, component) if component else ComponentForecast([])
     to_start = component if component and not component.deleting else None  # a running deletion cannot be refused
     if obstacles and to_start:
         raise CommandError(f"nothing was deleted, because {obstacles.cause}", *obstacles.advice)
@@ -110,8 +111,7 @@ def _print_forecasts(forecasts: Sequence[Forecast]) -> None:
     for title, deleted in (("Will be deleted:", True), ("Will be kept:", False)):
         groups: dict[tuple[str, str], list[str]] = {}
         for entry in (entry for entry in forecasts if entry.deleted == deleted):
-            remark = "; ".join(filter(None, ["WITH ITS DATA" * entry.loses_data, entry.remark]))
-            groups.setdefault((entry.key.kind, remark), []).append("/".join(filter(None, entry.key[2:])))
+            groups.setdefault((entry.key.kind, entry.remark), []).append("/".join(filter(None, entry.key[2:])))
         if groups:
             print_message(title)
         for (kind, remark), names in groups.items():

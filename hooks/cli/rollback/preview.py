@@ -8,15 +8,17 @@ from hooks.aruba.planning.simulation import PlanVerb
 from hooks.cli.plan.cloud import plan_writes
 from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.rendered import is_cloud_object
-from hooks.cli.rollback.forecast import RollbackForecast, forecast_rollback
+from hooks.cli.rollback.forecast import RollbackForecast, forecast_rollback, preview_pruning
 from hooks.cli.rollback.immutable import ImmutableFields
 from hooks.cli.rollback.served_versions import check_versions
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.deletion_preview import DeletionPreview
 from hooks.cli.shared.owned_objects import OwnedObjectReader
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
-from hooks.component.engine.decide.operation import RULES_VERSION
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, Wait, decide_deletion, delete_policies
+from hooks.component.engine.decide.protection import (
+    Deletion,
+)
 from hooks.component.engine.decide.stateful_sets import find_protected_fields, reconstruct_predecessor
 from hooks.component.engine.decide.volume_growth import size_changes
 from hooks.component.engine.observe.ownership import has_owner, owner_of
@@ -105,9 +107,14 @@ class _Preview:
             self.in_cloud = await plan_writes(self._cluster, forecast.applied, forecast.removal.deleted_objects, args)
             bodies = {adapted.renamed.get(key, key): body for key, body in bodies.items()}
             self._secrets = {Key.of(body): body for body in forecast.applied if is_secret(body)}
-        for key, item in items.items():
-            if key not in bodies and item.lastAppliedAt and (effect := await self._prune(item, forecast)):
-                yield effect
+        dropped = [item for key, item in items.items() if key not in bodies and item.lastAppliedAt]
+        if forecast:
+            pruning = DeletionPreview(forecast.removal, {})
+        else:
+            pruning = await preview_pruning(self._cluster, self._component, dropped)
+        for item in dropped:
+            if deletion := pruning.forecast.deletions.objects.get(item.key):
+                yield _describe_pruning(item.key, deletion)
         for key, body in bodies.items():
             if effect := await self._predict(key, body, items.get(key), forecast):
                 remarks = effect.remark, self._version_remarks.get(key)
@@ -137,26 +144,6 @@ class _Preview:
         served = await self._reader.served_kinds()
         known = {(kind.group, kind.kind) for kind in served if not kind.namespaced}
         return known | {item.key[:2] for item in self._component.status.inventory if not item.namespace}
-
-    async def _prune(self, item: Item, forecast: RollbackForecast | None) -> Effect | None:
-        key, live = item.key, await self._read(item.key, item.version, whole=item.key[:2] == STATEFUL_SET)
-        if live is None or self._belongs_to_another(live):
-            return None
-        meta = {"name": key.name, "namespace": key.namespace, "uid": "", **live.get("metadata", {})}
-        live = live | {"apiVersion": item.api_version, "kind": item.kind, "metadata": meta}
-        policies = delete_policies(self._component, self._kinds)._replace(rolls_back=True, rules_version=RULES_VERSION)
-        verdict = decide_deletion(DeleteReason.PRUNE, item, live, policies).verdict
-        if forecast and (deletion := forecast.removal.deletions.objects.get(key)):
-            verdict = deletion.verdict
-            if key in forecast.removal.deletions.removal.kept:
-                return Effect("keep", str(key), "an object that is kept needs it")
-            if deletion.wait in (Wait.HELD, Wait.PASSWORD):
-                return Effect("keep", str(key), deletion.remark)
-        if verdict is Verdict.YES:
-            return Effect("delete", str(key), "unless objects of its kind remain" if key[:2] == CRD else "")
-        if verdict is Verdict.AFTER_CONSENT:
-            return Effect("keep", str(key), "it is deleted only after your confirmation")
-        return Effect("keep", str(key), "it is protected, shared or adopted")
 
     async def _apply(self, key: Key, body: Raw, item: Item | None) -> Effect | None:
         unchanged = item is not None and _has_applied(item, body)
@@ -231,6 +218,14 @@ class _Preview:
     def _belongs_to_another(self, live: Raw) -> bool:
         name = f"/{self._component.namespace}/{self._component.name}"
         return bool(live) and has_owner(live) and not owner_of(live).endswith(name)
+
+
+def _describe_pruning(key: Key, deletion: Deletion) -> Effect:
+    if deletion.is_kept:
+        return Effect("keep", str(key), f"it is protected, shared or adopted ({deletion.remark})")
+    if deletion.is_postponed:
+        return Effect("keep", str(key), ", ".join(filter(None, (deletion.remark, deletion.loss.describe()))))
+    return Effect("delete", str(key), "unless objects of its kind remain" if key[:2] == CRD else deletion.describe())
 
 
 def _is_local(component: Component) -> bool:

@@ -1,7 +1,7 @@
 """Checks a stored revision against the kinds and API versions that the cluster serves now."""
 
-from hooks.cli.rollback.forecast import READ_TIMEOUT
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.deletion_preview import READ_TIMEOUT
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure

@@ -8,14 +8,13 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.data_loss import counts_as_data
+from hooks.component.engine.decide.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.described import find_switch, former_key, has_handed_over
-from hooks.component.engine.read.handover import has_handed_over_data
+from hooks.component.engine.decide.protection import Deletion
+from hooks.component.engine.read.described import field_values
 from hooks.component.engine.report.diff import changed_fields, comparable_content
-from hooks.component.model.descriptions import Kinds, may_hold_data
-from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, deletes_pvcs
+from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.kinds import NAMESPACE, STATEFUL_SET, deletes_pvcs
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import is_secret
 from hooks.component.model.status import Item, Key
@@ -32,15 +31,8 @@ class ChangeVerb(StrEnum):
     HOLD = "hold"
 
 
-class _DataEffect(StrEnum):
-    """What a change does to an object's data. Each value is the remark in the plan."""
-
-    NONE = ""
-    KEPT = "its resource is kept"
-    EXPANDED = "keeps its Pods and PersistentVolumeClaims, and the volumes are expanded"
-    DELETED = "WITH ITS DATA"
-    RENAMED = "its resource passes to the new name"
-    SCALED_AWAY = "the removed replicas are deleted WITH THEIR DATA"
+_EXPANDED = "keeps its Pods and PersistentVolumeClaims, and the volumes are expanded"
+_SCALED_AWAY = "the removed replicas are deleted WITH THEIR DATA"
 
 
 class Wave(NamedTuple):
@@ -61,9 +53,19 @@ class ObjectChange(NamedTuple):
     before: Raw | None = None
     after: Raw | None = None
     remarks: tuple[str, ...] = ()
-    loses_data: bool = False
-    endangers_data: bool = False
-    """The data is lost as soon as somebody confirms the deletion."""
+    loss: DataLoss = NO_LOSS
+    irreversible: tuple[str, ...] = ()
+    """The changed fields that cannot be set back."""
+
+    @property
+    def loses_data(self) -> bool:
+        """Data is or may be lost, and nobody is asked."""
+        return bool(self.loss) and self.verb is not ChangeVerb.HOLD
+
+    @property
+    def endangers_data(self) -> bool:
+        """The data is lost as soon as somebody confirms the deletion."""
+        return bool(self.loss) and self.verb is ChangeVerb.HOLD
 
     @property
     def differs(self) -> bool:
@@ -71,33 +73,30 @@ class ObjectChange(NamedTuple):
 
 
 def summarize_writes(
-    writes: Sequence[ShadowWrite], items: Mapping[Key, Item], unchecked: Mapping[Key, str], kinds: Kinds
+    writes: Sequence[ShadowWrite],
+    items: Mapping[Key, Item],
+    unchecked: Mapping[Key, str],
+    deletions: Mapping[Key, Deletion],
+    kinds: Kinds,
 ) -> Iterator[ObjectChange]:
     """Yields one change for each object, unless only bookkeeping changes. `items` are the last records."""
     by_key: dict[Key, list[ShadowWrite]] = {}
     for write in writes:
         by_key.setdefault(write.key, []).append(write)
-    renamed = {former_key(write.key, write.after, kinds) for write in writes if write.after and not write.before}
     for key, history in by_key.items():
         item = items.get(key)
         if item is None:  # a missing Namespace
             wave = min(Wave.of(other) for other in items.values() if other.namespace == key.name)
             remark = "is not in the manifests, and will never be deleted"
             yield ObjectChange(wave, ChangeVerb.CREATE, key, remarks=(remark,))
-        elif change := _summarize_history(history, item, unchecked.get(key), key in renamed, kinds):
+        elif change := _summarize_history(history, item, unchecked.get(key), deletions.get(key), kinds):
             yield change
 
 
-def deletes_data(live: Raw, kinds: Kinds) -> bool:
-    """Says whether the deletion of an object destroys data."""
-    return _effect_on_data(ChangeVerb.DELETE, live, None, kinds) is _DataEffect.DELETED
-
-
-def hold_change(item: Item, live: Raw, kinds: Kinds) -> ObjectChange:
+def hold_change(item: Item, loss: DataLoss) -> ObjectChange:
     """Returns the change of an object that the manifests drop, and whose deletion waits for a confirmation."""
-    has_data = deletes_data(live, kinds)
-    remark = "is kept until you confirm its deletion WITH ITS DATA" if has_data else "is kept until the confirmation"
-    return ObjectChange(Wave.of(item), ChangeVerb.HOLD, item.key, remarks=(remark,), endangers_data=has_data)
+    remark = f"is kept until you confirm its deletion {loss.describe()}" if loss else "is kept until the confirmation"
+    return ObjectChange(Wave.of(item), ChangeVerb.HOLD, item.key, remarks=(remark,), loss=loss)
 
 
 def direct_change(before: Raw | None, after: Raw) -> ObjectChange | None:
@@ -110,11 +109,12 @@ def direct_change(before: Raw | None, after: Raw) -> ObjectChange | None:
         after = {"spec": before.get("spec"), **after}
     if not changed_fields(before, after):
         return None
-    return ObjectChange(Wave(False, 0), ChangeVerb.CHANGE, Key.of(after), before, after)
+    change = ObjectChange(Wave(False, 0), ChangeVerb.CHANGE, Key.of(after), before, after)
+    return _mark_irreversible(change, default_kinds())
 
 
 def _summarize_history(
-    history: list[ShadowWrite], item: Item, unchecked: str | None, is_renamed: bool, kinds: Kinds
+    history: list[ShadowWrite], item: Item, unchecked: str | None, deletion: Deletion | None, kinds: Kinds
 ) -> ObjectChange | None:
     """Returns the change that the writes of one object make. `unchecked` says why it was not validated."""
     before, after = history[0].before, next((entry.after for entry in reversed(history) if entry.after), None)
@@ -126,41 +126,37 @@ def _summarize_history(
         owner = _owner_value(before, "annotations")
         if owner not in ("", _owner_value(after, "annotations")):
             remarks.append(f"is taken from Component {owner.partition('/')[2]}")
-    effect = _DataEffect.NONE
-    if any(entry.orphans for entry in history):
-        effect = _DataEffect.EXPANDED
-    elif before and is_renamed:
-        effect = _DataEffect.RENAMED if verb is ChangeVerb.DELETE else _DataEffect.NONE
-    elif before:
-        effect = _effect_on_data(verb, before, after, kinds)
-    remarks += filter(None, [effect.value])
+    loss, is_expanded = NO_LOSS, any(entry.orphans for entry in history)
+    if is_expanded:
+        remarks.append(_EXPANDED)
+    elif before and deletion and any(entry.after is None for entry in history):
+        loss = deletion.loss
+        remarks += filter(None, [loss.describe()])
+    elif before and after and _scales_away_pvcs(before, after):
+        loss = DataLoss((item.key,))
+        remarks.append(_SCALED_AWAY)
     if after and history[-1].after is None:
         verb = verb or ChangeVerb.DELETE
         remarks.append("is deleted after it completes")
-    is_lost = effect in (_DataEffect.DELETED, _DataEffect.SCALED_AWAY)
-    return ObjectChange(Wave.of(item), verb, item.key, before, after, tuple(remarks), is_lost) if verb else None
+    if verb is None:
+        return None
+    change = ObjectChange(Wave.of(item), verb, item.key, before, after, tuple(remarks), loss)
+    return change if verb is ChangeVerb.RECREATE and not is_expanded else _mark_irreversible(change, kinds)
 
 
-def _is_child_without_data(live: Raw) -> bool:
-    """Says whether this is a Component whose deletion would delete no object that may hold data."""
-    component = read_component(live) if Key.of(live)[:2] == COMPONENT_KIND else None
-    if not isinstance(component, Component) or not component.status.inventory:
-        return False
-    deleted = (item for item in component.status.inventory if not item.deletePolicy.keeps(deleting=True))
-    return not any(may_hold_data(item.key) for item in deleted)
-
-
-def _effect_on_data(verb: ChangeVerb | None, before: Raw, after: Raw | None, kinds: Kinds) -> _DataEffect:
-    key = Key.of(before)
-    if verb not in (ChangeVerb.DELETE, ChangeVerb.RECREATE):
-        return _DataEffect.SCALED_AWAY if after and _scales_away_pvcs(before, after) else _DataEffect.NONE
-    if find_switch(kinds[key[:2]].orphanedBy, before):
-        return _DataEffect.KEPT
-    has_passed_on = has_handed_over(key, before, kinds) or has_handed_over_data(before)
-    is_lost = (
-        key[:2] != CRD and counts_as_data(before, kinds) and not has_passed_on and not _is_child_without_data(before)
-    )
-    return _DataEffect.DELETED if is_lost else _DataEffect.NONE
+def _mark_irreversible(change: ObjectChange, kinds: Kinds) -> ObjectChange:
+    """Marks the fields that can only grow. For an object without a resource, that rule concerns only rollbacks."""
+    description = kinds[change.key[:2]]
+    has_resource = description.data or description.external or change.key[:2] == STATEFUL_SET
+    if not (has_resource and change.before and change.after):
+        return change
+    fields = []
+    for path in (field.field for field in description.irreversible if field.grows):
+        old, new = (list(field_values(obj, path)) for obj in (change.before, change.after))
+        if len(old) == len(new) and old != new:
+            fields.append(path)
+    remarks = (f"the change of {path} cannot be undone" for path in fields)
+    return change._replace(remarks=(*change.remarks, *remarks), irreversible=tuple(fields))
 
 
 def _scales_away_pvcs(before: Raw, after: Raw) -> bool:

@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.data_loss import DataLoss
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ObjectChange
@@ -18,7 +19,7 @@ class ComponentPlan:
     changes: list[ObjectChange] = field(default_factory=list)
     notes: list[Message | str] = field(default_factory=list)
     obstacles: list[Message] = field(default_factory=list)
-    data_pruned_later: list[Key] = field(default_factory=list)
+    data_pruned_later: dict[Key, DataLoss] = field(default_factory=dict)
     """The objects with data that the manifests drop, if an obstacle comes before their pruning."""
     unknown: Message | None = None
     """Why it cannot be predicted what the Component does. That counts as a change."""

@@ -13,7 +13,9 @@ from hooks.common.advice import Message
 from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
+from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.telemetry.log import create_logger
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
@@ -40,6 +42,7 @@ from hooks.component.planning.changes import ObjectChange, direct_change
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import (
     GraphCache,
+    NoPlanError,
     OperatorObjects,
     PlannedKube,
     PlannedSteps,
@@ -56,7 +59,7 @@ from hooks.component.render.renderer import Renderer
 from hooks.component.settings import Settings
 from hooks.component.sources.resolve import SourceResolver
 from hooks.kube import KubeClient
-from hooks.kube.dynamic import DynamicClient
+from hooks.kube.dynamic import ClusterClient, DynamicClient
 
 
 class ComponentPlanner:
@@ -126,6 +129,14 @@ class ComponentPlanner:
     async def list_components(self) -> list[Raw]:
         """Returns the Components in the cluster, as far as the user may list them."""
         return list((await self._schedule.list_live()).values())
+
+    async def open_cluster(self) -> tuple[ApiResources, ClusterClient, Deadline]:
+        """Returns what is needed to read the cluster as it is, without the planned writes. Raises `NoPlanError`."""
+        deadline = self._deadline()
+        resources = await self._client.real.resources(deadline)
+        if isinstance(resources, KubeFailure):
+            raise NoPlanError(resources.text)
+        return resources, self._client.real, deadline
 
     async def plan(
         self,

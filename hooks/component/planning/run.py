@@ -1,6 +1,6 @@
 """Runs the passes of one Component in a plan, and turns their writes into its `ComponentPlan`."""
 
-from collections.abc import AsyncIterator, Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from datetime import timedelta
 from functools import partial
 from typing import NamedTuple
@@ -16,21 +16,26 @@ from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
+from hooks.component.engine.act.forecast import forecast_without_reading, read_pvcs
+from hooks.component.engine.decide.data_loss import NO_LOSS
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
+from hooks.component.engine.decide.protection import Deletion, delete_policies
+from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.confirmation import confirmed_tokens
+from hooks.component.engine.read.described import former_key
 from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply
-from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
+from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
-from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, deletes_data, hold_change, summarize_writes
+from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, hold_change, summarize_writes
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube
 from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
@@ -218,7 +223,14 @@ class ComponentRun:
         self._report_stops(planned, outcome)
         if observed.target is None:
             return planned
-        planned.changes += [change async for change in self._find_changes(outcome, observed.target)]
+        kinds = await self._read_kinds(observed.target)
+        remaining = await self._read_dropped(observed.target)
+        deletions = await self._decide_deletions(remaining, kinds, observed.target)
+        planned.changes += self._left_behind
+        unchecked = observed.target.state.unchecked
+        planned.changes += summarize_writes(self.writes, self._records, unchecked, deletions, kinds)
+        if outcome.state is State.READY or outcome is DELETED:
+            planned.changes += self._describe_remaining(outcome, remaining, deletions)
         planned.notes += self._rollback_notes(planned)
         if self.is_deleted:
             planned.unchanged = {}
@@ -227,7 +239,8 @@ class ComponentRun:
         elif pruned := self._pruned_later(outcome):
             names = list_first([str(item.key) for item in pruned])
             planned.notes.append(f"the manifests no longer have {names}; pruning comes last")
-            planned.data_pruned_later = await self._find_data(pruned, observed.target)
+            later = {item.key: deletions[item.key] for item in pruned if item.key in deletions}
+            planned.data_pruned_later = {key: found.loss for key, found in later.items() if found.loses_data}
         planned.notes += filter(None, [outcome.kept_data])
         if outcome.state is State.READY and observed.rendered:  # otherwise the message of the outcome has it
             planned.notes += filter(None, [describe_warnings(observed.rendered.warnings)])
@@ -287,24 +300,51 @@ class ComponentRun:
         looks_up = rendered is not None and any(query[0] in ("object", "list") for query in rendered.queries)
         return bool(rendered and rendered.fault and looks_up and self._first["status"].get("state") != State.READY)
 
-    async def _find_changes(self, outcome: Outcome, target: ShadowCluster) -> AsyncIterator[ObjectChange]:
-        kinds = await self._read_kinds(target)
-        items = self._items
-        if self.is_deleted:
-            now = self._context.kube.now()
-            items = {key: item if item.hook else item.model_copy(update={"since": now}) for key, item in items.items()}
-        for change in (*self._left_behind, *summarize_writes(self.writes, items, target.state.unchecked, kinds)):
-            yield change
-        if outcome.state is not State.READY and outcome is not DELETED:
-            return
+    @property
+    def _records(self) -> dict[Key, Item]:
+        """The last record of each object. The deletion of the Component drops all objects but those of Helm hooks."""
+        if not self.is_deleted:
+            return self._items
+        dropped = {"since": self._context.kube.now()}
+        return {key: item if item.hook else item.model_copy(update=dropped) for key, item in self._items.items()}
+
+    async def _read_dropped(self, target: ShadowCluster) -> dict[Key, Raw]:
+        """Returns the objects that the manifests have dropped, and that the plan has not deleted."""
+        found = {key: await self._read_unless_taken(item, target) for key, item in self._records.items() if item.since}
+        return {key: live for key, live in found.items() if live}
+
+    async def _decide_deletions(
+        self, remaining: Mapping[Key, Raw], kinds: Kinds, target: ShadowCluster
+    ) -> Mapping[Key, Deletion]:
+        """Asks the engine about the objects that the plan has deleted, and about the dropped objects that remain."""
+        deleted = {write.key: write.before for write in self.writes if write.before and not write.after}
+        live, component = {**remaining, **deleted}, read_component(self.raw)
+        if not live or not isinstance(component, Component):
+            return {}
+        kube, deadline = self._context.kube, self._context.deadline()
+        created = (write for write in self.writes if write.after and not write.before)
+        renamed = frozenset(filter(None, (former_key(write.key, write.after or {}, kinds) for write in created)))
+        policies = delete_policies(component, kinds)._replace(renamed=renamed)
+        try:
+            owner, resources = await read_owner(component, kube, deadline), checked(await target.resources(deadline))
+        except RequestFailed as error:
+            raise NoPlanError(error.failure.text) from None
+        snapshot = Snapshot({}, live, owner, self.is_deleted, (), kube.now(), policies=policies)
+        snapshot = snapshot._replace(owned_pvcs=await read_pvcs(live, snapshot, resources, target, deadline))
+        records = (item for key, item in self._items.items() if key in live)
+        return forecast_without_reading(records, snapshot).deletions.objects
+
+    def _describe_remaining(
+        self, outcome: Outcome, remaining: Mapping[Key, Raw], deletions: Mapping[Key, Deletion]
+    ) -> Iterator[ObjectChange]:
+        """Yields the dropped objects that a finished operation has kept for good, or until a confirmation."""
         recorded = {item.key for item in outcome.inventory or ()}
         was_needed = {item.key for item in self._first_inventory() if item.is_needed}
-        for item in (item for item in items.values() if item.since):
-            live = await self._read_unless_taken(item, target)
-            if live and item.key not in recorded:
+        for item in (item for key, item in self._records.items() if key in remaining):
+            if item.key not in recorded:
                 yield _orphan_change(item, *([f"is kept for {item.keptFor}"] if item.keptFor else []))
-            elif live and item.key in was_needed:
-                yield hold_change(item, live, kinds)
+            elif item.key in was_needed:
+                yield hold_change(item, deletions[item.key].loss if item.key in deletions else NO_LOSS)
 
     async def _read_unless_taken(self, item: Item, target: ShadowCluster) -> Raw | None:
         """Returns the object as the plan has left it, unless it is gone or another Component has it."""
@@ -336,16 +376,6 @@ class ComponentRun:
             return []
         written = {write.key for write in self.writes}
         return [item for item in outcome.inventory or () if item.since and item.key not in written]
-
-    async def _find_data(self, pruned: list[Item], target: ShadowCluster) -> list[Key]:
-        """Returns those of the dropped objects whose pruning would destroy data."""
-        kinds, found = await self._read_kinds(target), []
-        for item in pruned:
-            is_deleted = may_hold_data(item.key) and not item.deletePolicy.keeps(deleting=False)
-            live = await self._read_unless_taken(item, target) if is_deleted else None
-            if live and deletes_data(live, kinds):
-                found.append(item.key)
-        return found
 
     def _unchanged_manifests(self, rendered: RenderResult) -> dict[Key, Raw]:
         """Returns the manifests that the plan neither changes nor writes. A paused object changes without a write."""

@@ -135,6 +135,37 @@ def volume(**spec):
     return {**head, "metadata": meta, "spec": {"projectReference": {"name": "shop"}, "bootable": True, **spec}}
 
 
+async def test_a_field_that_can_only_grow_is_marked_as_a_change_that_cannot_be_undone():
+    async with running_system() as system:
+        owner, small = project(namespace="default"), volume(image="LU24-001", sizeGB=40)
+        assert not (await plan_report(system, owner, small)).highlights
+        await system.apply_until_active(owner, small)
+        report = await plan_report(system, volume(image="LU24-001", sizeGB=500, tags=["large"]))
+        assert [line for line in report.lines if "cannot be undone" in line] == [
+            "    the change of sizeGB cannot be undone"
+        ]
+        printed = json.loads(as_json({"aruba": report}))
+        assert printed["risks"] == {"irreversible": ["BlockStorage default/boot"]}
+        assert printed["aruba"]["changes"][0]["irreversibleFields"] == ["sizeGB"]
+
+
+@pytest.mark.parametrize(
+    ("target", "meant"),
+    [
+        ("192.0.2.99/2", "all 1,073,741,824 addresses of 192.0.0.0/2. For this address alone, write 192.0.2.99/32"),
+        ("2001:db8::1/120", "all 256 addresses of 2001:db8::/120. For this address alone, write 2001:db8::1/128"),
+        *((target, None) for target in ("192.0.2.99/32", "192.0.2.99", "192.0.2.0/24", "0.0.0.0/0")),
+    ],
+)
+async def test_a_range_with_host_bits_gets_a_warning(target, meant):
+    spec = dict(discover()["SecurityRule"].sample) | {"target": {"type": "Ip", "value": target}}
+    rule = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "SecurityRule", "metadata": {"name": "ssh"}, "spec": spec}
+    async with running_system() as system:
+        notes = (await plan_report(system, rule)).data["notes"]
+    expected = f"SecurityRule default/ssh: spec.target.value {target} has host bits, and means {meant}"
+    assert notes == ([expected] if meant else [])
+
+
 async def test_what_the_cloud_has_refused_stays_refused_until_the_manifest_changes():
     """Here the catalog is the list of values that Aruba publishes, such as regions and the image LU24-001."""
     async with running_system() as system:

@@ -112,7 +112,7 @@ async def forecast_removal(
     snapshot = snapshot.with_live(snapshot.live)
     verdicts = find_verdicts((item for item in _mark_dropped(inventory, snapshot).values() if item.since), snapshot)
     candidates = {key: snapshot.live[key] for key, verdict in verdicts.items() if verdict is not Verdict.NO}
-    pvcs = await _read_pvcs(candidates, snapshot, resources, client, deadline)
+    pvcs = await read_pvcs(candidates, snapshot, resources, client, deadline)
     relatives = await read_relatives(candidates, snapshot.policies.kinds, resources, client, deadline)
     snapshot = snapshot._replace(owned_pvcs=pvcs, related=snapshot.related._replace(relatives=relatives))
     return forecast_without_reading(inventory, snapshot)
@@ -133,7 +133,7 @@ def _mark_dropped(inventory: Iterable[Item], snapshot: Snapshot) -> dict[Key, It
     return records
 
 
-async def _read_pvcs(
+async def read_pvcs(
     owners: Mapping[Key, Raw], snapshot: Snapshot, resources: ApiResources, client: ClusterClient, deadline: Deadline
 ) -> dict[Key, OwnedPvcs]:
     """Adds to the PVCs that the snapshot knows. A preview reports a failed read as unknown, and a pass ends with it."""

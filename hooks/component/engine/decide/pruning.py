@@ -190,6 +190,8 @@ class PrunePlanner(PlanBuilder):
             )
         if item.rolledBack and not (self._snapshot.deleting or self._snapshot.policies.rolls_back):
             yield f"{item.key} is not in the source, but may have received data before or during a rollback"
+        if item.key[:2] == COMPONENT_KIND and not self._deletions.objects[item.key].loss:
+            yield f"the deletion of {item.key} destroys no data"
         if text := describe_pvcs(live, self._snapshot.pvcs_of(item.key)):
             yield text
 
