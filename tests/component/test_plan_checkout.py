@@ -168,7 +168,7 @@ async def apply_as_flux(team, name, *manifests, components=(), exists=True, **sp
 @pytest.mark.parametrize(
     ("options", "risk"),
     [
-        pytest.param({}, "deletesData", id="in the inventory", marks=pytest.mark.core),
+        pytest.param({}, "deletesData", id="in the inventory", marks=pytest.mark.quick),
         pytest.param({"exists": False}, "mayDeleteData", id="only marked"),
         pytest.param({"prune": False}, None, id="no pruning"),
     ],

@@ -181,17 +181,12 @@ class Trial:
         return Result(is_named, is_named)
 
 
-def cases_for(command):
-    quick = ("owner of a PVC",) if command in ("plan", "rollback") else ()
-    return [
-        pytest.param(command, case, id=f"{command}: {name}", marks=[pytest.mark.core] if name in quick else [])
-        for name, case in CASES.items()
-    ]
+def cases(*quick):
+    return [pytest.param(case, id=name, marks=[pytest.mark.quick] * (name in quick)) for name, case in CASES.items()]
 
 
-@pytest.mark.parametrize(
-    ("command", "case"), [row for name in ("plan", "deploy", "remove", "rollback") for row in cases_for(name)]
-)
+@pytest.mark.parametrize("case", cases("built-in owner of a PVC"))
+@pytest.mark.parametrize("command", ["plan", "deploy", "remove", "rollback"])
 async def test_a_command_predicts_what_then_disappears(user, command, case):
     trial = Trial(user, case)
     predicted = await getattr(trial, command)()
@@ -201,7 +196,7 @@ async def test_a_command_predicts_what_then_disappears(user, command, case):
     assert predicted.is_deleted in (happened.is_deleted, None)
 
 
-@pytest.mark.parametrize("case", CASES.values(), ids=CASES)
+@pytest.mark.parametrize("case", cases("built-in owner of a PVC", "shared CRD"))
 async def test_a_handover_names_what_then_disappears_unless_it_cannot_have_data(user, case):
     trial = Trial(user, case)
     predicted = await trial.handover()
