@@ -17,6 +17,7 @@ from hooks.component.engine.observe.ownership import (
 )
 from hooks.component.engine.read.component import Component
 from hooks.component.model import remedies
+from hooks.component.model.kinds import COMPONENT_KIND, CRD
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import GROUP, OWNER_ID
 from hooks.component.model.own_cluster import OwnCluster
@@ -25,8 +26,14 @@ from hooks.kube.dynamic import ClusterClient
 
 
 async def find_data(component: Component, client: ClusterClient, kube: OwnCluster, deadline: Deadline) -> list[Key]:
-    """Returns the objects that hold data, and that the deletion of the Component would delete."""
-    return (await forecast_deletion(component, client, kube, deadline)).with_loss
+    """Returns the objects with data that the deletion of the Component would delete.
+
+    A CRD or a child Component always counts, because the objects of its kind or its inventory may hold data.
+    """
+    deletions = await forecast_deletion(component, client, kube, deadline)
+    deleted = (key for key, deletion in deletions.objects.items() if not deletion.is_kept)
+    containers = (key for key in deleted if key[:2] in (CRD, COMPONENT_KIND))
+    return list(dict.fromkeys((*deletions.with_loss, *containers)))
 
 
 async def find_foreign_instance(

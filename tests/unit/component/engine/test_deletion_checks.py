@@ -256,3 +256,7 @@ async def test_each_definition_of_a_component_is_checked_for_foreign_objects(ser
     owner = component(record(unused, managedTypes=types), record(service))
     cluster = PreparedCluster(unused, service, FOREIGN_WIDGET, served=served)
     assert text in str(await find_foreign_instance(owner, cluster, cluster, DEADLINE))
+
+
+async def test_a_crd_counts_as_the_data_of_a_component_although_its_own_deletion_loses_none():
+    assert [key.kind for key in await run_check(find_data, PreparedCluster(DEFINITION), DEFINITION)] == [CRD]
