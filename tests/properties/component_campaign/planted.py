@@ -77,8 +77,8 @@ FAULTS = {
 }
 TRANSITION_FAULTS = {
     "the data rule allows every deletion": PlantedFault(  # the rule for objects that hold data
-        "component.engine.decide.protection:_passes_data_rule",
-        always(True),
+        "component.engine.decide.protection:_needs_confirmation",
+        always(False),
         seed=27,
         finding="still in the source|only asked for a rollback",
     ),
