@@ -75,7 +75,7 @@ async def test_a_rollback_first_says_what_it_will_do(user) -> None:
     assert preview[1:-1] == [  # without the heading and the note about --dry-run
         "  delete   ConfigMap default/b",
         "  keep     ConfigMap default/c: it is protected, shared or adopted",
-        "  keep     PersistentVolumeClaim default/new: it is deleted only after your confirmation",
+        "  keep     PersistentVolumeClaim default/new: it is deleted only after your confirmation, WITH ITS DATA",
         "  create   PersistentVolumeClaim default/old: it comes back EMPTY, without its earlier data",
         "  restore  ConfigMap default/a",
         "  restore  Secret default/login: these keys return to older values: password",

@@ -112,9 +112,10 @@ class _Preview:
             pruning = DeletionPreview(forecast.removal, {})
         else:
             pruning = await preview_pruning(self._cluster, self._component, dropped)
+        deletions = pruning.forecast.deletions
         for item in dropped:
-            if deletion := pruning.forecast.deletions.objects.get(item.key):
-                yield _describe_pruning(item.key, deletion)
+            if deletion := deletions.objects.get(item.key):
+                yield _describe_pruning(item.key, deletion, is_needed=item.key in deletions.removal.kept)
         for key, body in bodies.items():
             if effect := await self._predict(key, body, items.get(key), forecast):
                 remarks = effect.remark, self._version_remarks.get(key)
@@ -220,9 +221,10 @@ class _Preview:
         return bool(live) and has_owner(live) and not owner_of(live).endswith(name)
 
 
-def _describe_pruning(key: Key, deletion: Deletion) -> Effect:
+def _describe_pruning(key: Key, deletion: Deletion, *, is_needed: bool) -> Effect:
     if deletion.is_kept:
-        return Effect("keep", str(key), f"it is protected, shared or adopted ({deletion.remark})")
+        cause = "an object that is kept needs it" if is_needed else "it is protected, shared or adopted"
+        return Effect("keep", str(key), cause)
     if deletion.is_postponed:
         return Effect("keep", str(key), ", ".join(filter(None, (deletion.remark, deletion.loss.describe()))))
     return Effect("delete", str(key), "unless objects of its kind remain" if key[:2] == CRD else deletion.describe())
