@@ -101,6 +101,7 @@ nav:
       - operate/install-with-helm.md
       - operate/upgrade.md
       - operate/uninstall.md
+      - operate/protect-data.md
       - operate/gitops.md
       - operate/pipelines.md
       - operate/monitor.md

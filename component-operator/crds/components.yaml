@@ -46,6 +46,9 @@ spec:
         - name: Attempted
           type: string
           jsonPath: .status.shortRevisions.attempted
+        - name: Unconfirmed
+          type: string
+          jsonPath: .status.unconfirmed[0]
       schema:
         openAPIV3Schema:
           description: Manifests that the operator applies to a cluster, keeps in sync and deletes.

@@ -50,8 +50,9 @@ options:
   defaultServiceAccount: ""
   # allow Components and their templates to reach other clusters with a kubeconfig
   remoteClusters: true
-  # with `confirm-data`, the operator prunes objects that hold data only after a confirmation. A Component can
-  # override this with its annotation `prune`
+  # with `confirm-data`, the operator prunes objects that hold data only after a confirmation. With `confirm-
+  # deletion`, it also asks before it deletes a Component with data. A Component can override this with its
+  # annotation `prune`
   prune: "automatic"
   # resources to watch besides workloads, such as `[configmaps, ingresses.networking.k8s.io]`; Metacontroller
   # gets permission to watch them

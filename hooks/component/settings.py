@@ -53,8 +53,11 @@ class Settings(CommonSettings):
     """The ServiceAccount for Components without `spec.serviceAccountName`. If empty, they get the operator's rights."""
     remote_clusters: bool = field(default=True, metadata=parsed_by(flag, protects=True))
     """Whether Components and their templates may use kubeconfigs."""
-    prune: str = field(default="automatic", metadata=parsed_by(one_of("automatic", "confirm-data"), protects=True))
-    """With `confirm-data`, data is pruned only after a confirmation. A Component's annotation `prune` overrides it."""
+    prune: str = field(
+        default="automatic", metadata=parsed_by(one_of("automatic", "confirm-data", "confirm-deletion"), protects=True)
+    )
+    """With `confirm-data`, data is pruned only after a confirmation. With `confirm-deletion`, the deletion of a
+    Component with data needs one too. A Component's annotation `prune` overrides it."""
     watched: tuple[str, ...] = field(default=(), metadata=parsed_by(_parse_resources))
     """Resources whose changes start a pass of their Component, in addition to workloads."""
     events: str = field(default="changes", metadata=parsed_by(one_of("all", "changes")))

@@ -149,7 +149,9 @@ EXAMPLES = {
     "confirm-new-values": _example(COMPONENT, tokens="new-passwords:5d41402abc4b"),
     "restore-random-key": _example(secret="component-system/component-operator-random"),
     "orphan-object": _example(PVC),
-    "orphan-with-secrets": _example(PVC, secrets=("secret/db-password",)),
+    "keep-data": _example(
+        COMPONENT, objects=PVC, pronoun="it", tokens="keep:PersistentVolumeClaim/shop/uploads@2e7b41aa"
+    ),
     "suspend-flux": _example(
         ObjectName("Kustomization", "flux-system", "web", "kustomize.toolkit.fluxcd.io"),
         patch=_json({"spec": {"suspend": True}}),

@@ -19,6 +19,7 @@ BeforeWrite = Callable[[str, dict[str, Any]], Awaitable[Response | None]]
 
 ENTRY_POINTS = {  # for each command, its function in the module hooks.cli.<command>
     "test": "run_tests",
+    "confirm": "confirm_objects",
     "graph": "print_graph",
     "history": "print_history",
     "notes": "print_notes",

@@ -212,6 +212,7 @@ groups:
           - vpcpeerings
           - vpnroutes
           - vpntunnels
+        withData: []
         namedInSpec:
           - DBaaSDatabase
           - DBaaSGrant
@@ -782,6 +783,9 @@ groups:
         plurals:
           - containerregistries
           - kaases
+        withData:
+          - containerregistries
+          - kaases
         namedInSpec:
           - DBaaSDatabase
           - DBaaSGrant
@@ -1274,6 +1278,10 @@ groups:
           - dbaasgrants
           - dbaasrestores
           - dbaasusers
+        withData:
+          - dbaasbackups
+          - dbaasdatabases
+          - dbaases
         namedInSpec:
           - DBaaSDatabase
           - DBaaSGrant
@@ -1933,6 +1941,10 @@ groups:
           - kmips
           - kmses
           - kmskeys
+        withData:
+          - kmips
+          - kmses
+          - kmskeys
         namedInSpec:
           - DBaaSDatabase
           - DBaaSGrant
@@ -2355,6 +2367,7 @@ groups:
           - backupschedules
           - scheduledjobs
           - volumerestores
+        withData: []
         namedInSpec:
           - DBaaSDatabase
           - DBaaSGrant

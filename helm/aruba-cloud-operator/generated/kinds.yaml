@@ -12,6 +12,12 @@ plurals:
   - snapshots
   - subnets
   - vpcs
+withData:
+  - backups
+  - blockstorages
+  - elasticips
+  - projects
+  - snapshots
 namedInSpec: []
 name:
   pattern: '[A-Za-z0-9][A-Za-z0-9-]{2,48}[A-Za-z0-9]'

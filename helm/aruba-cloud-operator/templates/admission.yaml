@@ -167,6 +167,40 @@ spec:
   policyName: cascade-orphan.{{ $kinds.group }}
   validationActions: [Deny]
 {{- end }}
+{{- if eq (toString (get .Values.settings "confirm-deletion")) "true" }}
+---
+# Without this warning, kubectl delete would wait for the confirmation without saying why.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: confirm-deletion.{{ $kinds.group }}
+  labels:
+    {{- include "aruba.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [{{ $kinds.group }}]
+        apiVersions: ["*"]
+        operations: [DELETE]
+        resources:
+          {{- toYaml $kinds.withData | nindent 10 }}
+  validations:
+    - expression: "request.userInfo.username.startsWith('system:serviceaccount:')"
+      messageExpression: >-
+        'if the deletion of ' + oldObject.metadata.name + ' destroys data, it waits for a confirmation. ' +
+        'To see what is waiting, run: kubectl aruba confirm -n ' + request.namespace
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: confirm-deletion.{{ $kinds.group }}
+  labels:
+    {{- include "aruba.labels" . | nindent 4 }}
+spec:
+  policyName: confirm-deletion.{{ $kinds.group }}
+  validationActions: [Warn]
+{{- end }}
 {{- if .Values.admission.tenants.enabled }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

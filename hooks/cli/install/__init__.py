@@ -48,7 +48,9 @@ def run(args: Namespace) -> int:
         )
     try:
         values = merge_values(args.values, args.set, args.set_string, args.set_file)
-        choices = Choices(values, args.registry, tuple(args.restrict_to), tuple(args.databases_in), args.strict)
+        choices = Choices(
+            values, args.registry, tuple(args.restrict_to), tuple(args.databases_in), args.strict, args.confirm_deletion
+        )
         return run_with_helm("install", args, lambda: (_export if args.export else _install)(args, choices))
     except InvalidFileError as error:
         return report_failure("install", *error.args)

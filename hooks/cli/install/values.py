@@ -17,6 +17,10 @@ _SHARED_VALUES = ("controller", "commonLabels", "global", "networkPolicy", "serv
 """Values that both charts have, and that may be equal in both, unlike an image or the choice of Metacontroller."""
 _DATABASE_GROUPS = ("databases", "operations")
 """The groups of kinds with the databases and with BackupSchedule."""
+_CONFIRM_DELETION: dict[str, Raw] = {
+    "aruba": {"settings": {"confirm-deletion": True}},
+    "component": {"options": {"prune": "confirm-deletion"}},
+}
 _METACONTROLLER_CHOICE = ("enabled", "namespace", "serviceAccount")
 
 
@@ -28,6 +32,7 @@ class Choices(NamedTuple):
     restrict_to: tuple[str, ...] = ()
     databases_in: tuple[str, ...] = ()
     strict: bool = False
+    confirm_deletion: bool = False
 
 
 def split_choices(choices: Choices, charts: Sequence[OperatorChart]) -> list[Choices]:
@@ -54,6 +59,8 @@ def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, inst
         rest = {key: value for key, value in previous["metacontroller"].items() if key not in _METACONTROLLER_CHOICE}
         previous = previous | {"metacontroller": rest}
     values = with_strict(chart, previous, choices.values) if choices.strict else previous
+    if choices.confirm_deletion:
+        values = merge_values(values, _CONFIRM_DELETION[chart.operator])
     if choices.registry:
         image = {"registry": "", "repository": f"{choices.registry.rstrip('/')}/{chart.name}", "tag": "", "digest": ""}
         values = merge_values(values, {"image": image})

@@ -6,6 +6,7 @@ created. The source is deleted last, and its label is all that a later run needs
 
 from argparse import Namespace
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 
 from hooks.cli.plan.cloud import plan_writes, print_cloud_plan
 from hooks.cli.remove import remedies
@@ -20,11 +21,12 @@ from hooks.cli.shared.deployed import note_appliers, source_kind
 from hooks.cli.shared.formatting import ProgressMessages, print_line, print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.remedies import EXPLAIN
-from hooks.cli.shared.views import component_key, message_of, parse_component
+from hooks.cli.shared.views import ObjectView, component_key, message_of, parse_component
 from hooks.common.advice import Message, Tool
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.text import list_first, one_line
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.engine.decide.dependencies import dependency_names
@@ -73,6 +75,8 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         _refuse_data_loss(to_start, forecasts)
     for item in (*filter(None, [live]), *to_delete):
         await _delete(cluster, item)
+        if item is live and args.delete_data and any(entry.loses_data for entry in forecasts):
+            await _confirm_deletion(objects, parse_component(item.raw))
         await _wait_until_gone(cluster, item, args)
         print_message(f"{item.key} is deleted")
     return 0
@@ -138,6 +142,12 @@ async def _delete(cluster: ApiClient, item: LiveObject) -> None:
     failure = await cluster.send("DELETE", item.path, content=options, media=JSON)
     if isinstance(failure, KubeFailure) and failure.code != 404:
         raise CommandError(f"cannot delete {item.key}: {failure.text}. Fix the cause, and run the command again")
+
+
+async def _confirm_deletion(objects: ObjectClient, component: ObjectView) -> None:
+    """Keeps the operators from asking again. Without this annotation, the wait for the deletion prints the question."""
+    with suppress(CommandError):
+        await objects.annotate(component, {DELETION_CONFIRMED: component.uid})
 
 
 async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace) -> None:

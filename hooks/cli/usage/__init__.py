@@ -20,6 +20,7 @@ COMMAND_GROUPS = MappingProxyType(
             "remove": "delete a deployed Component, with its objects and the source that `deploy` has created",
             "tree": "print objects with their state, sizes and addresses as a tree, and what is billable",
             "why": "explain why an object is not Ready, and what to do about it",
+            "confirm": "list what waits for your consent, or show what one step would destroy and ask",
             "reconcile": "ask the operator to reconcile objects now, and to retry what failed",
             "suspend": "pause the reconciliation of objects",
             "resume": "resume the reconciliation of suspended objects",

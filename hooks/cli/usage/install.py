@@ -3,11 +3,11 @@
 import re
 from argparse import ArgumentParser, ArgumentTypeError
 
-from hooks.cli.usage.options import BOTH, OPERATORS, add_kubeconfig, add_value_options
+from hooks.cli.usage.options import BOTH, OPERATORS, add_kubeconfig, add_value_options, keep_abbreviations
 from hooks.common.times import parse_duration
 
 EXAMPLES = """
-%(prog)s --registry registry.example/team --strict --restrict-to default
+%(prog)s --registry registry.example/team --strict --confirm-deletion --restrict-to default
 %(prog)s --strict --dry-run
 %(prog)s --operator component --restrict-to shop --restrict-to blog
 %(prog)s --operator aruba --client-id-file client-id --client-secret-file client-secret
@@ -62,6 +62,12 @@ def add_arguments(parser: ArgumentParser) -> None:
     instead.add_argument("--export", action="store_true", help=help_text)
     help_text = "how long to wait for the Pods of each operator (default: %(default)s)"
     parser.add_argument("--timeout", type=parse_duration, default="10m", help=help_text)
+    keep_abbreviations(parser)
+    help_text = (
+        "ask before any data is deleted, also if kubectl, a Namespace or a GitOps tool deletes it. The command confirm "
+        "answers. Upgrades keep this option"
+    )
+    parser.add_argument("--confirm-deletion", action="store_true", help=help_text)
 
 
 def add_installation_options(parser: ArgumentParser, operator_help: str) -> None:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP
+from hooks.cli.shared.consents import with_confirm_command
 from hooks.cli.shared.formatting import wrap_message
 from hooks.cli.shared.live_edits import LiveEdits
 from hooks.cli.shared.views import ObjectKey, format_revisions
@@ -68,7 +69,7 @@ def as_paragraphs(
             yield part
             continue
         item, depth = part
-        new = [advice for advice in _all_advice(item) if advice not in advised]
+        new = [advice for advice in with_confirm_command(_all_advice(item), item.key) if advice not in advised]
         advised |= dict.fromkeys(new)
         edits = item.live_edits or LiveEdits()
         # Below a failure, what could not be checked would only distract from the cause.

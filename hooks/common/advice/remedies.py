@@ -8,3 +8,9 @@ SHOW_OPTIONS = Remedy(
     "For other options",
     "kubectl {plugin} why {object}",
 )
+CONFIRM = Remedy(
+    "confirm",
+    "A deletion or another step waits for your consent. The command asks before it changes anything.",
+    "To review this and decide",
+    "kubectl {plugin} confirm {object}",
+)

@@ -196,7 +196,7 @@ async def _finalize(component: Component, ports: Ports, deadline: Deadline) -> O
     if component.status.inventory or has_hooks_to_run(component):
         # Only for the redaction, because an API error can quote a live object or a Helm hook.
         await or_failure(load_secrets(component, ports, deadline))
-    return await delete_component(component, ports, deadline)
+    return await delete_component(component._replace(default_prune=ports.options().prune), ports, deadline)
 
 
 async def _read_live(

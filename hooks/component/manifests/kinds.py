@@ -33,6 +33,7 @@ def served_kinds() -> tuple[ServedKind, ...]:
             # Scripts select a column by its position, also with -o wide, so new columns come last.
             printer_column("Revision", ".status.shortRevisions.applied"),
             printer_column("Attempted", ".status.shortRevisions.attempted"),
+            printer_column("Unconfirmed", ".status.unconfirmed[0]"),
         ],
         spec=strip_keyword(structural_schema(ComponentSpec), "default"),
         status=_component_status(),

@@ -54,8 +54,9 @@ OPTIONS = (
     ),
     _option(
         "prune",
-        one_of("automatic", "confirm-data"),
-        "with `confirm-data`, the operator prunes objects that hold data only after a confirmation. A "
+        one_of("automatic", "confirm-data", "confirm-deletion"),
+        "with `confirm-data`, the operator prunes objects that hold data only after a confirmation. With "
+        "`confirm-deletion`, it also asks before it deletes a Component with data. A "
         "Component can override this with its annotation `prune`",
     ),
     _option(

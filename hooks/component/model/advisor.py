@@ -11,6 +11,7 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.common.advice import Message, Remedy, Subject
+from hooks.common.advice.remedies import CONFIRM as REVIEW
 from hooks.common.text import MAX_LISTED
 from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, CONFIRM
@@ -57,6 +58,11 @@ class Advisor(NamedTuple):
         cluster = f"the cluster of the Secret {self._subject.key.namespace}/{secret}" if secret else ""
         advice = remedy.advise(Subject(key.object_name, cluster=cluster), patch=_compact(patch), **values)
         return Message(advice=(advice,), objects=(key.object_name,))
+
+    def review(self) -> Message:
+        """Returns the advice to run the command `confirm`, which offers the consents of the same message."""
+        key = self._subject.key
+        return Message(advice=(REVIEW.advise(plugin="component", object=(key.name, "-n", key.namespace)),))
 
     def confirm(self, remedy: Remedy, tokens: Sequence[str], **values: object) -> Message:
         """Returns advice to confirm a step. It keeps the confirmations of other steps, which one pass can all need."""

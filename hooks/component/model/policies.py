@@ -68,6 +68,8 @@ class PrunePolicy(StrEnum):
 
     AUTOMATIC = "Automatic"
     CONFIRM_DATA = "ConfirmData"
+    CONFIRM_DELETION = "ConfirmDeletion"
+    """The deletion of the Component asks too."""
 
 
 class ComponentDeletePolicy(StrEnum):

@@ -201,7 +201,7 @@ SKIP_HOOKS = Remedy(
 )
 KEEP_OBJECTS = Remedy(
     "keep-objects",
-    "You have deleted a Component, and the operator cannot tell whether you used `--cascade=orphan`.",
+    "You have deleted a Component with data, and its deletion waits for your confirmation.",
     "To keep the objects",
     _MERGE,
 )
@@ -269,6 +269,14 @@ KEEP_NEEDED = Remedy(
     annotations=_CONFIRMATION,
     once=True,
 )
+KEEP_DATA = Remedy(
+    "keep-data",
+    "The deletion of data waits for your confirmation. Secrets that were removed from the manifests at the same time "
+    "are kept too, because they may have the passwords for that data.",
+    "To keep {objects} and stop managing {pronoun}",
+    annotations=_CONFIRMATION,
+    once=True,
+)
 CONFIRM_DELETION = Remedy(
     "confirm-deletion",
     "The operator waits for your confirmation before it deletes objects that may hold data.",
@@ -304,13 +312,6 @@ ORPHAN = Remedy(
     "To keep {target} and stop managing it",
     annotations={DELETE_POLICY: "orphan"},
     shown_for=(Tool.HAND,),  # no manifest has the object any more
-)
-ORPHAN_WITH_SECRETS = Remedy(
-    "orphan-with-secrets",
-    "The deletion of data waits for your confirmation. Secrets were removed from the manifests at the same time, and "
-    "may have the passwords for that data.",
-    "To keep {target} with the Secrets, and stop managing them",
-    f"kubectl annotate {{secrets}} {{object}} --overwrite {DELETE_POLICY}=orphan",  # the Secrets must come first
 )
 SUSPEND_FLUX = Remedy(
     "suspend-flux",

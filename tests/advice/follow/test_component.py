@@ -13,6 +13,7 @@ import yaml
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.crd import crd as cloud_crd
 from hooks.common.advice import Tool
+from hooks.common.advice.remedies import CONFIRM as REVIEW
 from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, DISABLE_SUBSTITUTION, PRUNE, ROLLBACK
 from hooks.component.names import KEY_SECRET, NAMESPACE
@@ -637,6 +638,10 @@ async def has_kept_the_secret(problem: Problem) -> bool:
     return await has_no_advice(problem) and bool(await problem.user.get("Secret", "login"))
 
 
+async def answer_keep(problem: Problem, line: str) -> None:
+    await run_line(f"{line} --keep", problem.user.client)
+
+
 async def dropped_volume(problem: Problem) -> None:
     await problem.install(OLD, VOLUME)
     await problem.edit({"metadata": {"annotations": {PRUNE: "confirm-data"}}})  # pruning data needs consent
@@ -806,10 +811,11 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(remedies.CONFIRM_DELETION, recreated_database),
         Row(remedies.CONFIRM_DELETION, empty_source),
         Row(remedies.CONFIRM_DELETION, lost_lease, solved=Problem.is_gone),
-        Row(remedies.ORPHAN, dropped_volume, solved=has_no_advice),
+        Row(remedies.KEEP_DATA, dropped_volume, solved=has_no_advice),
+        Row(REVIEW, dropped_volume, solved=has_no_advice, run=answer_keep),
         Row(remedies.ORPHAN, dropped_crd_in_another_cluster),
         Row(remedies.ORPHAN, foreign_widget, solved=Problem.is_gone),
-        Row(remedies.ORPHAN_WITH_SECRETS, dropped_volume_and_secret, solved=has_kept_the_secret),
+        Row(remedies.KEEP_DATA, dropped_volume_and_secret, solved=has_kept_the_secret),
         Row(remedies.UNDELETE, widget_of_a_managed_type),
         Row(remedies.UNDELETE, lost_lease),
         Row(remedies.UNDELETE, failed_delete_hook),

@@ -12,7 +12,7 @@ from hooks.aruba.engine.read.status import ADOPTED, CREATED, Origin
 from hooks.aruba.engine.read.tenancy import ALLOWED_TENANTS
 from hooks.aruba.model.annotations import DELETE_POLICY, PROTECTION, USED_BY
 from hooks.common.kube_types.object_meta import ObjectMeta
-from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, of_kind, only, render
+from tests.manifests.chart.rendering import HOOKS_NAME, INSTALLATIONS, merged, of_kind, only, render
 from tools.charts import NAMESPACE
 
 PROTECTED, TENANTS = "deletion-protection.arubacloud.com", "tenants.arubacloud.com"
@@ -27,8 +27,8 @@ class Policy:
     The installation "options on" has the optional settings of the chart, such as the policy for tenants.
     """
 
-    def __init__(self, name: str) -> None:
-        self.spec = only("ValidatingAdmissionPolicy", render(INSTALLATIONS["options on"]), name)["spec"]
+    def __init__(self, name: str, values: dict[str, Any] = INSTALLATIONS["options on"]) -> None:
+        self.spec = only("ValidatingAdmissionPolicy", render(values), name)["spec"]
 
     def rejection(
         self,
@@ -194,6 +194,19 @@ def test_an_update_may_keep_but_not_set_a_tenant_that_is_not_allowed():
     assert Policy(TENANTS).rejection(old, new=cloud_object(tenant="t-1")) is None
     assert Policy(TENANTS).rejection(old, cloud_object(tenant="t-2"), {ALLOWED_TENANTS: "t-1"}) is not None
     assert Policy(TENANTS).rejection(old, new=cloud_object()) is None
+
+
+def test_a_person_is_warned_that_the_deletion_of_data_waits_for_a_confirmation():
+    values = merged(INSTALLATIONS["token"], {"settings": {"confirm-deletion": True}, "kindGroups": ["databases"]})
+    policy = Policy("confirm-deletion.arubacloud.com", values)
+    resources = set(policy.spec["matchConstraints"]["resourceRules"][0]["resources"])
+    assert resources & {"projects", "blockstorages", "dbaases", "vpcs", "kaases"} == {
+        "projects",
+        "blockstorages",
+        "dbaases",
+    }
+    assert "kubectl aruba confirm -n team" in policy.rejection(cloud_object())
+    assert policy.rejection(cloud_object(), username="system:serviceaccount:flux-system:kustomize") is None
 
 
 def test_each_policy_is_bound_and_covers_the_core_kinds(catalog):

@@ -157,10 +157,10 @@ class PlatformTeam:
 
 
 @asynccontextmanager
-async def running_both_operators(**options: Any) -> AsyncIterator[PlatformTeam]:
+async def running_both_operators(prune: str = "automatic", **options: Any) -> AsyncIterator[PlatformTeam]:
     environ = {"ARUBA_KIND_GROUPS": "databases,keys,operations", **options.pop("environ", {})}
     async with (
-        running_components() as cluster,
+        running_components(prune=prune) as cluster,
         running_system(kubernetes=cluster.api, environ=environ, **{"kinds": KINDS, **options}) as system,
     ):
         yield PlatformTeam(cluster.user(), system, cluster)

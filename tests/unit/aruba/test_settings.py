@@ -46,7 +46,7 @@ def test_every_key_can_be_a_file_or_a_variable_and_the_file_has_priority():
         "drift_policy": "report", "suspend": "true", "deletion_protection": "true", "vault_auth": "approle",
         "vault_jwt_file": "/jwt", "vault_token_file": "/token", "vault_ca_file": "/ca.crt", "hook_auth": "none",
         "hook_token": "a-token-of-sixteen\nanother-token-of-16", "credentials_age": "7s", "credentials_kept": "70m",
-        "cloud_overrides": "VPC: {readyStates: [Up]}",
+        "cloud_overrides": "VPC: {readyStates: [Up]}", "confirm_deletion": "true",
     }  # fmt: skip
     for setting in fields(Settings):
         text = samples.get(setting.name, "name")

@@ -20,6 +20,7 @@ is the consent to remove a node pool, to detach, to replace a rule, and to resiz
 
 from collections.abc import Iterator
 
+from hooks.aruba.engine.decide.confirmation import check_confirmation
 from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect, ask_consent, wait_for
 from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source, check_blocked_prune
 from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
@@ -51,9 +52,10 @@ _LASTING_CLAIMS = (ClaimBasis.UNRESOLVED_MOVE, ClaimBasis.REVERTED_MOVE, ClaimBa
 
 
 def find_objections(ctx: Context, facts: DeletionFacts) -> tuple[Objection, ...]:
-    """Returns nothing if the deletion may continue."""
+    """Returns nothing if the deletion may continue. A confirmation is asked for last, when it would take effect."""
     guards = (*GUARDS, check_back_in_source, check_blocked_prune)
-    return tuple(dict.fromkeys(objection for guard in guards for objection in guard(ctx, facts)))
+    objections = tuple(dict.fromkeys(objection for guard in guards for objection in guard(ctx, facts)))
+    return objections or tuple(check_confirmation(ctx, facts))
 
 
 def _would_destroy(ctx: Context, facts: DeletionFacts) -> bool:

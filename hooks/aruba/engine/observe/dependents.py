@@ -23,6 +23,8 @@ from hooks.common.webhook_api.controller import finalizer_name
 from hooks.common.webhook_api.requests import Related
 
 WAITING_FOR_OWNER = "WaitingForOwner"
+CONFIRMATION_REQUIRED = "ConfirmationRequired"
+"""The reason of a deletion that waits only because of the setting `confirm-deletion`."""
 
 
 class DependentState(Enum):
@@ -76,8 +78,9 @@ class Dependents(NamedTuple):
         return tuple(child for child in remaining if child.kind.names.kind not in deferred and _has_finalizer(child))
 
     def waiting_children(self) -> tuple[OtherObject, ...]:
-        """Returns the children that were deleted together with this object, and wait until its deletion begins."""
-        waiting = (child for child in self.children if child.deleting and child.reason == WAITING_FOR_OWNER)
+        """Returns the deleted children that can continue as soon as the deletion of this object begins."""
+        reasons = (WAITING_FOR_OWNER, CONFIRMATION_REQUIRED)
+        waiting = (child for child in self.children if child.deleting and child.reason in reasons)
         return tuple(child for child in waiting if not is_reconcile_requested(as_parent(child)))
 
     def need_writes(self) -> bool:

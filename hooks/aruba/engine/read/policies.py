@@ -59,6 +59,8 @@ class EngineSettings(NamedTuple):
     """How long a deletion waits for the other changes of the same commit."""
     confirms_blocked_prunes: bool = False
     """Data whose prune has had to stop is deleted only with `allow-delete`."""
+    confirms_deletion: bool = False
+    """No data is deleted without a confirmation."""
     is_adoption_narrowed: bool = False
     """The setting is `any`, and only the privileged kind has made `adoption` stricter."""
     database_consent: bool = False

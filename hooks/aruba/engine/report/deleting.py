@@ -8,7 +8,7 @@ from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
 from hooks.aruba.engine.observe.deleted_together import awaited_owner, outermost_deleting
 from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, DependentState
+from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED, WAITING_FOR_OWNER, DependentState
 from hooks.aruba.engine.observe.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
@@ -215,7 +215,7 @@ def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:
         return _report(assessment, Reason.SHALL_SYNCHRONIZE, text, "Deleting")
     if assessment.situation.resource is ResourceState.FAILED and assessment.previous.delete_accepted:
         return _report_cloud_failure(assessment)
-    objections = (BLOCKED, DELAYED, PAUSED, WAITING_FOR_OWNER, WAITING_FOR_SOURCE)
+    objections = (BLOCKED, CONFIRMATION_REQUIRED, DELAYED, PAUSED, WAITING_FOR_OWNER, WAITING_FOR_SOURCE)
     objection_ended = assessment.previous.condition("Ready").get("reason") in objections
     if assessment.previous.delete_accepted or (_has_started(assessment) and not objection_ended):
         return report_unchanged(assessment)

@@ -173,6 +173,7 @@ INVALID_SPEC_REASONS = frozenset(
 WARNING_REASONS = frozenset(
     {
         "ChangeRefused",
+        "ConfirmationRequired",
         "DeleteRefused",
         "DeletionBlocked",
         "DeletionPaused",

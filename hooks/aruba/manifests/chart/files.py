@@ -74,6 +74,7 @@ def _group_data(catalog: Catalog, group: str) -> Raw:
             "compositecontrollers": {"items": composite_controllers(names, resync_period=0)},
             "kinds": {
                 "plurals": list(names.plurals),
+                "withData": _plurals_with_data(kinds),
                 "namedInSpec": kinds_named_in_spec(catalog) + schedules,
                 "impossible": warning_rules(kinds),
             },
@@ -83,10 +84,15 @@ def _group_data(catalog: Catalog, group: str) -> Raw:
     }
 
 
+def _plurals_with_data(kinds: Iterable[Kind]) -> list[str]:
+    return [kind.names.plural for kind in kinds if kind.may_contain_data]
+
+
 def _kinds_data(catalog: Catalog) -> Raw:
     return {
         "group": GROUP,
         "plurals": [kind.names.plural for kind in catalog],
+        "withData": _plurals_with_data(catalog),
         "namedInSpec": kinds_named_in_spec(catalog),
         "name": {"pattern": naming.NAME_PATTERN.pattern, "rule": naming.NAME_RULE},
         "tag": {"pattern": naming.TAG_PATTERN.pattern, "rule": naming.TAG_RULE},

@@ -26,6 +26,7 @@ _ENUMS = MappingProxyType(
         "suspend": ["false", "true", False, True],
         "deletion-protection": ["false", "true", False, True],
         "blocked-prune-policy": ["resume", "confirm"],
+        "confirm-deletion": ["false", "true", False, True],
         "events": ["all", "changes"],
         "log-level": ["trace", "debug", "info", "warn", "error"],
     }

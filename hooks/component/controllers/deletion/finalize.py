@@ -8,12 +8,13 @@ from hooks.common.kube_types.results import KubeFailure, RequestFailed, none_if_
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.deletion.confirmation import Question, await_confirmation
 from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run, run_delete_hooks
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.handover import check_handed_over
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.stores.cascade import Propagation, can_lose_data
-from hooks.component.engine.act.deletion_checks import find_data, find_foreign_instance
+from hooks.component.controllers.stores.cascade import Propagation
+from hooks.component.engine.act.deletion_checks import find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import is_settled
 from hooks.component.engine.decide.operation import NO_OPERATION
@@ -22,7 +23,6 @@ from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.decide.reverts import is_paused
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.report.outcome import (
@@ -89,7 +89,9 @@ async def _with_undelete_advice(result: Outcome, component: Component, ports: Po
     is_intact = operation.stage is OperationStage.PRE_HOOKS or any(item.is_needed for item in inventory)
     if not is_intact or await namespace_is_terminating(component, ports, deadline):
         return result
-    return result._replace(message=Message.join((component.advisor.for_component(remedies.UNDELETE), result.message)))
+    undelete = component.advisor.for_component(remedies.UNDELETE)
+    parts = (result.message, undelete) if result.unconfirmed else (undelete, result.message)
+    return result._replace(message=Message.join(parts))
 
 
 def _with_orphan_policy(records: Iterable[Item]) -> tuple[Item, ...]:
@@ -115,18 +117,25 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
         if await ports.clusters.is_gone(component, deadline):
             return DELETED
         return deletion_pending(sentences(target.message, _abandon_advice(component)), RETRY_DELAY)
+    question = None if started else _question_before_deletion(component, propagation)
     return check_cluster_change(component, target.location) or await _delete_in_cluster(
-        target, component, propagation is Propagation.UNKNOWN and not started, ports, deadline
+        target, component, question, ports, deadline
     )
 
 
+def _question_before_deletion(component: Component, propagation: Propagation) -> Question | None:
+    if propagation is Propagation.UNKNOWN:
+        return Question.MAY_BE_ORPHANED
+    return Question.BY_POLICY if component.confirms_deletion else None
+
+
 async def _delete_in_cluster(
-    target: TargetCluster, component: Component, maybe_orphan: bool, ports: Ports, deadline: Deadline
+    target: TargetCluster, component: Component, question: Question | None, ports: Ports, deadline: Deadline
 ) -> Outcome:
     async with ports.clusters.slot(component, target) as has_slot:
         if not has_slot:
             raise RequestFailed(no_slot_failure(target.location.server))
-        result = await or_failure(target.run(_run_stages(component, maybe_orphan, target, ports, deadline)))
+        result = await or_failure(target.run(_run_stages(component, question, target, ports, deadline)))
     if isinstance(result, Fault):
         return fault_result(result)
     return await _handle_failure(result, component, ports, deadline) if isinstance(result, KubeFailure) else result
@@ -154,16 +163,13 @@ def _abandon_advice(component: Component) -> Message:
 
 
 async def _run_stages(
-    component: Component, maybe_orphan: bool, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component, question: Question | None, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks.
-
-    `maybe_orphan` says that the Component may have been deleted with `--cascade=orphan`.
-    """
+    """Runs the pre-delete hooks, deletes the objects, and runs the post-delete hooks."""
     listener = ports.steps.new_listener(component, target)
     rollout = Rollout(target.client, ports.kube, deadline, component_digest(component.raw, {}), listener)
     rollout = rollout._replace(readiness=ports.wrap_readiness(rollout.readiness))
-    if stopped := await _check_deletion(component, maybe_orphan, target, rollout, ports):
+    if stopped := await _check_deletion(component, question, target, rollout, ports):
         return stopped
     operation = _delete_operation(component.status.operation)
     if operation.stage is OperationStage.PRE_HOOKS:
@@ -189,7 +195,7 @@ async def _run_stages(
 
 
 async def _check_deletion(
-    component: Component, maybe_orphan: bool, target: TargetCluster, rollout: Rollout, ports: Ports
+    component: Component, question: Question | None, target: TargetCluster, rollout: Rollout, ports: Ports
 ) -> Outcome | None:
     """Returns the result of a pass that may neither run a hook nor delete an object."""
     if is_paused(component.raw):
@@ -201,7 +207,7 @@ async def _check_deletion(
         if handed_over:
             skipped = deletion_pending("no delete hook runs, because another Component has taken over", REQUEUE_NOW)
             return skipped._replace(operation=handed_over.operation)
-    if maybe_orphan and (blocked := await _await_confirmation(component, rollout, ports)):
+    if question and (blocked := await await_confirmation(question, component, rollout, ports)):
         return blocked
     return await _check_before_hooks(component, rollout)
 
@@ -218,26 +224,6 @@ async def _check_before_hooks(component: Component, rollout: Rollout) -> Outcome
         return None
     plan = await rollout.apply_waves(component, {}, dry=True)
     return deletion_outcome(plan) if plan.blocked else None
-
-
-async def _await_confirmation(component: Component, rollout: Rollout, ports: Ports) -> Outcome | None:
-    """Blocks the whole deletion if it could lose data, so that the application keeps running until the user decides."""
-    confirmation = Confirmation("delete", component.uid)
-    is_safe = not can_lose_data(component) or confirmation.is_given(component)
-    if is_safe or await namespace_is_terminating(component, ports, rollout.deadline):
-        return None
-    data_keys = await find_data(component, rollout.client, rollout.kube, rollout.deadline)
-    effects = [f"delete {list_first(list(map(str, data_keys)))} with the data"] * bool(data_keys)
-    effects += ["run the delete hooks"] * has_hooks_to_run(component)
-    if not effects:
-        return None
-    cause = (
-        "the Lease of this Component is missing, so the operator cannot tell whether --cascade=orphan was used. "
-        f"The deletion would {' and '.join(effects)}"
-    )
-    keep = component.advisor.for_component(remedies.KEEP_OBJECTS, {"spec": {"deletePolicy": DeletePolicy.ORPHAN}})
-    delete = confirmation.advise(component, remedies.CONFIRM_DELETION, objects="the objects")
-    return deletion_blocked(explain(cause, keep, delete))
 
 
 async def _delete_objects(component: Component, rollout: Rollout) -> Outcome:

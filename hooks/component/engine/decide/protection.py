@@ -34,7 +34,7 @@ from hooks.component.engine.decide.shared_crds import is_replaced_by_other_insta
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import confirmed_tokens
+from hooks.component.engine.read.confirmation import confirmed_tokens, is_deletion_confirmed
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
 from hooks.component.engine.read.handover import has_handed_over_data, keeps_data_of_handover
 from hooks.component.engine.read.legacy_hooks import is_legacy_hook
@@ -141,6 +141,8 @@ class DeletePolicies(NamedTuple):
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
     left_resources: tuple[LeftResource, ...] = ()
     skips_crds: bool = False
+    is_deletion_confirmed: bool = False
+    """A person has confirmed the deletion of the Component with all its data."""
 
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
@@ -163,6 +165,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         follows_parent=follows_parent,
         guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
         finished=finished,
+        is_deletion_confirmed=is_deletion_confirmed(component),
         left_resources=component.status.leftResources,
         rules_version=operation.rulesVersion if operation else 0,
     )
@@ -301,8 +304,16 @@ def _is_hook_object(item: Item, live: Raw) -> bool:
 
 def consent_token(live: Raw) -> str:
     """Returns the token that confirms this object's deletion. It includes the UID, so it matches no later object."""
-    key = Key.of(live)
-    return f"{'/'.join(filter(None, key[1:]))}@{live['metadata']['uid'][-8:]}"
+    return f"{token_subject(Key.of(live))}@{live['metadata']['uid'][-8:]}"
+
+
+def token_subject(key: Key) -> str:
+    return "/".join(filter(None, key[1:]))
+
+
+def keeping_token(live: Raw) -> str:
+    """Returns the token that asks the operator to keep this object, for a user who may not annotate it."""
+    return f"keep:{consent_token(live)}"
 
 
 def _is_explicit(reason: DeleteReason, manifest: Raw | None) -> bool:

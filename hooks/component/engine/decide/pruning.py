@@ -1,11 +1,12 @@
 """Plans the next steps for unneeded objects, as `deletions` has decided (docs/background/component-inventory.md)."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from datetime import datetime
 from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.text import list_first
 from hooks.component.engine.decide.data_loss import counts_as_data, describe_pvcs
 from hooks.component.engine.decide.deletions import (
@@ -20,7 +21,7 @@ from hooks.component.engine.decide.left_resources import record_left_resources
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
-from hooks.component.engine.decide.protection import Verdict, Wait, consent_token
+from hooks.component.engine.decide.protection import Verdict, Wait, consent_token, keeping_token
 from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
@@ -34,15 +35,17 @@ from hooks.component.engine.observe.ownership import (
     is_owned_by,
 )
 from hooks.component.model import remedies
+from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import (
     COMPONENT_KIND,
     CRD,
     NAMESPACE,
     SECRET,
+    is_custom,
 )
 from hooks.component.model.messages import about, explain
-from hooks.component.model.names import OWNER_ID
-from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.names import DELETE_POLICY, OWNER_ID
+from hooks.component.model.policies import DeletePolicy, to_kebab
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
 _MAX_TOKENS_LENGTH = 900
@@ -98,6 +101,8 @@ class PrunePlanner(PlanBuilder):
 
     def _plan_first_wave(self) -> Plan:
         removal, unneeded = self._deletions.removal, [item for item in self._records.values() if item.since]
+        if answers := tuple(self._answer_steps(unneeded)):
+            return self.build()._replace(steps=answers)
         if removal.obstacles:
             obstacles = describe_obstacles(removal, self._snapshot)
             cause = obstacles.cause if self._snapshot.deleting else f"nothing is pruned, because {obstacles.cause}"
@@ -121,6 +126,27 @@ class PrunePlanner(PlanBuilder):
         if self._offered and not self._has_work:
             plan = self._with_offer(plan)
         return self._with_consent_request(plan) if self._unconfirmed else plan
+
+    def _answer_steps(self, unneeded: Iterable[Item]) -> Iterator[Step]:
+        """Yields the steps that write a person's answer on the objects: to keep one, or that its deletion is confirmed.
+
+        The second kind follows the deletion. It keeps a child Component or another operator from asking again.
+        """
+        snapshot, policies = self._snapshot, self._snapshot.policies
+        if not (policies.tokens or policies.is_deletion_confirmed):
+            return
+        for item in (item for item in unneeded if item.key in self._deletions.objects):
+            live = snapshot.live[item.key]
+            is_confirmed = policies.is_deletion_confirmed or consent_token(live) in policies.tokens
+            may_ask = is_custom(item.key) and policies.kinds[item.key[:2]].data
+            if keeping_token(live) in policies.tokens and not is_deleting(live):
+                key, value = DELETE_POLICY, to_kebab(DeletePolicy.ORPHAN)
+            elif is_confirmed and may_ask and is_deleting(live):
+                key, value = DELETION_CONFIRMED, live["metadata"]["uid"]
+            else:
+                continue
+            if annotations_of(live).get(key) != value:
+                yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"annotations": {key: value}})
 
     def _waiting_for(self, *waits: Wait) -> list[Key]:
         return [key for key, deletion in self._deletions.objects.items() if deletion.wait in waits]
@@ -165,21 +191,25 @@ class PrunePlanner(PlanBuilder):
         given = sorted(self._snapshot.policies.tokens.intersection(map(consent_token, filter(None, live))))
         consent = explain(
             f"{what} need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",
-            self._advise_keeping(keys[0]),
+            advisor.review(),
+            self._advise_keeping(keys, given),
             advisor.confirm(
                 remedies.CONFIRM_DELETION, (*given, *tokens), objects="these objects" if keys[1:] else keys[0]
             ),
         )
         return plan._replace(unconfirmed=tokens, consent=consent)
 
-    def _advise_keeping(self, data: Key) -> Message:
+    def _advise_keeping(self, data: Sequence[Key], given: Sequence[str]) -> Message:
         """Returns how to keep the data. Its Secrets would be pruned as soon as it no longer waits."""
-        advise = self._snapshot.advisor.for_dependent
-        waiting = [key for key in self._waiting_for(Wait.PASSWORD, Wait.HELD) if key[:2] == SECRET]
-        secrets = tuple(f"secret/{key.name}" for key in waiting if key.namespace == data.namespace)
-        if secrets:
-            return advise(remedies.ORPHAN_WITH_SECRETS, data, secrets=secrets)
-        return advise(remedies.ORPHAN, data)
+        secrets = [key for key in self._waiting_for(Wait.PASSWORD, Wait.HELD) if key[:2] == SECRET]
+        tokens = (*given, *(keeping_token(self._snapshot.live[key]) for key in (*secrets, *data)))
+        objects = "these objects" if data[1:] else str(data[0])
+        return self._snapshot.advisor.confirm(
+            remedies.KEEP_DATA,
+            tokens,
+            objects=f"{objects} with the Secrets" if secrets else objects,
+            pronoun="them" if secrets or data[1:] else "it",
+        )
 
     def _consent_remarks(self, item: Item, live: Raw) -> Iterator[str]:
         """Says what the user must know to confirm the deletion."""

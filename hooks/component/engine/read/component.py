@@ -84,6 +84,12 @@ class Component(NamedTuple):
         return confirms_pruning(self.raw, self.default_prune)
 
     @property
+    def confirms_deletion(self) -> bool:
+        """Its deletion waits for a confirmation if it has data. Only `prune: automatic` overrides the setting."""
+        policies = (to_kebab(self.annotations.get(PRUNE, "").strip()), self.default_prune)
+        return self.confirms_pruning and to_kebab(PrunePolicy.CONFIRM_DELETION) in policies
+
+    @property
     def is_rolled_back(self) -> bool:
         """A rollback of the Component or of its parent is in effect."""
         operation = self.status.operation

@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from hooks.common.advice import Message, Remedy
+from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
 from hooks.component.model.advisor import split_tokens
@@ -29,3 +30,13 @@ class Confirmation(NamedTuple):
 
     def is_given(self, component: Component) -> bool:
         return self.token in confirmed_tokens(component)
+
+
+def deletion_confirmation(component: Component) -> Confirmation:
+    return Confirmation("delete", component.uid)
+
+
+def is_deletion_confirmed(component: Component) -> bool:
+    """Whether a person has confirmed the deletion of the Component: on the Component itself, or on its parent."""
+    is_inherited = component.annotations.get(DELETION_CONFIRMED) == component.uid
+    return component.deleting and (is_inherited or deletion_confirmation(component).is_given(component))

@@ -1,0 +1,113 @@
+"""`confirm`: shows what waits for a person's consent and what would be lost, asks, and writes the annotation for it.
+
+`review` finds what an object waits for, and `losses` the data. After the answer, the command reviews the object again,
+and writes nothing if the result differs from what it has shown.
+"""
+
+import sys
+from argparse import Namespace
+from collections.abc import Sequence
+from functools import partial
+
+from hooks.cli.confirm.review import Review, is_waiting, print_review, review_object
+from hooks.cli.shared.arguments import describe_scope, report_errors, run_with_objects
+from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.formatting import print_message, wrap_message
+from hooks.cli.shared.lookup import find_named_objects, list_installed
+from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
+from hooks.cli.shared.views import ObjectView, format_state
+from hooks.common.advice import Message
+from hooks.common.advice.remedies import CONFIRM
+from hooks.common.kube_types.objects import Raw
+
+
+def run(args: Namespace) -> int:
+    """Returns 0 after a list, a dry run or an answer, and 1 if nothing was confirmed or kept."""
+    has_answer = args.yes or args.keep or args.dry_run
+    has_terminal = bool(sys.stdin and sys.stdin.isatty())
+    if has_terminal and (args.names or args.all) and not has_answer:
+        return report_errors("confirm", partial(_run_with_question, args))
+    return run_with_objects("confirm", args, confirm_objects)
+
+
+async def confirm_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    """Runs the command without asking."""
+    if not (args.names or args.all):
+        return await _list_waiting(objects, namespace, args)
+    reviews = await _review_and_print(objects, namespace, args)
+    if args.dry_run:
+        return 0
+    if not (args.yes or args.keep):
+        raise CommandError("nothing was confirmed, because there is no terminal to ask on. To confirm, add --yes")
+    return await _answer(objects, reviews, keep=args.keep)
+
+
+def _run_with_question(args: Namespace) -> int:
+    """Asks outside the event loop, in which Ctrl-C would not end the wait for an answer."""
+    reviews: list[Review] = []
+
+    async def show(objects: ObjectClient, namespace: str, _: Namespace) -> int:
+        reviews.extend(await _review_and_print(objects, namespace, args))
+        return 0
+
+    if code := run_with_objects("confirm", args, show):
+        return code
+    can_keep = all(review.keeping for review in reviews)
+    choices = "yes to confirm, or keep to keep the data" if can_keep else "yes to confirm"
+    print(f"Type {choices}: ", end="", file=sys.stderr, flush=True)
+    answer = sys.stdin.readline().strip().lower()
+    if answer not in ("yes", "keep"):
+        raise CommandError("nothing was confirmed")
+    return run_with_objects("confirm", args, lambda objects, *_: _answer(objects, reviews, keep=answer == "keep"))
+
+
+async def _list_waiting(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    listing = await list_installed(CachedReader(objects), namespace)
+    waiting = [obj for obj in listing.by_key.values() if is_waiting(obj)]
+    for obj in waiting:
+        message = Message(obj.message.cause, (obj.key.advise(CONFIRM),))
+        print(format_state(obj), *wrap_message(for_cluster(message, args)), sep="\n")
+    if listing.incomplete:
+        raise CommandError(f"the list may be incomplete: {listing.problems[0]}")
+    if not waiting:
+        print_message(f"Nothing waits for a confirmation {describe_scope(namespace)}.")
+    return 0
+
+
+async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespace) -> list[Review]:
+    reader = CachedReader(objects)
+    if args.all:
+        listing = await list_installed(reader, namespace)
+        if listing.incomplete:
+            raise CommandError(f"cannot find all that is waiting: {listing.problems[0]}")
+        selected = [obj for obj in listing.by_key.values() if is_waiting(obj)]
+    else:
+        selected = await find_named_objects(reader, namespace, args, unique=True)
+    if not selected:
+        raise CommandError(f"nothing waits for a confirmation {describe_scope(namespace)}")
+    reviews = [await review_object(reader, obj) for obj in selected]
+    for review in reviews:
+        print_review(review, args)
+    return reviews
+
+
+async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: bool) -> int:
+    """Writes the annotations of all objects, after it has checked that each still waits for the same thing."""
+    reader = CachedReader(objects)
+    for review in reviews:
+        key = review.waiting.key
+        if keep and not review.keeping:
+            raise CommandError(f"nothing was changed, because {key} waits for no deletion whose data can be kept")
+        live = await objects.get(key)
+        if live is None or not review.is_same(await review_object(reader, live)):
+            raise CommandError(f"nothing was changed, because {key} has changed meanwhile. Run the command again")
+    for review in reviews:
+        for change in review.keeping if keep else review.consents:
+            await objects.patch(change.target, partial(_constant, change.patch), FIELD_MANAGER)
+        print_message(f"{'The data is kept' if keep else 'Confirmed'}: {review.waiting.key}")
+    return 0
+
+
+def _constant(patch: Raw, _live: ObjectView) -> Raw:
+    return patch

@@ -1,0 +1,69 @@
+"""Finds the data that a confirmed deletion destroys. The status of an object has room for only a few names."""
+
+from collections.abc import Collection, Iterable
+from typing import NamedTuple
+
+from hooks.aruba.model.catalog import Catalog
+from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.deletion_preview import DeletionRequest, preview_deletions
+from hooks.cli.shared.facts import read_facts
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.component.engine.decide.protection import delete_policies, token_subject
+from hooks.component.engine.read.component import Component, read_component
+
+
+class Losses(NamedTuple):
+    lines: tuple[str, ...] = ()
+    """Each names an object whose data is destroyed, or says what could not be checked."""
+    copies: tuple[ObjectKey, ...] = ()
+    """The backups and snapshots that were deleted together with the data, and would otherwise ask again."""
+
+
+async def find_cloud_losses(reader: CachedReader, target: ObjectKey) -> Losses:
+    """Returns the data of a cloud object, of the objects inside it, and of its copies that are being deleted."""
+    catalog, unchecked = reader.objects.catalog, []
+    listing = await reader.list_all("")
+    if listing.incomplete:
+        listing = await reader.list_all(target.namespace)
+        unchecked.append("any data of other Namespaces inside it, which you cannot list")
+    if listing.incomplete:
+        raise CommandError(f"cannot check what {target} contains, so nothing was confirmed: {listing.problems[0]}")
+    objects = {key: obj for key, obj in listing.by_key.items() if catalog.get(key.kind)}
+    inside = {key for key in objects if target in _with_owners(key, objects)}
+    copies = [key for key, obj in objects.items() if key not in inside and _is_deleted_copy(obj, inside, catalog)]
+    lost = (objects[key] for key in (*sorted(inside), *copies) if catalog[key.kind].holds_data)
+    lines = [_describe(obj) for obj in lost if obj.resource_id]
+    return Losses((*lines, *unchecked), tuple(copies))
+
+
+def _with_owners(key: ObjectKey, objects: dict[ObjectKey, ObjectView]) -> Iterable[ObjectKey]:
+    current: ObjectKey | None = key
+    while current is not None and current in objects:
+        yield current
+        current = objects[current].owner
+
+
+def _is_deleted_copy(obj: ObjectView, sources: Collection[ObjectKey], catalog: Catalog) -> bool:
+    source_fields = {field.name for field in catalog[obj.key.kind].references if field.source}
+    return obj.deleting and any(field in source_fields and key in sources for field, key in obj.references)
+
+
+def _describe(obj: ObjectView) -> str:
+    facts = ", ".join(read_facts(obj).texts)
+    return f"{obj.key} ({facts})" if facts else str(obj.key)
+
+
+async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: Collection[str]) -> Losses:
+    """Returns the data that a Component deletes: all of it if the Component is deleted, or else that of the tokens."""
+    component = read_component(obj.raw)
+    if not isinstance(component, Component):
+        raise CommandError(f"{obj.key}: {component.text}")
+    subjects = {token.rpartition("@")[0] for token in tokens}
+    items = [item for item in component.status.inventory if obj.deleting or token_subject(item.key) in subjects]
+    if not items:
+        return Losses()
+    request = DeletionRequest(component, items, delete_policies(component), obj.deleting)
+    deletions = (await preview_deletions(reader.objects.cluster, request)).forecast.deletions
+    found = {**deletions.objects, **deletions.parts}
+    return Losses(tuple(f"{key} ({found[key].loss.describe()})" for key in deletions.with_loss))

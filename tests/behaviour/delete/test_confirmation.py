@@ -1,0 +1,220 @@
+"""With the setting `confirm-deletion`, no data is deleted before a person has confirmed that with `confirm`."""
+
+import asyncio
+import io
+from argparse import ArgumentParser
+from contextlib import asynccontextmanager
+
+import pytest
+
+from hooks.aruba.kinds import discover
+from hooks.cli import confirm
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.usage import usage_of
+from tests.support import kinds, schedules, shop
+from tests.support.cloud_commands import run_command
+from tests.support.cloud_plans import plan_report
+from tests.support.manifests import cloud_object, ref
+from tests.support.system import running_system
+
+ASKING = {"ARUBA_CONFIRM_DELETION": "true"}
+ASKS = "ConfirmationRequired"
+PROJECT = shop.network()[0]
+VOLUME, BACKUP = shop.volume_and_backup()
+
+
+@asynccontextmanager
+async def asking_with(*items, served=("Backup",), **options):
+    async with running_system(environ=ASKING, kinds=served, **options) as system:
+        await shop.apply_and_wait(system, *items)
+        yield system
+
+
+async def assert_nothing_is_deleted(system):
+    await asyncio.sleep(120)
+    assert await system.calls(method="DELETE") == []
+
+
+@pytest.mark.quick
+async def test_a_volume_waits_until_its_deletion_is_confirmed(capsys):
+    async with asking_with(PROJECT, VOLUME, replicas=2) as system:
+        await system.delete("BlockStorage", "shop")
+        await system.until_reason("BlockStorage", "shop", ASKS)
+        assert (
+            "kubectl aruba confirm blockstorage/shop -n default"
+            in (await system.status("BlockStorage", "shop"))["message"]
+        )
+        with pytest.raises(CommandError, match="add --yes"):
+            await run_command(system, "confirm blockstorage/shop")
+        await run_command(system, "confirm blockstorage/shop --dry-run")
+        assert "destroys this data:\n    BlockStorage default/shop (20 GB" in capsys.readouterr().out
+        await assert_nothing_is_deleted(system)
+        await run_command(system, "confirm blockstorage/shop --yes")
+        await system.until_gone("BlockStorage", "shop")
+        assert await system.resources("BlockStorage") == []
+        await system.delete_and_wait("Project", "shop")  # it has no data any more
+
+
+@pytest.mark.parametrize("deleted", ["project", "all objects", "all objects, slowly"])
+@pytest.mark.sample(2)
+async def test_one_confirmation_covers_a_project_with_everything_in_it(deleted, capsys):
+    async with asking_with(*shop.shop(), served=("Backup", "DBaaSGrant", "KMSKey")) as system:
+        data = ("BlockStorage", "Backup", "DBaaS", "DBaaSDatabase", "KMS", "KMSKey")
+        before = await shop.resource_ids(system, *data)
+        items = [PROJECT] if deleted == "project" else shop.shop()[::-1]
+        await shop.delete_objects(system, items, pause=20 if "slowly" in deleted else 0)
+        await system.until_reason("Project", "shop", ASKS)
+        await asyncio.sleep(120)
+        assert await shop.resource_ids(system, *data) == before
+        if "slowly" not in deleted:
+            await run_command(system, "confirm")
+            assert capsys.readouterr().out.count(" is Deleting ") == 1
+        await run_command(system, "confirm project/shop --yes")
+        shown = capsys.readouterr().out
+        assert all(f"    {kind} default/shop" in shown for kind in data)
+        await system.until(system.all_gone, within=900)
+        assert await system.resources() == []
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(("answer", "remaining"), [("--yes", 0), ("--keep", 2)])
+async def test_the_answer_for_a_volume_also_applies_to_the_backup_that_was_deleted_with_it(answer, remaining, capsys):
+    async with asking_with(PROJECT, VOLUME, BACKUP) as system:
+        await shop.delete_objects(system, [BACKUP, VOLUME])
+        await system.until_reason("BlockStorage", "shop", ASKS)
+        await run_command(system, f"confirm blockstorage/shop {answer}")
+        assert "    Backup default/shop" in capsys.readouterr().out
+        await system.until_gone("BlockStorage", "shop")
+        await system.until_gone("Backup", "shop")
+        assert len(await shop.resource_ids(system, "BlockStorage", "Backup")) == remaining
+
+
+async def test_a_deleted_namespace_waits_for_one_confirmation():
+    items = [item | {"metadata": {"name": "shop", "namespace": "team"}} for item in (PROJECT, VOLUME, BACKUP)]
+    items[1]["spec"], items[2]["spec"] = {"projectReference": {"name": "shop"}}, {"volumeReference": {"name": "shop"}}
+    async with asking_with(*items) as system:
+        (await system.kube.delete("/api/v1/namespaces/team")).raise_for_status()
+        await assert_nothing_is_deleted(system)
+        await run_command(system, "confirm project/shop -n team --yes")
+        await system.until(system.all_gone, within=600)
+        assert await system.resources() == []
+
+
+async def test_all_confirms_separate_deletions_and_nothing_else():
+    others = [shop.renamed(VOLUME, name) for name in ("second", "third")]
+    async with asking_with(PROJECT, VOLUME, *others) as system:
+        await shop.delete_objects(system, others)
+        await system.until_reason("BlockStorage", "third", ASKS)
+        await system.until_reason("BlockStorage", "second", ASKS)
+        await run_command(system, "confirm --all --yes")
+        await system.until_gone("BlockStorage", "second")
+        await system.until_gone("BlockStorage", "third")
+        assert [row["name"] for row in await system.resources("BlockStorage")] == ["shop"]
+        with pytest.raises(CommandError, match="nothing waits"):
+            await run_command(system, "confirm --all --yes")
+        with pytest.raises(CommandError, match="does not wait for a confirmation"):
+            await run_command(system, "confirm blockstorage/shop --yes")
+
+
+@pytest.mark.quick
+async def test_nothing_is_confirmed_if_more_would_be_lost_than_was_shown():
+    async with asking_with(PROJECT, VOLUME, BACKUP) as system:
+        await system.delete("BlockStorage", "shop")
+        await system.until_reason("BlockStorage", "shop", ASKS)
+        objects = ObjectClient(ApiClient(system.kube, system.clock), discover(), 0.0)
+        shown = await confirm._review_and_print(objects, "default", parse("blockstorage/shop"))
+        await system.delete("Backup", "shop")
+        with pytest.raises(CommandError, match="has changed meanwhile"):
+            await confirm._answer(objects, shown, keep=False)
+        assert (
+            "arubacloud.com/allow-delete" not in (await system.get("BlockStorage", "shop"))["metadata"]["annotations"]
+        )
+
+
+def parse(line):
+    parser = ArgumentParser()
+    usage_of("confirm").add_arguments(parser)
+    return parser.parse_args(line.split())
+
+
+@pytest.mark.parametrize(("typed", "answers"), [("yes\n", [False]), ("keep\n", [True]), ("y\n", []), ("", [])])
+@pytest.mark.quick
+def test_only_a_typed_word_is_an_answer(typed, answers, monkeypatch):
+    class Terminal(io.StringIO):
+        def isatty(self):
+            return True
+
+    given = []
+
+    async def answer(objects, reviews, *, keep):
+        given.append(keep)
+        return 0
+
+    async def review(*arguments):
+        return []
+
+    monkeypatch.setattr("sys.stdin", Terminal(typed))
+    monkeypatch.setattr(confirm, "_review_and_print", review)
+    monkeypatch.setattr(confirm, "_answer", answer)
+    monkeypatch.setattr(confirm, "run_with_objects", lambda name, args, action: asyncio.run(action(None, "", args)))
+    assert (confirm.run(parse("project/shop")), given) == (0 if answers else 1, answers)
+
+
+@pytest.mark.quick
+async def test_retention_does_not_ask_but_the_deletion_of_a_scheduled_copy_by_hand_does():
+    async with running_system(environ=ASKING, kinds=("VolumeRestore",)) as system:  # its group has the schedules
+        await schedules.create_schedule(system)
+        await schedules.run_on_july_days(system, 2, 3, 4)
+        assert await schedules.copy_names(system) == schedules.copy_names_of_days(3, 4)
+        await system.delete("Backup", schedules.copy_name(4))
+        await system.until_reason("Backup", schedules.copy_name(4), ASKS)
+
+
+@pytest.mark.quick
+async def test_only_a_scheduled_copy_is_released_by_switching_its_protection_off():
+    unprotected = cloud_object("BlockStorage", "shop", {"projectReference": ref("shop")}, deletion_protection="false")
+    async with asking_with(PROJECT, unprotected) as system:
+        copied = {"component-operator.cs.sap.com/deletion-confirmed": "the UID of another object"}
+        await system.patch("BlockStorage", "shop", {"metadata": {"annotations": copied}})
+        await system.annotate("Project", "shop", allow_delete="shop")  # the Project itself is not deleted
+        await system.delete("BlockStorage", "shop")
+        await system.until_reason("BlockStorage", "shop", ASKS)
+
+
+async def test_deletions_that_destroy_no_data_do_not_ask():
+    async with asking_with(*shop.network(), VOLUME, served=("Backup", "Subnet", "SecurityGroup")) as system:
+        await system.delete_and_wait("VPC", "shop")
+        await system.apply(shop.renamed(VOLUME, "files", moved_from="shop"))
+        await system.delete_and_wait("BlockStorage", "shop")
+        await system.annotate("BlockStorage", "files", delete_policy="orphan")
+        await system.delete_and_wait("BlockStorage", "files")
+        assert await system.events(reason=ASKS) == []
+        assert len(await system.resources("BlockStorage")) == 1
+
+
+async def test_a_waiting_deletion_can_be_cancelled_and_a_plan_shows_what_it_would_destroy(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    async with asking_with(PROJECT, VOLUME) as system:
+        assert "2 to destroy" in (await plan_report(system, PROJECT, delete=True)).summary
+        await system.delete("Project", "shop")
+        await system.until_reason("Project", "shop", ASKS)
+        await run_command(system, "undelete project/shop")
+        await shop.until_all_ready(system)
+        await assert_nothing_is_deleted(system)
+
+
+async def test_confirm_also_allows_a_restore_and_why_advises_it(capsys):
+    async with running_system(kinds=("VolumeRestore",)) as system:
+        restore = await kinds.create_prerequisites(system, "VolumeRestore")
+        for volume in await system.list("BlockStorage"):
+            await system.annotate("BlockStorage", volume["metadata"]["name"], allow_restore=None)
+        await system.apply(restore)
+        await asyncio.sleep(20)
+        await run_command(system, "why volumerestore/shop")
+        assert "kubectl aruba confirm volumerestore/shop -n default" in capsys.readouterr().out
+        with pytest.raises(CommandError, match="no deletion whose data can be kept"):
+            await run_command(system, "confirm volumerestore/shop --keep")
+        await run_command(system, "confirm volumerestore/shop --yes")
+        assert "To overwrite the data of BlockStorage" in capsys.readouterr().out
+        await system.until(system.all_active, within=600)
