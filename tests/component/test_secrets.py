@@ -11,7 +11,7 @@ import pytest
 import yaml
 from starlette.responses import JSONResponse
 
-from hooks.component.controllers import reconcile
+from hooks.component.controllers import operations
 from hooks.component.model.redaction import Redactor  # replaces the secrets of a pass with "(hidden)" in texts
 from hooks.component.render.pool import WorkerPool
 from tests.support.component import scenarios_secrets as scenarios
@@ -117,7 +117,7 @@ async def test_a_failing_deletion_hides_secrets_in_the_status_and_the_log(cluste
 
 
 async def test_a_bug_shows_no_secret_in_the_log(cluster, user, monkeypatch) -> None:
-    monkeypatch.setattr(reconcile, "render_or_ask", lambda *_: int(PASSWORD))  # its ValueError quotes the password
+    monkeypatch.setattr(operations, "render_or_ask", lambda *_: int(PASSWORD))  # its ValueError quotes the password
     await user.apply(secret("values", values=f"a: {PASSWORD}"))
     await user.deploy(config_map("a"), valuesFrom=VALUES_FROM)
     await asyncio.sleep(5)

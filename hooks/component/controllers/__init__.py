@@ -18,9 +18,9 @@ from hooks.component.controllers.backoff import BackoffTracker
 from hooks.component.controllers.blueprint import BlueprintController
 from hooks.component.controllers.customize import customize
 from hooks.component.controllers.ports import Ports
-from hooks.component.controllers.reconcile import reconcile_component
 from hooks.component.controllers.sap_takeover import SapTakeover
 from hooks.component.controllers.wakeups.webhook import WakeWebhook
+from hooks.component.controllers.webhook import handle_call
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.monitoring.recorder import Recorder
 
@@ -34,7 +34,7 @@ def build_controllers(ports: Ports, recorder: Recorder) -> Mapping[str, Controll
     backoff = BackoffTracker(ports.clock)
 
     async def webhook(call: SyncCall, deadline: Deadline) -> Reply:
-        return await reconcile_component(call, ports, recorder, backoff, deadline)
+        return await handle_call(call, ports, recorder, backoff, deadline)
 
     component = Controller(
         COMPONENT.plural,

@@ -6,9 +6,10 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers import reconcile
+from hooks.component.controllers import operations
 from hooks.component.controllers.desired.rendering import validate_stored
-from hooks.component.controllers.reconcile import _offer_dropped, apply_component
+from hooks.component.controllers.operations import _offer_dropped
+from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.dependencies import check_dependency_names, dependency_names
@@ -126,7 +127,7 @@ def test_a_dependency_in_another_namespace_needs_the_setting(namespace, setting,
 async def test_a_waiting_component_offers_only_what_a_successful_render_lacks(monkeypatch, can_render, offered):
     ports = PassPorts()
     rendered = await ports.desired(login()) if can_render else refused("a lookup has failed")
-    monkeypatch.setattr(reconcile, "render_desired", returning(rendered))
+    monkeypatch.setattr(operations, "render_desired", returning(rendered))
     owner = component(record(TAKEN, since=None), record(live(PVC, "dropped"), since=None))
     outcome = await _offer_dropped(owner, failed("waiting"), None, Release(), ports.target, ports, DEADLINE)
     assert [item.name for item in outcome.inventory or () if not item.is_needed] == offered

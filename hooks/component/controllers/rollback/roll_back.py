@@ -46,7 +46,7 @@ def wants_rollback(component: Component) -> bool:
     return bool((operation and operation.rollback) or pending_rollback(component))
 
 
-async def roll_back(
+async def continue_rollback(
     component: Component, inputs: FetchResult, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
 ) -> Outcome | None:
     """Begins or continues a rollback. Returns None if a change that can be rendered has ended it."""

@@ -1,0 +1,177 @@
+"""The operations among which `reconcile` chooses. Each has its preconditions, and its slot in the target cluster.
+
+An operation that does not apply returns None, and the pass continues with the next one.
+"""
+
+from collections.abc import Coroutine
+from contextlib import closing
+from typing import Any, TypeVar
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import RequestFailed, checked, or_failure
+from hooks.component.clusters.remotes import no_slot_failure
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.dependencies import LiveDependencies, check_dependencies
+from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.passwords import Question
+from hooks.component.controllers.desired.rendering import Desired
+from hooks.component.controllers.desired.state import render_desired, render_or_ask
+from hooks.component.controllers.handover import check_handed_over
+from hooks.component.controllers.parents import wait_for_parent, wake_parent_after_handover
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.release import ask_about_values, roll_out
+from hooks.component.controllers.repair import repair_running_version
+from hooks.component.controllers.restore import restore_status
+from hooks.component.controllers.rollback.history import record_revision
+from hooks.component.controllers.rollback.remediation import remediate
+from hooks.component.controllers.rollback.roll_back import FetchResult, continue_rollback
+from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.handover import may_block_dependency
+from hooks.component.engine.decide.history import pending_rollback
+from hooks.component.engine.decide.records import mark_unneeded
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import component_digest
+from hooks.component.engine.report.outcome import (
+    RESTARTING,
+    Attempt,
+    Outcome,
+    check_cluster_change,
+    fault_result,
+)
+from hooks.component.model.faults import Fault
+from hooks.component.model.names import ROLLBACK
+from hooks.component.model.remedies import MANIFEST_EDITS
+from hooks.component.model.status import Reason, SourceStatus
+
+_WorkResult = TypeVar("_WorkResult", bound=Outcome | None)
+
+
+async def hand_over(component: Component, target: TargetCluster, ports: Ports, deadline: Deadline) -> Outcome | None:
+    """Ends the work of a Component whose objects another Component has taken over."""
+    check = check_handed_over(component, target, ports, deadline)
+    handed_over = await or_failure(_run_in_cluster(check, component, target, ports))
+    if handed_over is None:
+        return None
+    await wake_parent_after_handover(component, ports, deadline)
+    return checked(handed_over)
+
+
+async def restore(
+    component: Component, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Rebuilds the status from the release that an earlier Component of this name has stored."""
+    return await _run_in_cluster(restore_status(component, stored, target, ports, deadline), component, target, ports)
+
+
+async def roll_back(
+    component: Component, inputs: FetchResult, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome | None:
+    """Applies a revision of the history. Returns None if a newer change supersedes the rollback."""
+    status = component.status
+    if isinstance(inputs, Inputs):
+        if inputs.digest != status.processingDigest:
+            return RESTARTING
+    elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
+        return RESTARTING._replace(attempt=Attempt(digest, status.sourceRef or SourceStatus()))
+    work = continue_rollback(component, inputs, stored, target, ports, deadline)
+    return await _run_in_cluster(work, component, target, ports)
+
+
+async def wait(
+    component: Component,
+    inputs: Inputs,
+    dependencies: LiveDependencies,
+    stored: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> Outcome | None:
+    """Waits until the status has noted changed inputs, and then for the dependencies and for the parent."""
+    if component.status.processingDigest not in (None, inputs.digest):
+        return RESTARTING
+    source = inputs.source.status
+    # A sticky Component finishes its version, also if a dependency already has the next one.
+    synced_with = None if source == component.sticky_source(ports.clock.now()) else source.artifact
+    waiting = check_dependencies(component, dependencies, synced_with)
+    if waiting is None:
+        return await wait_for_parent(component, ports, deadline)
+    if waiting.reason is Reason.RETRYING and may_block_dependency(component, dependencies):
+        offer = _offer_dropped(component, waiting, inputs, stored, target, ports, deadline)
+        return await _run_in_cluster(offer, component, target, ports)
+    return waiting
+
+
+async def release(
+    component: Component, inputs: Inputs, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Installs or upgrades: renders the manifests, rolls them out, records the revision, and remediates a failure."""
+    work = _render_and_apply(component, inputs, stored, target, ports, deadline)
+    return await _run_in_cluster(work, component, target, ports)
+
+
+async def repair(
+    component: Component, blocked: Outcome, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome:
+    """Creates the missing objects of the running version. If that fails, the outcome of the blocked release remains."""
+    work = repair_running_version(component, blocked, stored, target, ports, deadline)
+    repaired = await or_failure(_run_in_cluster(work, component, target, ports))
+    return repaired if isinstance(repaired, Outcome) and repaired.cannot_start else blocked
+
+
+def not_started(fault: Fault) -> Outcome:
+    """Returns the outcome of a release that has failed before its first object."""
+    return fault_result(fault)._replace(cannot_start=True)
+
+
+async def _run_in_cluster(
+    work: Coroutine[Any, Any, _WorkResult], component: Component, target: TargetCluster, ports: Ports
+) -> _WorkResult | Outcome:
+    """Runs `work` in a slot of the target cluster, unless the target has changed or no slot is free."""
+    with closing(work):
+        if outcome := check_cluster_change(component, target.location):
+            return outcome
+        async with ports.clusters.slot(component, target) as has_slot:
+            if not has_slot:
+                raise RequestFailed(no_slot_failure(target.location.server))
+            result = await target.run(work)
+    return fault_result(result) if isinstance(result, Fault) else result
+
+
+async def _render_and_apply(
+    component: Component, inputs: Inputs, stored: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome:
+    desired = await render_or_ask(component, inputs, stored, target, ports, deadline)
+    if isinstance(desired, Desired):
+        result = await roll_out(component, desired, stored, target, ports, deadline)
+        result = await record_revision(component, desired, inputs, result, ports, deadline)
+        if desired.operation.parentRollback and component.parent_is_rolled_back:
+            result = result.without_advice(*MANIFEST_EDITS)
+    elif isinstance(desired, Question):
+        result = await ask_about_values(component, desired, target, ports, deadline)
+    else:
+        result = not_started(desired)
+    # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
+    result = result._replace(handled_rollback=component.annotations.get(ROLLBACK, ""))
+    has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
+    if isinstance(desired, Question) and has_received:  # a rollback would prune what the question is about
+        return result
+    return await remediate(component, result, ports, deadline)
+
+
+async def _offer_dropped(
+    component: Component,
+    waiting: Outcome,
+    inputs: Inputs,
+    stored: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+) -> Outcome:
+    """Records which objects the manifests have dropped, because the awaited dependency may need to take them over."""
+    desired = await or_failure(render_desired(component, inputs, stored, target, ports, deadline))
+    if not isinstance(desired, Desired):  # the templates may need what the dependency creates
+        return waiting
+    now, inventory = ports.clock.now(), component.status.inventory
+    return waiting._replace(
+        inventory=tuple(item if item.key in desired.objects else mark_unneeded(item, now) for item in inventory)
+    )

@@ -1,0 +1,151 @@
+"""Answers Metacontroller's sync and finalize calls for a Component. Each call runs one pass of `reconcile`.
+
+Around the pass, this module reads the live Component, keeps the Leases and labels up to date that start the next pass
+(`wakeups`), redacts secrets, and builds the reply. A failed request becomes a retry (`backoff`).
+"""
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.webhook_api.controller import decorated_plurals
+from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, SyncReply
+from hooks.common.webhook_api.requests import Parent, SyncCall
+from hooks.component.controllers.backoff import BackoffTracker
+from hooks.component.controllers.customize import is_wait_watched, poll_delays
+from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
+from hooks.component.controllers.dependencies import Subscribe
+from hooks.component.controllers.desired.inputs import load_secrets
+from hooks.component.controllers.ports import Ports
+from hooks.component.controllers.reconcile import reconcile_component
+from hooks.component.controllers.stores.leases import LeaseStore
+from hooks.component.controllers.wakeups.dependers import DependencyWatch
+from hooks.component.controllers.wakeups.watch_leases import (
+    MISSING_LEASE_POLL,
+    delete_watch_leases,
+    ensure_watch_leases,
+)
+from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
+from hooks.component.engine.report.outcome import (
+    DELETED,
+    REQUEUE_NOW,
+    RETRY_DELAY,
+    Outcome,
+    Result,
+    failed,
+    undeleting,
+)
+from hooks.component.engine.report.status import build_reply
+from hooks.component.model.names import UNDELETE
+from hooks.component.model.resources import COMPONENT
+from hooks.component.monitoring.recorder import Recorder
+
+
+async def handle_call(
+    call: SyncCall, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
+) -> Reply:
+    """Returns the reply to a sync or finalize call."""
+    component = backoff.remaining_throttle(call.parent) or await _read_live(
+        call.parent, ports, recorder, backoff, deadline
+    )
+    if isinstance(component, RetryLater):
+        return component
+    if call.finalizing and not call.parent.metadata.deleting:  # the controller no longer selects this Component
+        return FinalizeReply(status=call.parent.status or {}, finalized=True)
+    if isinstance(component, UnreadableComponent):
+        outcome = _to_outcome(call.parent, failed(component.text), recorder, backoff)
+        assert isinstance(outcome, Outcome), "only a failed request is retried"
+        return _record_reply(call, component, outcome, build_reply(component, outcome, ports.clock.now()), recorder)
+    return await _run_pass(call, component, ports, recorder, backoff, deadline)
+
+
+async def _run_pass(
+    call: SyncCall, component: Component, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
+) -> Reply:
+    """Runs the pass, and keeps the Leases and labels up to date that start the next one."""
+    leases = LeaseStore(component, ports.client)
+    watch = None
+    if warning := await ports.cascade.ensure_orphan_markers(component, leases, deadline):
+        ports.kube.record_event(component.raw, COMPONENT.kind, True, "NoLease", warning)
+    ports.sources.throttles.restore(component.namespace, component.status.sourceWait)
+    if COMPONENT.plural in decorated_plurals(call.controller):
+        watch = DependencyWatch(component, ports, deadline)
+        await delete_watch_leases(leases, deadline)
+    subscribe = watch.subscribe if watch else None
+    result = await _reconcile_redacted(call, component, ports, recorder, deadline, subscribe)
+    outcome = _to_outcome(call.parent, result, recorder, backoff)
+    if isinstance(outcome, RetryLater):
+        return outcome
+    polls = [RETRY_DELAY] if watch and watch.must_poll else []
+    if watch and not await ensure_watch_leases(outcome, leases, ports, deadline):
+        polls.append(MISSING_LEASE_POLL)
+    reply = _build_reply_with_polls(call, component, outcome, ports, polls)
+    if watch:
+        await (watch.unsubscribe() if outcome is DELETED else watch.announce(reply.status))
+    return _record_reply(call, component, outcome, reply, recorder)
+
+
+async def _read_live(
+    parent: Parent, ports: Ports, recorder: Recorder, backoff: BackoffTracker, deadline: Deadline
+) -> Component | UnreadableComponent | RetryLater:
+    """Reads the live Component. The call may show a stale copy, without the inventory that was stored last."""
+    meta = parent.metadata
+    raw = await ports.client.get(COMPONENT, meta.namespace or "", meta.name, deadline)
+    if isinstance(raw, KubeFailure):
+        recorder.counters.count_error(raw)
+        return backoff.record_failure(parent, raw)
+    if raw is None or raw["metadata"]["uid"] != meta.uid:
+        return RetryLater(1, "the Component of this call does not exist any more")
+    if bool(raw["metadata"].get("deletionTimestamp")) != meta.deleting:
+        return RetryLater(1, "the deletion of the Component has just started")
+    return read_component(raw)
+
+
+async def _reconcile_redacted(
+    call: SyncCall,
+    component: Component,
+    ports: Ports,
+    recorder: Recorder,
+    deadline: Deadline,
+    subscribe: Subscribe | None,
+) -> Result:
+    """Runs the pass, and redacts secrets in the result and in any exception."""
+    if UNDELETE in component.annotations:
+        return undeleting(component)
+    async with recorder.redactor.redact_exceptions(component):
+        if call.finalizing and (component.status.inventory or has_hooks_to_run(component)):
+            # A deletion needs no Secrets, but an API error can quote a live object or a Helm hook.
+            await or_failure(load_secrets(component, ports, deadline))
+        result = await or_failure(reconcile_component(component, ports, deadline, subscribe, deletes=call.finalizing))
+    return await recorder.redactor.redact_result(component, result)
+
+
+def _to_outcome(parent: Parent, result: Result, recorder: Recorder, backoff: BackoffTracker) -> Outcome | RetryLater:
+    recorder.counters.count_error(result)
+    return backoff.to_outcome(parent, result)
+
+
+def _record_reply(
+    call: SyncCall, component: Component | UnreadableComponent, outcome: Outcome, reply: SyncReply, recorder: Recorder
+) -> Reply:
+    recorder.components.record(component.raw, reply.status)
+    return FinalizeReply(**dict(reply), finalized=outcome is DELETED) if call.finalizing else reply
+
+
+def _build_reply_with_polls(
+    call: SyncCall, component: Component, outcome: Outcome, ports: Ports, polls: list[float]
+) -> SyncReply:
+    """Returns the reply, with a next pass that is early enough for all that is not watched."""
+    now = ports.clock.now()
+    reply = build_reply(component, outcome, now, is_wait_watched(component, outcome, call))
+    reply = _with_source_throttle(reply, component, ports)
+    delays = [reply.resyncAfterSeconds, *poll_delays(component, outcome, call, now), *polls]
+    return SyncReply(status=reply.status, resyncAfterSeconds=min(delays))
+
+
+def _with_source_throttle(reply: SyncReply, component: Component, ports: Ports) -> SyncReply:
+    """Adds the source's throttle to the status, and requeues no later than at the end of that throttle."""
+    status = {name: value for name, value in reply.status.items() if name != "sourceWait"}
+    throttles, delay = ports.sources.throttles, reply.resyncAfterSeconds
+    if component.spec and (wait := ports.sources.current_wait(component.namespace, component.spec.sourceRef)):
+        status["sourceWait"] = wait.model_dump()
+        delay = min(delay, throttles.remaining(wait) + REQUEUE_NOW)
+    return SyncReply(status=status, resyncAfterSeconds=delay)
