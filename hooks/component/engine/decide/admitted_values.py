@@ -1,7 +1,7 @@
-"""Lets a reapply leave the values that admission has given an object, which may be immutable since its creation.
+"""Keeps the values that a mutating webhook has set when a manifest is applied again, because they may be immutable.
 
-The API server records the owners of the fields before admission changes them, and whoever changes a field later takes
-it from its owner. So if the operator still owns a field, the live value is what the operator's own write has become.
+A webhook does not become the owner of a field that it changes, but any later writer does. So if the operator still
+owns a field whose live value differs from the manifest, admission has changed that value.
 """
 
 from typing import Any

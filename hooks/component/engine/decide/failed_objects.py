@@ -1,6 +1,6 @@
 """Decides when a true `failed` expression of a health check turns the Component to Error.
 
-That normally happens at once, as for a Job. But the object is never replaced, because it can recover by itself.
+That normally happens at once, as for a Job. But the object is never replaced, because its own controller may repair it.
 
 An object that had failed before a change was written gets a grace period, in which its controller can react. Its
 generation cannot tell whether it has: the fix may be in another object, such as the Gateway of a route, and some
