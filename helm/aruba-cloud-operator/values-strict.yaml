@@ -1,5 +1,7 @@
 # The values of `aruba-hooks install --strict`: nothing is trusted across Namespaces until the owner of the target
-# consents. With Vault, also set settings.tenant-policy to `namespace`. See docs/reference/strict.md.
+# consents. See docs/reference/strict.md.
+config:
+  separateTenants: true
 settings:
   reference-policy: granted
   adoption-scope: namespace

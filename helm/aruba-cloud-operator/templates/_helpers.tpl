@@ -112,6 +112,25 @@ role-secret: {{ $auth.multi.vault.roleSecret | quote }}
 {{- end }}
 {{- end }}
 
+{{/*
+Sets the default of settings.tenant-policy. With one API key, a tenant is only a label, and most objects have none.
+Releases and copies of values-strict.yaml from before config.separateTenants are recognised by their other values.
+*/}}
+{{- define "aruba.defaultTenantPolicy" -}}
+{{- $config := .Values.config -}}
+{{- $settings := .Values.settings | default dict -}}
+{{- $isStrict := and
+      (eq (toString (get $settings "reference-policy")) "granted")
+      (has (get $settings "adoption-scope") (list "namespace" "none"))
+      (eq (toString (get $settings "database-consent")) "true")
+      (eq (toString (get $settings "blocked-prune-policy")) "confirm")
+      (not (and .Values.rbac.aggregate .Values.rbac.aggregateToEdit)) -}}
+{{- $separates := hasKey $config "separateTenants" | ternary $config.separateTenants $isStrict -}}
+{{- if and $separates (eq $config.auth.mode "multi") (not $config.existingConfigMap) -}}
+{{- $_ := set .Values "settings" (merge (deepCopy $settings) (dict "tenant-policy" "namespace")) -}}
+{{- end -}}
+{{- end }}
+
 {{/* The values that can restrict users, each with its default. The CRD of Project records them. */}}
 {{- define "aruba.unrestricted" -}}
 settings:

@@ -1,4 +1,5 @@
 {{- include "aruba.defaults" . -}}
+{{- include "aruba.defaultTenantPolicy" . -}}
 {{- if not .Values.config.existingConfigMap }}
 {{- $vault := .Values.config.auth.multi.vault }}
 {{- $once := include "aruba.atStart" . | fromJsonArray }}

@@ -108,12 +108,36 @@
 {{- if and .Values.rbac.namespaces (not .Values.rbac.create) -}}
 {{- $wrong = append $wrong "rbac.namespaces has no effect with rbac.create: false: remove one of the two" -}}
 {{- end -}}
+{{- $wrong = concat $wrong (include "component.wrongNamespaces" . | fromJsonArray) -}}
 {{- if and .Values.rbac.create (eq (include "component.account" .) "default") -}}
 {{- $wrong = append $wrong "serviceAccount.name is missing or default, so every Pod in the Namespace would get the operator's permissions: specify a ServiceAccount that only the operator uses" -}}
 {{- end -}}
 {{- if $wrong -}}
 {{- fail (printf "\n\n- %s\n" (join "\n- " $wrong)) -}}
 {{- end -}}
+{{- end }}
+
+{{/*
+Names the deleted Namespaces in rbac.namespaces, for which Helm would only report that it cannot create a Role.
+It checks those that the CRD has recorded: a parent chart may create a new one, and `helm template` reads no record.
+*/}}
+{{- define "component.wrongNamespaces" -}}
+{{- $wrong := list -}}
+{{- if and .Release.IsUpgrade .Values.rbac.namespaces -}}
+{{- $crd := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "components.core.cs.sap.com" -}}
+{{- $recorded := dig "metadata" "annotations" "arubacloud.com/restrictions" "{}" $crd | fromJson -}}
+{{- range $name := dig "rbac" "namespaces" list $recorded -}}
+{{- if has $name $.Values.rbac.namespaces -}}
+{{- $live := lookup "v1" "Namespace" "" $name -}}
+{{- if or (not $live) (dig "metadata" "deletionTimestamp" "" $live) -}}
+{{- $state := empty $live | ternary "does not exist" "is being deleted" -}}
+{{- $step := eq (len $.Values.rbac.namespaces) 1 | ternary "replace it with another Namespace, because an empty list gives the operator all permissions in the cluster" "remove it from the list" -}}
+{{- $wrong = append $wrong (printf "rbac.namespaces lists the Namespace %s, which %s: %s" $name $state $step) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $wrong -}}
 {{- end }}
 
 {{/* The values that decide what users may do, each with its default. The CRD of Component records them. */}}

@@ -16,6 +16,7 @@ from typing import Protocol
 
 from hooks.aruba.model.groups import GROUPS
 from hooks.cli.doctor.downgrade import check_downgrade, shares_any_crd
+from hooks.cli.doctor.downgrade_values import check_dropped_values
 from hooks.cli.doctor.finding import Finding, Level, skip, warn
 from hooks.cli.doctor.installation import check_any_is_installed
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, with_cluster
@@ -130,12 +131,12 @@ def _run_checks(
     operator: str, operators: list[str], cluster: ApiClient, http: AsyncClient, args: Namespace, older_crds: list[Raw]
 ) -> AsyncIterator[Finding]:
     if args.back_to:
-        return _check_operator_downgrade(operator, operators, cluster, older_crds)
+        return _check_operator_downgrade(operator, operators, cluster, older_crds, Path(args.back_to))
     return _import_checks(operator).check_operator(cluster, http, args.namespace)
 
 
 async def _check_operator_downgrade(
-    operator: str, operators: list[str], cluster: ApiClient, older_crds: list[Raw]
+    operator: str, operators: list[str], cluster: ApiClient, older_crds: list[Raw], checkout: Path
 ) -> AsyncIterator[Finding]:
     """Checks the downgrade of one operator. It is no failure if the path has only the other operator's CRDs."""
     current = {name: _import_checks(name).current_crds() for name in operators}
@@ -147,6 +148,9 @@ async def _check_operator_downgrade(
         return
     async for finding in check_downgrade(cluster, current[operator], older_crds):
         yield finding
+    if shares_any_crd(current[operator], older_crds):
+        for finding in await check_dropped_values(cluster, CHARTS[operator], checkout):
+            yield finding
 
 
 async def find_installed_operators(cluster: ApiClient) -> tuple[list[str], dict[str, Finding]]:

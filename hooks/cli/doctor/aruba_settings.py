@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from hooks.aruba.settings import Settings
 from hooks.cli.doctor.finding import Finding, fail, ok, warn
-from hooks.cli.doctor.key_users import check_key_users
+from hooks.cli.doctor.key_users import check_key_users, check_tenant_lists
 from hooks.cli.doctor.readiness import fetch_url
 from hooks.cli.doctor.settings_sources import SettingsSources, read_sources
 from hooks.cli.shared.cluster import ApiClient
@@ -26,7 +26,8 @@ async def check_aruba_settings(
     if sources is None or sources.unread_config_maps:  # the defaults would not be the operator's settings
         return findings
     findings += [*_check_keys(sources, setup), *await _check_addresses(http, sources, peers)]
-    return [*findings, *await check_key_users(cluster, sources, namespace, setup)]
+    findings += await check_key_users(cluster, sources, namespace, setup)
+    return [*findings, *await check_tenant_lists(cluster, sources)]
 
 
 def _check_keys(sources: SettingsSources, setup: OperatorSetup) -> Iterator[Finding]:

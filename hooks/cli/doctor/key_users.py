@@ -11,6 +11,8 @@ from hooks.cli.doctor.finding import Finding, not_checked, ok, warn
 from hooks.cli.doctor.settings_sources import SettingsSources
 from hooks.cli.doctor.teams import RBAC_API, TOPIC, accounts_of, advise_strict
 from hooks.cli.shared.cluster import ApiClient, meta, path_name
+from hooks.cli.shared.missing_consents import find_stopped_cloud_objects
+from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.setup import OperatorSetup
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
@@ -50,6 +52,24 @@ async def check_key_users(
             return [not_checked("who can use the API key", listed)._replace(topic=TOPIC)]
         objects += [item | {"kind": kind} for item in listed or ()]
     return describe_key_users(KeySetup(settings, objects, namespace, installation))
+
+
+async def check_tenant_lists(cluster: ApiClient, settings: SettingsSources) -> list[Finding]:
+    """Lists the objects that the separation of tenants would stop, in a cluster that already separates its teams.
+
+    An upgrade of a strict installation can begin that separation, and a GitOps tool makes no check before it.
+    """
+    separates_teams = any(settings.value(key) in values for key, values, _ in _CONSENTS)
+    if not separates_teams or settings.value("vault-enabled") != "true" or settings.value("tenant-policy"):
+        return []
+    try:
+        stopped = await find_stopped_cloud_objects(cluster, {"tenant-policy": "namespace"})
+    except CommandError as error:
+        return [warn(f"the tenants of the Namespaces not checked: {error}")]
+    return [
+        warn(f"With tenant-policy: namespace, these objects would stop, because {cause}: {', '.join(names)}", step)
+        for names, cause, step in stopped
+    ]
 
 
 def describe_key_users(setup: KeySetup) -> list[Finding]:

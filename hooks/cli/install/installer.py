@@ -21,7 +21,12 @@ from hooks.cli.install.installations import (
     unlock_release,
 )
 from hooks.cli.install.manifests import cloud_binding, operator_namespace, team_objects
-from hooks.cli.install.restrictions import ValueChange, check_restrictions, find_cloud_accounts
+from hooks.cli.install.restrictions import (
+    ValueChange,
+    check_default_tenant_policy,
+    check_restrictions,
+    find_cloud_accounts,
+)
 from hooks.cli.install.rollout import wait_for_rollout
 from hooks.cli.install.strict import describe_strict_changes
 from hooks.cli.install.values import (
@@ -137,6 +142,8 @@ class Installer:
             obj for item, values in targets for obj in render_chart(item.chart, item.name, item.namespace, values)
         ]
         for item, values in targets:
+            if item.chart.has_api_key:
+                await check_default_tenant_policy(self._cluster, item, values, objects)
             protected = _operator_namespaces(PlannedInstallation(item, values), found)
             secret_access.check_secret_namespaces(request.choices.databases_in, protected)
             listed = dig(values, "rbac", "namespaces") or ()

@@ -8,13 +8,14 @@ from hooks.cli.install import team_namespaces
 from hooks.cli.install.helm import effective_values
 from hooks.cli.install.installations import ChartInstallation
 from hooks.cli.install.stopped import StopsObjectsError
-from hooks.cli.install.stopped_cloud_objects import find_components_without_cloud_role, find_stopped_cloud_objects
+from hooks.cli.install.stopped_cloud_access import find_components_without_cloud_role
 from hooks.cli.install.stopped_components import Restriction, find_stopped_components
 from hooks.cli.install.strict import cloud_needs_binding
 from hooks.cli.install.values import Choices
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.missing_consents import find_stopped_cloud_objects
 from hooks.cli.shared.operators import ARUBA, COMPONENT, OperatorChart
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
 
 Account = tuple[str, str]
@@ -79,9 +80,32 @@ async def check_restrictions(
         granted = [group for group, item in groups.items() if item.is_present and item.after["rbac"]["aggregate"]]
         stopped += await find_stopped_components(cluster, Restriction(component.before, component.after, granted))
     if aruba.is_planned and choices.strict:
-        stopped += await find_stopped_cloud_objects(cluster, aruba.before, aruba.after)
+        stopped += await find_stopped_cloud_objects(cluster, _changed_settings(aruba))
         if cloud_needs_binding(aruba.after) and not cloud_needs_binding(aruba.before):
             account = component.after["options"]["defaultServiceAccount"]
             stopped += await find_components_without_cloud_role(cluster, account, [team for team, _ in cloud_accounts])
     if stopped:
         raise StopsObjectsError("--strict" if choices.strict else "--restrict-to", stopped)
+
+
+async def check_default_tenant_policy(
+    cluster: ApiClient, installation: ChartInstallation, values: Raw, rendered: Sequence[Raw]
+) -> None:
+    """Raises `StopsObjectsError` if the chart begins to separate the tenants by itself, and that stops objects.
+
+    This happens when a strict installation is upgraded from an older chart, or is switched to Vault.
+    """
+    installed = installation.release.objects if installation.release else ()
+    if dig(values, "settings", "tenant-policy") or _separates_tenants(installed) or not _separates_tenants(rendered):
+        return
+    if stopped := await find_stopped_cloud_objects(cluster, {"tenant-policy": "namespace"}):
+        raise StopsObjectsError("a strict installation with Vault separates the tenants, which", stopped)
+
+
+def _separates_tenants(objects: Sequence[Raw]) -> bool:
+    return any(item["kind"] == "ConfigMap" and dig(item, "data", "tenant-policy") == "namespace" for item in objects)
+
+
+def _changed_settings(change: ValueChange) -> dict[str, str]:
+    before, after = (values.get("settings") or {} for values in (change.before, change.after))
+    return {key: str(value).lower() for key, value in after.items() if before.get(key) != value}

@@ -1,27 +1,18 @@
-"""Existing objects that an installation would stop, and the refusal that lists them."""
+"""The refusal of an installation that would stop existing objects."""
 
 from collections.abc import Callable, Iterator, Sequence
-from typing import NamedTuple
 
-from hooks.aruba.model.remedies import GRANT
 from hooks.cli.shared.formatting import wrap_message
-from hooks.common.advice import Advice, Message, Subject
+from hooks.cli.shared.missing_consents import Stopped
+from hooks.common.advice import Advice, Message
 from hooks.common.text import MAX_LISTED, one_line
 
 
-class Stopped(NamedTuple):
-    """Objects that would stop working for one cause, and the step that prevents it. Each name begins with its kind."""
-
-    names: tuple[str, ...]
-    cause: str
-    step: Advice | str
-
-
 class StopsObjectsError(Exception):
-    """An installation is refused, because it would stop existing objects. `option` is what the user has asked for."""
+    """An installation is refused, because it would stop existing objects. `change` names what would stop them."""
 
-    def __init__(self, option: str, found: Sequence[Stopped]) -> None:
-        super().__init__(f"{option} would stop these objects, so nothing was changed:")
+    def __init__(self, change: str, found: Sequence[Stopped]) -> None:
+        super().__init__(f"{change} would stop these objects, so nothing was changed:")
         self.found = found
 
     def format_list(self, with_flags: Callable[[Advice], Advice], *, lists_all: bool) -> Iterator[str]:
@@ -33,10 +24,3 @@ class StopsObjectsError(Exception):
             if len(shown) < len(names):
                 yield f"    and {len(names) - len(shown)} more, which --dry-run lists"
             yield from wrap_message(Message(f"{step}.") if isinstance(step, str) else Message("", (with_flags(step),)))
-
-
-def advise_consent(subject: Subject, annotation: str, entries: Sequence[str]) -> Advice:
-    """Returns the command that adds entries to the list in an annotation, and keeps the existing ones."""
-    existing = (entry.strip() for entry in subject.annotations.get(annotation, "").split(","))
-    value = ",".join(dict.fromkeys(filter(None, (*existing, *entries))))
-    return GRANT.advise(subject, key=annotation, value=value)

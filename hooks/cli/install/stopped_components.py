@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 from hooks.cli.doctor.teams import GUIDE, RBAC_API, TEAM_OPTIONS
 from hooks.cli.install import api
-from hooks.cli.install.stopped import Stopped, advise_consent
 from hooks.cli.install.team_namespaces import has_account
 from hooks.cli.shared.cluster import ApiClient, meta, path_name
+from hooks.cli.shared.missing_consents import Stopped, advise_consent
 from hooks.common.advice import Advice, Subject
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.model.names import API_VERSION, GROUP, SOURCE_USERS

@@ -17,8 +17,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "namespace of the operator (default: taken from the webhook URLs, or else the standard namespace)"
     parser.add_argument("-n", "--namespace", default="", help=help_text)
     help_text = (
-        "before a downgrade, only check whether the older operator can read the existing objects; PATH is a "
-        "checkout of the older version, or its CRDs"
+        "before a downgrade, only check whether the older operator can read the existing objects and keeps all "
+        "restrictions; PATH is a checkout of the older version, or its CRDs"
     )
     parser.add_argument("--back-to", metavar="PATH", help=help_text)
     help_text = "output format (default: text)"

@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 import pytest
 
 from hooks.cli.install.remedies import BIND_CLOUD_ROLE
-from hooks.cli.install.stopped_cloud_objects import find_components_without_cloud_role
+from hooks.cli.install.stopped_cloud_access import find_components_without_cloud_role
 from hooks.cli.shared.cluster import ApiClient
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.details import read_message

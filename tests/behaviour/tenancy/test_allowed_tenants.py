@@ -435,6 +435,22 @@ async def test_objects_survive_the_change_from_direct_mode_to_vault_mode() -> No
         assert set(system.vault.reads) == {OWN_TENANT}
 
 
+async def test_a_new_tenant_policy_stops_existing_objects_and_keeps_their_resources() -> None:
+    async with two_tenants() as system:
+        await system.annotate("Namespace", "default", tenants=None)
+        await system.apply(cloud_object("Project", "shop", {"tenant": OWN_TENANT}))
+        await system.apply_until_active(cloud_object("VPC", "shop-net", {"projectReference": ref("shop")}))
+        since = await last_call_number(system)
+        system.environ.update(BY_NAMESPACE)
+        system.net.cut(HOOKS)
+        system.operator = system.start_hooks()
+        await system.annotate("Project", "shop", reconcile_at="1")
+        await until_subject_has_reason(system, "Project", NOT_ALLOWED)
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
+        await system.until(system.all_active, within=120)
+        assert await system.writes(since) == []
+
+
 async def is_change_applied(system: System, since: int) -> bool:
     return bool(await system.writes(since)) and await system.all_active()
 

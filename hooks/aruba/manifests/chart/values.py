@@ -50,6 +50,14 @@ _CONFIG = (
         "existing Secret with `client-id` and `client-secret`, or `role-id` and `role-secret`; safer than credentials "
         "in the values",
     ),
+    ChartValue(
+        "config.separateTenants",
+        None,
+        {"type": "boolean"},
+        "with Vault, make `namespace` the default of the setting `tenant-policy`. If it is not set, it is true in an "
+        "installation that has all other [strict values](../../docs/reference/strict.md)",
+        in_values_file=False,
+    ),
     ChartValue("config.gateway", _DEFAULTS.api_gateway, URL, "setting `api-gateway`: base URL of the Aruba Cloud API"),
     ChartValue(
         "config.auth.idp", _DEFAULTS.keycloak_url, URL, "setting `keycloak-url`: base URL of the identity provider"

@@ -1,0 +1,181 @@
+"""No restriction is lost by accident: the strict chart separates tenants, and `doctor` names what a downgrade drops."""
+
+import base64
+import gzip
+import json
+import re
+import shutil
+from contextlib import nullcontext
+
+import pytest
+import yaml
+from helm_python import Chart, HelmError
+
+from hooks.cli.doctor.downgrade_values import check_dropped_values
+from hooks.cli.install.helm import render_chart
+from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.operators import ARUBA, COMPONENT
+from hooks.cli.shared.recorded_restrictions import RESTRICTIONS, recorded_restrictions
+from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, vault
+from tests.support.manifests import cloud_object
+from tests.support.releases import BEFORE_RELEASE_SECRETS, BEFORE_SEPARATE_TENANTS, extract_release
+from tests.support.time import LoopClock
+from tests.unit.cli.installed import (
+    ARUBA_API,
+    COMPOSITE_CONTROLLERS,
+    CONFIG,
+    CRDS,
+    DEPLOYMENTS,
+    InstalledCluster,
+    api_error,
+)
+from tests.unit.cli.test_install import HELM_RELEASE, OWNED_BY_HELM, FakeHelm
+from tests.unit.cli.test_install_restrictions import Cluster, namespace, plan, refusal
+
+VAULT = vault(auth="kubernetes", role="aruba")
+STRICT, STRICT_COMPONENTS = (
+    yaml.safe_load((chart.folder / "values-strict.yaml").read_text()) for chart in (ARUBA, COMPONENT)
+)
+EARLIER_STRICT = {section: values for section, values in STRICT.items() if section != "config"}
+COPIED_PROJECT = cloud_object("Project", "shop", {"tenant": "blue"}, "green")
+
+
+@pytest.mark.parametrize(
+    ("values", "policy"),
+    [
+        (merged(STRICT, VAULT), "namespace"),
+        (merged(STRICT, VAULT, nested("rbac.aggregateToEdit", True)), "namespace"),
+        (merged(EARLIER_STRICT, VAULT), "namespace"),
+        (merged(STRICT, VAULT, nested("settings.tenant-policy", "any")), "any"),
+        (merged(STRICT, VAULT, nested("config.separateTenants", False)), None),
+        (merged(STRICT, MINIMAL_VALUES), None),
+        (merged(VAULT, nested("settings.reference-policy", "granted")), None),
+    ],
+)
+def test_the_strict_values_with_vault_separate_the_tenants(values, policy):
+    objects = {(item["kind"], item["metadata"]["name"]): item for item in render_chart(ARUBA, "aruba", "ops", values)}
+    assert objects["ConfigMap", "aruba-cloud-operator-hooks"]["data"].get("tenant-policy") == policy
+    recorded = recorded_restrictions(objects["CustomResourceDefinition", ARUBA.main_kind])
+    assert recorded["settings"].get("tenant-policy") == policy
+
+
+async def test_an_upgrade_that_begins_to_separate_tenants_first_lists_the_objects_that_it_would_stop():
+    guest = cloud_object("VPC", "guest", {"projectReference": {"name": "shop", "namespace": "green"}}, "red")
+    objects = {ARUBA.main_kind: OWNED_BY_HELM, "/namespaces": [namespace("green", tenants="green")]}
+    cluster = Cluster(objects, [COPIED_PROJECT, guest])
+    release = HELM_RELEASE._replace(values=merged(EARLIER_STRICT, VAULT))
+    text = await refusal(cluster, (ARUBA,), helm=FakeHelm(release))
+    assert "Project green/shop" in text
+    assert "namespace/red --overwrite arubacloud.com/tenants=blue" in text
+    await plan(cluster, (ARUBA,), FakeHelm(release), nested("settings.tenant-policy", "any"))
+    separated = release._replace(objects=render_chart(ARUBA, "cloud", "ops", release.values))
+    await plan(cluster, (ARUBA,), FakeHelm(separated))  # a team's wrong object does not block later upgrades
+
+
+@pytest.mark.parametrize(("settings", "is_listed"), [({}, True), ({"tenant-policy": "any"}, False)])
+async def test_doctor_lists_the_objects_whose_namespace_lacks_their_tenant(settings, is_listed):
+    installation = InstalledCluster()
+    installation.paths[CONFIG]["data"] |= {"vault-enabled": "true"} | settings
+    installation.paths[f"{ARUBA_API}/projects"] = {"items": [COPIED_PROJECT]}
+    installation.paths["/api/v1/namespaces"] = {"items": [namespace("green", tenants="green")]}
+    text = "\n".join(map(str, await installation.run_doctor()))
+    assert ("Namespace green does not list their tenant: Project green/shop" in text) == is_listed
+
+
+@pytest.fixture(scope="module")
+def checkouts(tmp_path_factory):
+    releases = (BEFORE_RELEASE_SECRETS, BEFORE_SEPARATE_TENANTS)
+    schemas = [f"helm/{chart.name}/values.schema.json" for chart in (ARUBA, COMPONENT)]
+    return {commit: extract_release(commit, tmp_path_factory.mktemp("older"), *schemas) for commit in releases}
+
+
+def installed(chart, values, *, has_release=True):
+    """Returns a cluster with the rendered chart, and with Helm's record of it."""
+    cluster, objects = InstalledCluster(), render_chart(chart, "cloud", "ops", values)
+    of_kind = {kind: [item for item in objects if item["kind"] == kind] for kind in {item["kind"] for item in objects}}
+    cluster.paths[DEPLOYMENTS] = {"items": of_kind["Deployment"]}
+    cluster.paths[COMPOSITE_CONTROLLERS] = {"items": of_kind["CompositeController"]}
+    for item in of_kind["CustomResourceDefinition"]:
+        cluster.paths[f"{CRDS}/{item['metadata']['name']}"] = item
+    for item in of_kind.get("ConfigMap", ()):
+        cluster.paths[f"/api/v1/namespaces/ops/configmaps/{item['metadata']['name']}"] = item
+    if has_release:
+        for item in objects:
+            item["metadata"].setdefault("annotations", {}).update(OWNED_BY_HELM["metadata"]["annotations"])
+        record = json.dumps({"chart": {"metadata": {"name": chart.name}}, "config": values}).encode()
+        data = {"release": base64.b64encode(base64.b64encode(gzip.compress(record))).decode()}
+        cluster.paths["/api/v1/namespaces/ops/secrets"] = {"items": [{"metadata": {"labels": {}}, "data": data}]}
+    return cluster
+
+
+async def going_back(cluster, chart, checkout):
+    """Returns the level and the first clause of each finding."""
+    async with cluster.http_client() as client:
+        findings = await check_dropped_values(ApiClient(client, LoopClock()), chart, checkout)
+    return {f"{item.level} {item.what.removeprefix('going back drops ').partition(',')[0]}" for item in findings}
+
+
+@pytest.mark.parametrize("has_release", [True, False])
+async def test_going_back_names_each_strict_value_that_the_older_chart_refuses(checkouts, has_release):
+    older = checkouts[BEFORE_RELEASE_SECRETS]
+    cluster = installed(ARUBA, merged(STRICT, MINIMAL_VALUES), has_release=has_release)
+    assert await going_back(cluster, ARUBA, older) == {
+        "fail rbac.aggregateToEdit: false",
+        "fail settings.database-consent: true",
+        "fail settings.blocked-prune-policy: confirm",
+    }
+    cluster = installed(COMPONENT, merged(STRICT_COMPONENTS, IMAGE, HOOK_TOKEN), has_release=has_release)
+    dropped = {text.partition(":")[0] for text in await going_back(cluster, COMPONENT, older)}
+    assert dropped == {"fail options.prune", "fail options.sharedSources", "fail options.artifactServers"}
+
+
+@pytest.mark.parametrize(
+    ("values", "has_release", "expected"),
+    [
+        (merged(STRICT, MINIMAL_VALUES), True, "ok the older version keeps the restrictions of the Aruba operator"),
+        (merged(STRICT, VAULT), True, "fail settings.tenant-policy: namespace"),
+        (merged(EARLIER_STRICT, VAULT), False, "warn settings.tenant-policy: namespace"),
+        (merged(STRICT, VAULT, nested("settings.tenant-policy", "namespace")), True, "ok the older version keeps"),
+        (merged(VAULT, nested("settings.cloud-overrides", {"VPC": {}})), True, "fail settings.cloud-overrides"),
+    ],
+)
+async def test_going_back_to_the_first_strict_release(checkouts, values, has_release, expected):
+    cluster = installed(ARUBA, values, has_release=has_release)
+    [found] = await going_back(cluster, ARUBA, checkouts[BEFORE_SEPARATE_TENANTS])
+    assert found.startswith(expected)
+
+
+async def test_restrictions_that_cannot_be_read_are_not_reported_as_kept(checkouts, tmp_path):
+    cluster = installed(ARUBA, merged(STRICT, MINIMAL_VALUES), has_release=False)
+    [found] = await going_back(cluster, ARUBA, tmp_path)
+    assert found.startswith("warn the restrictions of the Aruba operator not checked: cannot read helm/")
+    cluster.paths["/api/v1/namespaces/ops/configmaps/aruba-cloud-operator-hooks"] = api_error(403)
+    [found] = await going_back(cluster, ARUBA, checkouts[BEFORE_SEPARATE_TENANTS])
+    assert found.startswith("warn the restrictions of the Aruba operator not checked: cannot read ConfigMap")
+
+
+@pytest.mark.parametrize(
+    ("listed", "message"),
+    [
+        (["blue", "new"], ""),
+        (["blue", "gone"], "rbac.namespaces lists the Namespace gone, which does not exist: remove it"),
+        (["leaving"], "rbac.namespaces lists the Namespace leaving, which is being deleted: replace it"),
+    ],
+)
+def test_an_upgrade_names_a_listed_namespace_that_was_deleted(tmp_path, listed, message):
+    record = json.dumps({"rbac": {"namespaces": ["blue", "gone", "leaving"]}})
+    live = {
+        COMPONENT.main_kind: {"metadata": {"annotations": {RESTRICTIONS: record}}},
+        "blue": {"metadata": {"name": "blue"}},
+        "leaving": {"metadata": {"deletionTimestamp": "2026-01-01T00:00:00Z"}},
+    }
+    # Helm's library cannot look objects up without a cluster, so the copy of the chart reads them from a value.
+    helpers = shutil.copytree(COMPONENT.folder, tmp_path / "chart") / "templates/_helpers.tpl"
+    text = re.sub(r'lookup "\S+" "\w+" "" (\S+)', r"get $.Values.global.live \1 | default dict", helpers.read_text())
+    helpers.write_text(text)
+    values = merged(
+        STRICT_COMPONENTS, IMAGE, HOOK_TOKEN, nested("rbac.namespaces", listed), nested("global.live", live)
+    )
+    expectation = pytest.raises(HelmError, match=message) if message else nullcontext()
+    with Chart.load(tmp_path / "chart") as chart, expectation:
+        chart.render(values, is_install=False, is_upgrade=True)
