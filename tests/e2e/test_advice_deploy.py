@@ -15,7 +15,7 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
-from hooks.cli.deploy import remedies, remote
+from hooks.cli.shared.charts import pull, remedies
 from hooks.common.advice import Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
@@ -56,7 +56,7 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
             source = f"oci://{client.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
             if remedy is remedies.PULL_CHART:
                 source = f"web --repo {client.repository}/public --version 1.0.0"
-                monkeypatch.setattr(remote, "PULL_TIMEOUT", 0)  # every download times out
+                monkeypatch.setattr(pull, "PULL_TIMEOUT", 0)  # every download times out
             else:
                 store_wrong_passwords(client)
             printed = [await client.run_cli(f"deploy web {source} -o yaml", code=2)]  # the latest output

@@ -14,6 +14,7 @@ import pytest
 from starlette.responses import Response
 
 from hooks.__main__ import main
+from hooks.common.http import AsyncClient
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.processes import run_program
@@ -98,6 +99,23 @@ async def published_charts(client: ChartClient) -> AsyncIterator[None]:
             await client.helm(f"repo add ours {server.url}/private --username {USER} --password-stdin", PASSWORD)
             await client.helm(f"push charts/web-1.0.0.tgz oci://{client.registry}/charts --plain-http")
             yield
+
+
+@pytest.mark.parametrize("field", ["tag", "semver", "digest"])
+async def test_check_downloads_the_chart_of_an_oci_repository(client: ChartClient, field: str) -> None:
+    async with published_charts(client), AsyncClient(auth=(USER, PASSWORD), trust_env=False) as http:
+        accept = {"Accept": "application/vnd.oci.image.manifest.v1+json"}
+        manifest = await http.get(f"http://{client.registry}/v2/charts/web/manifests/1.0.0", headers=accept)
+        ref = {field: {"tag": "1.0.0", "semver": "1.x", "digest": manifest.headers["Docker-Content-Digest"]}[field]}
+        spec = {"url": f"oci://{client.registry}/charts/web", "ref": ref, "insecure": True, "interval": "1m"}
+        source = {"apiVersion": "source.toolkit.fluxcd.io/v1", "kind": "OCIRepository", "spec": spec}
+        spec = {"sourceRef": {"fluxOciRepository": {"name": "web"}}, "path": "web"}
+        component = {"apiVersion": "core.cs.sap.com/v1alpha1", "kind": "Component", "spec": spec}
+        (folder := client.folder / "repository").mkdir()
+        for item in (source, component):
+            (folder / f"{item['kind']}.json").write_text(json.dumps(item | {"metadata": {"name": "web"}}))
+        output = await client.run_cli("check repository --download-charts")
+        assert "Objects: 4, Components: 1, errors: 0, not checked: 0" in output
 
 
 async def test_a_chart_is_installed_previewed_upgraded_and_removed(

@@ -1,4 +1,4 @@
-"""`check`: finds the mistakes in a repository without a cluster, an account or a network.
+"""`check`: finds the mistakes in a repository without a cluster or an account.
 
 `rendering` renders the Components of a checkout, `schemas` validates each object, and `relations` runs the plan
 of the cloud and the other checks between objects. `locations` then finds the line of each finding.
@@ -25,6 +25,7 @@ from hooks.cli.check.rendering import RepositoryReader
 from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.check.selection import FileSelection
 from hooks.cli.plan.rendered import is_cloud_object
+from hooks.cli.shared.charts.downloads import ChartDownloads
 from hooks.cli.shared.checkout.discovery import is_component
 from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity, unchecked
 from hooks.cli.shared.checkout.folder import Checkout, find_repositories, open_checkout
@@ -118,7 +119,8 @@ async def _check_folder(
     schemas = SchemaCheck()
     served = [*args.api_versions, *schemas.own_kinds]
     facts = ClusterFacts(args.kube_version, served, 1, token_bytes(32), SystemClock().now())
-    reader = RepositoryReader(checkout, given, args.namespace, facts, pool, schemas)
+    download = ChartDownloads().download if args.download_charts else None
+    reader = RepositoryReader(checkout, given, args.namespace, facts, pool, schemas, download)
     await reader.read()
     between_objects = await _check_objects(reader, given, schemas, checkout.folder, args)
     findings = [*reader.findings, *(between_objects if reader.is_complete else postpone_absences(between_objects))]
@@ -126,7 +128,8 @@ async def _check_folder(
     has_errors = any(finding.severity is Severity.ERROR for finding in findings)
     if not (has_errors or any(is_component(obj.raw) or is_cloud_object(obj.raw) for obj in reader.objects)):
         raise InvalidFileError(f"{path} has no Component and no cloud object: pass the folder with their manifests")
-    return _FolderResult(checkout, reader.objects, reader.origins, findings, Locator(checkout.files))
+    locator = Locator(checkout.files, reader.downloaded)
+    return _FolderResult(checkout, reader.objects, reader.origins, findings, locator)
 
 
 async def _check_objects(

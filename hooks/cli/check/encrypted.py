@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
 from hooks.common.parsing.text import normalize_text
+from hooks.component.render.files import LazyFiles, size_of
 
 PLACEHOLDER = "ZW5jcnlwdGVk"
 """The word `encrypted` in base64, which also fits into the data of a Secret."""
@@ -16,9 +17,12 @@ _METADATA = re.compile(r"(?m)^sops:.*\n(?:[ \t-].*\n?|\n)*?(?=^---|^\S|\Z)|^sops
 """What SOPS appends to a YAML document or a dotenv file."""
 
 
-class MaskedFiles(Mapping[str, bytes]):
+class MaskedFiles(LazyFiles):
     def __init__(self, files: Mapping[str, bytes]) -> None:
         self._files = files
+
+    def size(self, name: str) -> int:
+        return size_of(self._files, name)
 
     def __getitem__(self, name: str) -> bytes:
         content = self._files[name]

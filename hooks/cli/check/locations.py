@@ -8,18 +8,26 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from functools import cache
 from typing import Any, NamedTuple
 
 from hooks.aruba.model.annotations import RESOURCE_NAME
-from hooks.cli.shared.checkout.discovery import is_component, path_of_component
+from hooks.cli.shared.checkout.discovery import (
+    folders_of,
+    included_paths,
+    is_component,
+    is_searchable,
+    path_of_component,
+)
 from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin
 from hooks.cli.shared.inputs import KUSTOMIZATIONS
+from hooks.common.kube_types.objects import dig
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import CHART_FILE
 from hooks.component.model.names import APPLY_ORDER, DELETE_ORDER
+from hooks.component.model.status import Key
 from hooks.component.render.files import is_inside
 
 _SUFFIXES = (".yaml", ".yml", ".json", ".tpl")
@@ -40,6 +48,9 @@ _FIELDS_BY_PHRASE = {
 }
 """The fields that a message is about without naming them. The first that the object has is shown."""
 _REFERENCE_IN_TEXT = re.compile(r"\b[A-Z]\w+ [a-z0-9-]+/([a-z0-9.-]*[a-z0-9])")
+_STEP = re.compile(r"([^.\[\]]+)|\[(\d+)\]")
+"""A key or an index in the path of a field."""
+_NAME = re.compile(r"""["']?name["']?\s*:\s*["']?([\w.:-]+)["']?\s*(?:[,}#]|$)""", re.MULTILINE)
 _VALUE = re.compile(r"\.Values((?:\.\w+)+)")
 
 
@@ -52,13 +63,20 @@ class _Document(NamedTuple):
     start: Place
     text: str
 
+    @property
+    def name(self) -> str:
+        """The value of `metadata.name`. It is empty if a template computes it."""
+        offset, is_complete = self.find_keys("metadata.name")
+        found = _NAME.match(self.text, offset) if is_complete else None
+        return found[1] if found else ""
+
     def place_of(self, offset: int) -> Place:
         return self.start._replace(line=self.start.line + self.text.count("\n", 0, offset))
 
     def find_keys(self, path: str) -> tuple[int, bool]:
         """Returns the offset of the deepest key of a path that the text has, and whether that is the last one."""
         offset, occurrence = 0, 0
-        for step in re.finditer(r"([^.\[\]]+)|\[(\d+)\]", path):
+        for step in _STEP.finditer(path):
             if step[2]:
                 occurrence = int(step[2])
                 continue
@@ -95,18 +113,25 @@ class _Document(NamedTuple):
 
 
 class Locator:
-    def __init__(self, files: Mapping[str, bytes]) -> None:
+    """`downloaded` are the Components whose templates are not among the files."""
+
+    def __init__(self, files: Mapping[str, bytes], downloaded: Collection[Key] = ()) -> None:
         self._files = files
+        self._folders = folders_of(files)
+        self._downloaded = downloaded
+        self._inputs: dict[tuple[str, int], list[_Document]] = {}
         self._documents = cache(self._read_documents)
 
     def locate(self, finding: CheckFinding) -> list[Place]:
         """Returns the place of the mistake, and then that of the template or the Component that it affects."""
         subject, text = finding.subject, finding.text
-        named = [] if finding.field else [*self._named_places(text)][-1:]
+        is_downloaded = isinstance(subject, CheckedObject) and subject.key in self._downloaded
+        named = [] if finding.field or is_downloaded else [*self._named_places(text)][-1:]
         if not isinstance(subject, CheckedObject):
             return named or [self._place_in_text(subject, text, finding.field)]
         if (document := self._find_document(subject)) is None:
             return [self._main_file(subject.origin.path)]
+        document = self._find_patch(subject, document, finding.field or document.field_in(text)) or document
         own = document.place_of(offset := document.find(finding.field or document.field_in(text)))
         if is_component(subject.raw) and not finding.field:
             causes = named or [*self._places_in_source(subject, text)][:1]
@@ -125,6 +150,8 @@ class Locator:
         steps = (part.strip("/").replace("/", ".") for parts in _VALUE_IN_TEXT.findall(text) for part in parts if part)
         if (path := ".".join(steps)) and (value := self._find_value(path, component)):
             yield value
+        if component.key in self._downloaded:
+            return
         if found := _OBJECT_IN_TEXT.match(text):
             raw = {"apiVersion": "", "kind": found[1], "metadata": {"namespace": found[2] or "", "name": found[3]}}
             if document := self._find_document(CheckedObject(raw, FileOrigin(folder))):
@@ -154,25 +181,45 @@ class Locator:
         names = [*reversed(spec.get("valuesFiles") or ()), "values.yaml"]
         files = (posixpath.normpath(posixpath.join(f"/{folder}", name))[1:] for name in names)
         candidates = [(self._find_document(component), f"spec.values.{path}")]
-        candidates += [(doc, path) for file in files if file in self._files for doc in self._documents(file)]
+        if component.key not in self._downloaded:
+            candidates += [(doc, path) for file in files if file in self._files for doc in self._documents(file)]
         for document, keys in candidates:
             if document and (found := document.find_keys(keys))[1]:
                 return document.place_of(found[0])
         return None
 
     def _find_document(self, obj: CheckedObject) -> _Document | None:
-        """Returns the document of this kind that has most of the object's values. A base can be in any folder."""
+        """Returns the document of this kind that has most of the object's values, or else that of its Component.
+
+        It searches all files only if the render reads none with this kind, because a template can name any base.
+        """
         owner = obj.origin.component
-        kind = re.compile(rf"""kind["']?\s*:\s*["']?{re.escape(obj.key.kind)}\b(?!\s*,?\s*name:)""")
-        pairs = [
-            re.compile(rf"""{re.escape(key)}["']?\s*:\s*["']?{re.escape(text)}(?![\w.-])""")
-            for key, text in _pairs(obj.raw)
-        ]
-        for folder in (obj.origin.path, ""):
-            documents = [doc for doc in self._documents(folder) if kind.search(doc.text)]
-            if documents:
-                return max(documents, key=lambda doc: sum(bool(pair.search(doc.text)) for pair in pairs))
-        return owner and self._find_document(owner)
+        if owner and owner.key in self._downloaded:
+            return self._find_document(owner)
+        documents = self._candidates(obj) or _of_kind(self._documents(""), obj.key.kind)
+        if not documents:
+            return owner and self._find_document(owner)
+        pairs = [_pair_pattern(key, text) for key, text in _pairs(obj.raw)]
+        return max(documents, key=lambda doc: sum(bool(pair.search(doc.text)) for pair in pairs))
+
+    def _find_patch(self, obj: CheckedObject, definition: _Document, field: str) -> _Document | None:
+        """Returns the document that has set a field: the definition of the object, or a patch with the same name."""
+        if not field or not definition.name:
+            return None
+        namesakes = (doc for doc in self._candidates(obj) if doc.name == definition.name and doc.find_keys(field)[1])
+        value = dig(obj.raw, *(key or int(index) for key, index in _STEP.findall(field)))
+        pair = _pair_pattern(field.rpartition(".")[2], str(value))
+        return max(namesakes, key=lambda doc: (bool(pair.search(doc.text)), doc == definition), default=None)
+
+    def _candidates(self, obj: CheckedObject) -> list[_Document]:
+        """Returns the documents of the object's kind in the files that its render reads, its own folder first."""
+        origin = obj.origin
+        identity = origin.path, id(origin.component)
+        if identity not in self._inputs:
+            others = (path for path in paths_read_by(origin, self._files) if not is_inside(origin.path, path))
+            paths = [origin.path, *sorted(path for path in others if path in self._files or path in self._folders)]
+            self._inputs[identity] = [doc for path in paths for doc in self._documents(path)]
+        return _of_kind(self._inputs[identity], obj.key.kind)
 
     def _read_documents(self, path: str) -> list[_Document]:
         files = (
@@ -180,8 +227,26 @@ class Locator:
             if path in self._files
             else [name for name in self._files if is_inside(path, name) and name.lower().endswith(_SUFFIXES)]
         )
-        texts = ((file, normalize_text(self._files[file])) for file in files)
+        texts = ((file, normalize_text(self._files[file])) for file in files if is_searchable(self._files, file))
         return [_Document(Place(file, line), part) for file, text in texts for line, part in split_documents(text)]
+
+
+def paths_read_by(origin: FileOrigin, files: Mapping[str, bytes]) -> set[str]:
+    """Returns the files and folders that a render reads, also through the bases of its kustomizations."""
+    spec = origin.component.raw["spec"] if origin.component else {}
+    entries = (dig(spec, "valuesFiles"), dig(spec, "postBuild", "components"))
+    names = [str(name) for found in entries if isinstance(found, list) for name in found]
+    paths = [posixpath.normpath(posixpath.join(f"/{origin.path}", name))[1:] for name in names]
+    return included_paths(files, [origin.path, *paths])
+
+
+def _of_kind(documents: list[_Document], kind: str) -> list[_Document]:
+    pattern = re.compile(rf"""kind["']?\s*:\s*["']?{re.escape(kind)}\b(?!\s*,?\s*name:)""")
+    return [doc for doc in documents if pattern.search(doc.text)]
+
+
+def _pair_pattern(key: str, text: str) -> re.Pattern[str]:
+    return re.compile(rf"""{re.escape(key)}["']?\s*:\s*["']?{re.escape(text)}(?![\w.-])""")
 
 
 def _pairs(value: Any, key: str = "", limit: int = 4) -> Iterator[tuple[str, str]]:

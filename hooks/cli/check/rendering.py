@@ -29,6 +29,7 @@ from hooks.cli.shared.checkout.findings import (
 from hooks.cli.shared.checkout.folder import Checkout
 from hooks.cli.shared.checkout.roots import as_manifests, read_roots
 from hooks.cli.shared.checkout.sources import OwnSources, source_of
+from hooks.common.advice import Advice
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.engine.read.annotations import AnnotationReader
@@ -39,6 +40,13 @@ from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key
 from hooks.component.planning.offline import ClusterFacts, check_spec, load_offline
+from hooks.component.planning.remote_charts import (
+    ChartAddress,
+    ChartDownloadError,
+    DownloadChart,
+    find_chart_address,
+    repository_of,
+)
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import is_inside
 from hooks.component.render.pool import WorkerPool
@@ -49,7 +57,7 @@ from hooks.component.sources.secrets import referenced_objects
 
 
 class RepositoryReader:
-    """`given` are objects that exist elsewhere, and are not checked."""
+    """`given` are objects that exist elsewhere, and are not checked. With `download`, it renders remote charts too."""
 
     def __init__(
         self,
@@ -59,7 +67,9 @@ class RepositoryReader:
         facts: ClusterFacts,
         pool: WorkerPool,
         schemas: SchemaCheck,
+        download: DownloadChart | None = None,
     ) -> None:
+        self._download = download
         self._checkout = checkout
         self._files = checkout.files
         self._folders = folders_of(checkout.files)
@@ -77,6 +87,8 @@ class RepositoryReader:
         """No error has hidden any objects."""
         self.origins: list[FileOrigin] = []
         """The files and folders of the checkout that were read or rendered, also without success."""
+        self.downloaded: set[Key] = set()
+        """The Components whose files are not those of the checkout."""
 
     async def read(self) -> None:
         objects, findings = await read_roots(self._checkout, self._namespace, self._facts, self._pool)
@@ -86,8 +98,9 @@ class RepositoryReader:
         rendered: set[Key] = set()
         while waiting:  # one Component can provide the Secret or the Blueprint of another
             sources = OwnSources(self.objects, self._folders)
-            ready = [component for component in waiting if not self._missing_inputs(component)]
-            batch, waiting = ready or waiting, [item for item in waiting if ready and self._missing_inputs(item)]
+            ready = [component for component in waiting if not self._lacks_objects(component, sources)]
+            batch = ready or waiting
+            waiting = [component for component in waiting if ready and self._lacks_objects(component, sources)]
             for component in (item for item in batch if item.key not in rendered):
                 rendered.add(component.key)
                 if sources.folders_of([component]):
@@ -142,6 +155,17 @@ class RepositoryReader:
     def _missing_inputs(self, component: CheckedObject) -> list[Key]:
         return [key for key in inputs_of(component) if key not in self._known]
 
+    def _lacks_objects(self, component: CheckedObject, sources: OwnSources) -> bool:
+        needs_address = self._download is not None and source_of(component) and not sources.folders_of([component])
+        return bool(self._missing_inputs(component) or (needs_address and not self._find_chart(component)))
+
+    def _find_chart(self, component: CheckedObject) -> ChartAddress | None:
+        key = source_of(component)
+        if key is None or key not in self._known:
+            return None
+        repository = repository_of(self._known[key])
+        return find_chart_address(self._known[key], self._known.get(repository) if repository else None)
+
     def _is_checked_later(self, component: CheckedObject) -> bool:
         """Says whether the Component or one of its inputs breaks its schema, which is reported for all objects."""
         keys = set(inputs_of(component))
@@ -160,6 +184,8 @@ class RepositoryReader:
             reason = report_absent(missing[0], self._known, component, ", so it is not rendered")
             return await self._check_without_source(component, reason)
         if not has_blueprint and not sources.folders_of([component]):
+            if chart := self._find_chart(component):
+                return await self._render_remote_chart(component, chart)
             text = "it is not rendered, because its source is not this repository, or lacks the folder in spec.path"
             return await self._check_without_source(component, unchecked(text, component))
         if "decryption" not in spec:
@@ -169,6 +195,20 @@ class RepositoryReader:
             return await self._check_without_source(component, unchecked(text, component))
         objects, findings = await self._preview(component, _without(spec, "decryption"), MaskedFiles(self._files))
         return objects, [*findings, unchecked("its encrypted values are not read", component, "spec.decryption")]
+
+    async def _render_remote_chart(self, component: CheckedObject, chart: ChartAddress) -> Loaded:
+        if self._download is None:
+            text = (
+                "it is not rendered, because its source is not this repository: to get a chart, add --download-charts"
+            )
+            return await self._check_without_source(component, unchecked(text, component))
+        try:
+            files = await self._download(chart)
+        except ChartDownloadError as failure:
+            report = error if chart.is_certain else unchecked
+            return await self._check_without_source(component, report(str(failure), component, "spec.sourceRef"))
+        self.downloaded.add(component.key)
+        return await self._preview(component, _without(component.raw["spec"], "decryption"), files)
 
     async def _check_without_source(self, component: CheckedObject, reason: CheckFinding) -> Loaded:
         """Renders an empty folder in place of the source, which still shows the mistakes in the Component itself."""
@@ -214,11 +254,16 @@ def inputs_of(component: CheckedObject) -> Iterator[Key]:
 
 
 def _describe(fault: Fault) -> Sequence[str]:
-    """Returns a text for each problem. A single one gets the first sentence of its advice, without commands."""
+    """Returns a text for each problem. A single one gets the first sentence of each advice."""
     if len(fault.details) > 1:
         return fault.details
-    steps = (advice.action.partition(". ")[0] if advice.command else advice.action for advice in fault.advice)
-    return [". ".join((fault.text.removesuffix("."), *steps))]
+    return [". ".join((fault.text.removesuffix("."), *map(_shorten, fault.advice)))]
+
+
+def _shorten(advice: Advice) -> str:
+    """Omits the command for a live object if an earlier sentence says what to change in the files."""
+    first, _, rest = advice.action.partition(". ")
+    return first if advice.command and rest else str(advice)
 
 
 def _is_unmanaged(raw: Raw) -> bool:

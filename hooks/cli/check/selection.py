@@ -3,11 +3,10 @@
 import posixpath
 from collections.abc import Iterable, Mapping, Sequence
 
-from hooks.cli.check.locations import Locator, Place
+from hooks.cli.check.locations import Locator, Place, paths_read_by
 from hooks.cli.check.rendering import inputs_of
-from hooks.cli.shared.checkout.discovery import included_paths, parents_of
+from hooks.cli.shared.checkout.discovery import parents_of
 from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin
-from hooks.common.kube_types.objects import dig
 from hooks.component.archive import CHART_FILE
 
 
@@ -37,7 +36,7 @@ class FileSelection:
         for obj in objects:
             by_origin.setdefault(_identify(obj.origin), []).append(obj)
         for identity, origin in {_identify(origin): origin for origin in origins}.items():
-            inputs = _paths_read_by(origin, files)
+            inputs = paths_read_by(origin, files)
             read = {file for file in self._selected if not inputs.isdisjoint((file, *parents_of(file)))}
             self.used |= read
             if read and identity in by_origin:
@@ -64,14 +63,6 @@ class FileSelection:
 
 def _identify(origin: FileOrigin) -> tuple[str, int]:
     return origin.path, id(origin.component)
-
-
-def _paths_read_by(origin: FileOrigin, files: Mapping[str, bytes]) -> set[str]:
-    spec = origin.component.raw["spec"] if origin.component else {}
-    entries = (dig(spec, "valuesFiles"), dig(spec, "postBuild", "components"))
-    names = [str(name) for found in entries if isinstance(found, list) for name in found]
-    paths = [posixpath.normpath(posixpath.join(f"/{origin.path}", name))[1:] for name in names]
-    return included_paths(files, [origin.path, *paths])
 
 
 def _defined_in(files: set[str], objects: list[CheckedObject], locator: Locator) -> list[CheckedObject]:

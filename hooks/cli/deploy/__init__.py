@@ -26,7 +26,7 @@ from hooks.cli.deploy.bundle import Bundle, PackedFiles, build_bundle
 from hooks.cli.deploy.charts import describe_chart, has_tests
 from hooks.cli.deploy.earlier_values import find_dropped, reuses_values, with_earlier_values
 from hooks.cli.deploy.git import build_git_bundle, is_git, read_fetched
-from hooks.cli.deploy.remote import find_remote_chart, pull_chart
+from hooks.cli.deploy.remote import find_remote_chart
 from hooks.cli.deploy.secret_scan import find_secrets, has_private_key, without_examples
 from hooks.cli.deploy.values import merge_values, note_large_numbers
 from hooks.cli.deploy.variables import describe_unsubstituted
@@ -34,6 +34,7 @@ from hooks.cli.deploy.verdict import default_timeout
 from hooks.cli.deploy.waiting import wait_for_component
 from hooks.cli.deploy.writes import DeployError, get_named
 from hooks.cli.shared.chart_notes import read_notes
+from hooks.cli.shared.charts.pull import pull_chart
 from hooks.cli.shared.cluster import ApiClient, with_cluster
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import component_path

@@ -16,8 +16,9 @@ from typing import NamedTuple
 
 from hooks.cli.deploy.bundle import PackedFiles
 from hooks.cli.deploy.packing import pack_chart_archive, pack_files, pack_loaded_chart
-from hooks.cli.deploy.remote import RemoteChart, find_remote_chart, pull_chart
-from hooks.cli.deploy.repositories import read_repositories
+from hooks.cli.deploy.remote import find_remote_chart
+from hooks.cli.shared.charts.pull import RemoteChart, pull_chart
+from hooks.cli.shared.charts.repositories import read_repositories
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.yaml_output import as_yaml
 from hooks.common.kube_types.objects import Raw

@@ -9,14 +9,13 @@ from hooks.cli.deploy.folder import MAX_READ_BYTES
 from hooks.cli.local.stack import LocalCluster, serve_app, start_task
 from hooks.cli.manifests import CLUSTER_FILE
 from hooks.cli.shared.cluster_guard import CRDS_PATH
+from hooks.cli.shared.ignore_rules import GIT_IGNORE
 from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.kube_types.objects import dig
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.render.fault import BadInput
 from hooks.fakes.source_controller import SourceController, git_repository_crd
-
-_GITIGNORE = ".gitignore"
 
 
 async def serve_repository(stack: AsyncExitStack, cluster: LocalCluster, folder: Path, state_dir: Path) -> None:
@@ -42,14 +41,14 @@ async def create_namespaces(cluster: LocalCluster, folder: Path) -> None:
 
 def read_repository(folder: Path, state_dir: Path) -> dict[str, bytes]:
     """Returns the files that a commit of the whole folder would have, without those of local mode. Raises OSError."""
-    source, top, state = SourceFolder(folder), folder.resolve(), state_dir.resolve()
+    top, state = folder.resolve(), state_dir.resolve()
     own = (f"{state.relative_to(top).as_posix()}/",) if top in state.parents else ()
     try:
-        source.leave_out(_GITIGNORE)
+        source = SourceFolder(folder, as_commit=True)
     except BadInput as error:
         raise OSError(errno.EINVAL, str(error), str(folder)) from None
     names = [name for name in source if not name.startswith(own)]
-    if sum((folder / name).stat().st_size for name in names) > MAX_READ_BYTES:
-        advice = f"it has more than {MAX_READ_BYTES >> 20} MiB: list the large files in its {_GITIGNORE}"
+    if sum(map(source.size, names)) > MAX_READ_BYTES:
+        advice = f"it has more than {MAX_READ_BYTES >> 20} MiB: list the large files in its {GIT_IGNORE}"
         raise OSError(errno.EFBIG, advice, str(folder))
     return {name: source[name] for name in names}

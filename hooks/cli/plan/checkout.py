@@ -10,13 +10,13 @@ from typing import NamedTuple
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.shared.checkout.discovery import folders_of, parents_of, path_of_component
 from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity
-from hooks.cli.shared.checkout.folder import open_checkout
+from hooks.cli.shared.checkout.folder import open_checkout, open_commit
 from hooks.cli.shared.checkout.roots import read_roots, with_namespace
 from hooks.cli.shared.checkout.sources import OwnSources, source_of
 from hooks.cli.shared.source_folder import SourceFolder
 from hooks.cli.usage.render import KUBE_VERSION
 from hooks.common.clock import SystemClock
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.status import Key
@@ -86,7 +86,8 @@ async def read_checkout(folder: Path, top: Path | None, namespace: str, worker: 
 
 def replace_source(documents: Documents, folder: Path, namespace: str) -> LocalFiles:
     """Returns the folder of `--files`, with the sources for which a Component names one of its folders."""
-    files = SourceFolder(folder)
+    is_git = any(dig(raw, "spec", "sourceRef", "fluxGitRepository") for _, raw in documents)
+    files = open_commit(folder) if is_git else SourceFolder(folder)
     objects, _ = with_namespace((raw for _, raw in documents), FileOrigin(""), namespace)
     return LocalFiles(files, _own_sources(objects, files))
 

@@ -16,6 +16,7 @@ from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.rendered import RenderedObjects
 from hooks.cli.plan.root_pruning import RootPruning, find_root_pruning
+from hooks.cli.shared.charts.downloads import ChartDownloads
 from hooks.cli.shared.cluster import ApiClient, open_client
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.deletion_preview import PreviewAccess
@@ -35,6 +36,7 @@ from hooks.component.planning.offline import read_manifests
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.planner import ComponentPlanner
 from hooks.component.planning.ports import NoPlanError
+from hooks.component.planning.remote_charts import DownloadChart
 from hooks.component.planning.schedule import ProgressCallback
 from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.fault import BadInput
@@ -55,7 +57,8 @@ async def plan_components(
     """
     kube, context_namespace = open_client(args, SAP_OPERATOR_NAME, lean=True)
     cluster, progress = ApiClient(kube, SystemClock()), ProgressLine()
-    async with kube, open_planner(cluster, WorkerProcess(), args.config_dir, args.secret_dir) as planner:
+    download = ChartDownloads().download if args.download_charts else None
+    async with kube, open_planner(cluster, WorkerProcess(), args.config_dir, args.secret_dir, download) as planner:
         planner.notes[:0] = warnings
         with progress.display():
             planned = await plan_inputs(
@@ -118,7 +121,11 @@ async def plan_inputs(
 
 @asynccontextmanager
 async def open_planner(
-    cluster: ApiClient, worker: Worker, config_dir: Path | None = None, secret_dir: Path | None = None
+    cluster: ApiClient,
+    worker: Worker,
+    config_dir: Path | None = None,
+    secret_dir: Path | None = None,
+    download: DownloadChart | None = None,
 ) -> AsyncIterator[ComponentPlanner]:
     """Yields a planner with the settings of the installed operator. Turns its errors into `CannotPlan`."""
     async with clients.outbound_client() as http, aclosing(WorkerPool([worker])) as workers:
@@ -127,7 +134,7 @@ async def open_planner(
         if settings.current is None:
             raise CannotPlan(*settings.faults)
         connect = partial(untrusted_client, user_agent=SAP_OPERATOR_NAME)
-        planner = ComponentPlanner(settings.current, cluster.client, http, connect, workers, cluster.clock)
+        planner = ComponentPlanner(settings.current, cluster.client, http, connect, workers, cluster.clock, download)
         planner.notes[:0] = notes
         async with aclosing(planner):
             try:

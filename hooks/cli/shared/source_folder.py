@@ -1,35 +1,82 @@
 """A local folder as the files of a source."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from pathlib import Path
 
-from hooks.component.render.files import not_ignored
+from hooks.cli.shared.ignore_rules import GIT_IGNORE, NOTHING_IGNORED, GitError, IgnorePatterns, IgnoreRules, ask_git
+from hooks.common.text import list_first
+from hooks.component.render.fault import BadInput
+from hooks.component.render.files import MAX_FOLDER_BYTES, LazyFiles
 
 
-class SourceFolder(Mapping[str, bytes]):
-    """The plain files below a folder, without `.git`. Reads a file only when it is needed, and follows no link."""
+class SourceFolder(LazyFiles):
+    """The plain files below a folder, without `.git`. Reads a file only when it is needed, and follows no link.
 
-    def __init__(self, root: Path) -> None:
+    With `as_commit`, it has only what a commit of all changes would contain. It also leaves out what the files with
+    the name `ignore_file` list. Raises BadInput and OSError.
+    """
+
+    def __init__(self, root: Path, *, as_commit: bool = False, ignore_file: str = "") -> None:
         self.skipped: list[str] = []
-        self._paths = dict(self._walk(root, ""))
+        """Links and other entries that are no regular files."""
+        self._maybe_tracked: list[str] = []
+        self._as_commit = as_commit
+        self._git_failure = ""
+        self._paths = dict(self._walk(root, "", NOTHING_IGNORED, IgnorePatterns(ignore_file)))
 
-    def _walk(self, folder: Path, prefix: str) -> Iterator[tuple[str, Path]]:
-        for path in sorted(folder.iterdir()):
-            if path.name == ".git":
+    def _walk(self, folder: Path, prefix: str, git: IgnoreRules, other: IgnorePatterns) -> Iterator[tuple[str, Path]]:
+        """Enters a folder that only `other` ignores, because Flux lets a pattern include a file in it again."""
+        try:
+            entries = sorted(folder.iterdir())
+        except OSError:
+            if other.ignores(prefix):
+                return
+            raise
+        if self._as_commit and (not prefix or folder / ".git" in entries):
+            git = self._ask_git(folder, prefix)
+        git, other = git.enter(folder, prefix), other.enter(folder, prefix)
+        for path in (path for path in entries if path.name != ".git"):
+            is_folder = path.is_dir() and not path.is_symlink()
+            name = f"{prefix}{path.name}/" if is_folder else prefix + path.name
+            if git.ignores(name):
+                if self._git_failure:
+                    self._maybe_tracked.append(name)
+            elif is_folder:
+                yield from self._walk(path, name, git, other)
+            elif other.ignores(name):
                 continue
-            if path.is_symlink() or not (path.is_dir() or path.is_file()):
-                self.skipped.append(prefix + path.name)
-            elif path.is_dir():
-                yield from self._walk(path, f"{prefix}{path.name}/")
+            elif path.is_symlink() or not path.is_file():
+                self.skipped.append(name)
             else:
-                yield prefix + path.name, path
+                yield name, path
 
-    def leave_out(self, ignore_file: str) -> None:
-        """Forgets the files that an ignore file at the top lists. Raises BadInput."""
-        self._paths = {name: self._paths[name] for name in not_ignored(self, ignore_file)}
+    def _ask_git(self, folder: Path, prefix: str) -> IgnoreRules:
+        try:
+            return ask_git(folder, prefix)
+        except GitError as error:
+            self._git_failure = str(error)
+            return IgnorePatterns(GIT_IGNORE)
+
+    def describe_doubt(self) -> str:
+        """Names the paths that are left out although Git may track them. It is empty if Git has answered."""
+        if not self._maybe_tracked:
+            return ""
+        cause = f"Git does not say which files it tracks ({self._git_failure})"
+        return f"{cause}, so all that {GIT_IGNORE} lists is left out: {list_first(self._maybe_tracked)}"
+
+    def size(self, name: str) -> int:
+        return self._paths[name].stat().st_size
 
     def __getitem__(self, name: str) -> bytes:
+        """Raises BadInput for a file that no render accepts, so that it does not exhaust the memory."""
+        if self.size(name) > MAX_FOLDER_BYTES:
+            raise BadInput(
+                f"{name} has more than {MAX_FOLDER_BYTES >> 20} MiB: remove it, or list it in an ignore file"
+            )
         return self._paths[name].read_bytes()
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._paths
 
     def __iter__(self) -> Iterator[str]:
         return iter(self._paths)

@@ -3,6 +3,7 @@
 from argparse import ArgumentParser
 from pathlib import Path
 
+from hooks.cli.usage.options import add_download_charts
 from hooks.cli.usage.render import add_cluster_facts
 
 EXAMPLES = """
@@ -33,4 +34,5 @@ def add_arguments(parser: ArgumentParser) -> None:
         "example because they are new"
     )
     parser.add_argument("--allow-unlisted", action="store_true", help=help_text)
+    add_download_charts(parser)
     add_cluster_facts(parser)

@@ -22,7 +22,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     source = parser.add_mutually_exclusive_group()
     repository_help = (
         "serve this folder as the content of every GitRepository, whatever its URL and ref. Saving a file acts as a "
-        "commit, unless the .gitignore at the top of the folder lists it"
+        "commit, unless Git ignores it"
     )
     source.add_argument("--repository", type=Path, metavar="DIR", help=repository_help)
     example_help = (

@@ -130,3 +130,8 @@ def keep_abbreviations(parser: ArgumentParser, *preferred: Action) -> None:
         return [match for match in matches if match[0] in earlier] or matches
 
     parser._get_option_tuples = find  # type: ignore[method-assign]  # noqa: SLF001 - see above
+
+
+def add_download_charts(parser: ArgumentParser) -> None:
+    help_text = "download the charts of HelmCharts and OCIRepositories, with Helm's logins on this machine"
+    parser.add_argument("--download-charts", action="store_true", help=help_text)

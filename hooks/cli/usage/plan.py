@@ -3,11 +3,12 @@
 from argparse import ArgumentParser
 from pathlib import Path
 
-from hooks.cli.usage.options import add_kubeconfig, add_settings
+from hooks.cli.usage.options import add_download_charts, add_kubeconfig, add_settings
 
 EXAMPLES = """
 %(prog)s .                               # what would a merge of this checkout do?
 %(prog)s . -o markdown                   # a comment for a pull request
+%(prog)s . --download-charts             # with the diff of a new chart version
 %(prog)s -f shop.yaml
 %(prog)s -f shop.yaml --delete           # what would deleting these objects delete?
 %(prog)s -f shop/ --prune                # also show what a prune would delete
@@ -41,5 +42,6 @@ def add_arguments(parser: ArgumentParser) -> None:
         "repository"
     )
     parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
+    add_download_charts(parser)
     add_kubeconfig(parser)
     add_settings(parser)

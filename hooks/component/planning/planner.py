@@ -50,6 +50,7 @@ from hooks.component.planning.ports import (
     ReleaseSecrets,
     skip_storing_revision,
 )
+from hooks.component.planning.remote_charts import DownloadChart
 from hooks.component.planning.run import PASS_TIMEOUT
 from hooks.component.planning.schedule import ProgressCallback, Schedule
 from hooks.component.planning.shadow import ShadowCluster, ShadowState, dry_run_client
@@ -76,6 +77,7 @@ class ComponentPlanner:
         connect: Connect,
         workers: WorkerPool,
         clock: Clock,
+        download: DownloadChart | None = None,
     ) -> None:
         self.redactor = Redactor()
         self.direct_changes: list[ObjectChange] = []
@@ -99,7 +101,7 @@ class ComponentPlanner:
         clusters = ClusterResolver(client, self._kube, self._remotes, lambda: managing)
         search = ComponentSearch(client, self._kube, lambda: managing)
         dependencies = DependencyChecker(search, GraphCache(search.read_graph, client.state).read)
-        self._sources = PlannedSources(client)
+        self._sources = PlannedSources(client, download)
         steps = PlannedSteps(client, clusters, sources, self._sources, Renderer(workers))
         unrecorded = ShadowCluster(client.real, ShadowState(), self.redactor)
         wrapped = steps.resolve_cluster, steps.resolve_source, steps.render

@@ -28,6 +28,7 @@ from hooks.component.model.resources import BLUEPRINT_VERSION, COMPONENT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Artifact, Key, Readiness, SourceStatus
 from hooks.component.names import KEY_SECRET
+from hooks.component.planning.remote_charts import ChartAddress, ChartDownloadError
 from hooks.component.planning.shadow import PLANNED, ShadowCluster, ShadowState
 from hooks.component.planning.sources import PlannedSources, UnknownResultError
 from hooks.component.render.job import RenderJob
@@ -210,7 +211,8 @@ class PlannedSteps:
     ) -> ResolveResult:
         """Waits for downloads and archives. It ignores `last`, because a plan for old files would mislead."""
         if cause := await self.planned_sources.explain_unknown(namespace, spec, deadline):
-            raise UnknownResultError(cause)
+            chart = await self.planned_sources.find_chart(namespace, spec, deadline, is_fetched=False)
+            return await self._download_or_raise(chart, namespace, spec, deadline, UnknownResultError(cause))
         local = self.planned_sources.local
         if local is not None and await self.planned_sources.is_local(namespace, spec, deadline):
             artifact = Artifact(url="local", digest=spec.digest or "local", revision=spec.revision or "local")
@@ -219,8 +221,10 @@ class PlannedSteps:
         while True:
             found = await or_failure(self.sources.resolve(namespace, spec, deadline, keep))
             if isinstance(found, Fault) and found.cause is FaultCause.SOURCE_UNREACHABLE:
-                raise NoPlanError(
-                    f"{found.text}. If the source is reachable only from the cluster, pass a local copy in --files"
+                step = "If the source is reachable only from the cluster, pass a local copy in --files"
+                chart = await self.planned_sources.find_chart(namespace, spec, deadline, is_fetched=True)
+                return await self._download_or_raise(
+                    chart, namespace, spec, deadline, NoPlanError(f"{found.text}. {step}")
                 )
             is_downloading = isinstance(found, Fault) and found.cause is FaultCause.DOWNLOADING
             if is_downloading or found is STILL_UNPACKING:
@@ -228,6 +232,25 @@ class PlannedSteps:
             if isinstance(found, KubeFailure):
                 raise RequestFailed(found)
             return found
+
+    async def _download_or_raise(
+        self, chart: ChartAddress | None, namespace: str, spec: ComponentSpec, deadline: Deadline, error: Exception
+    ) -> ResolveResult:
+        """Downloads a chart in place of Flux if the user has asked for that. `error` says why the files are missing."""
+        if chart is None:
+            raise error
+        download = self.planned_sources.download
+        if download is None:
+            raise type(error)(f"{error}. To download the chart, run plan with --download-charts")
+        if refusal := await self.sources.check_access(namespace, spec, deadline):
+            return refusal
+        try:
+            files = await download(chart)
+        except ChartDownloadError as failure:
+            raise NoPlanError(str(failure)) from None
+        return source_from_files(
+            Artifact(url="downloaded", digest="downloaded", revision=chart.version or "downloaded"), files
+        )
 
     async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
         """Notes the last result, and whether the templates use random functions."""

@@ -16,6 +16,7 @@ from hooks.component.engine.report.diff import changed_fields
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key
 from hooks.component.planning.offline import Files
+from hooks.component.planning.remote_charts import ChartAddress, DownloadChart, find_chart_address, repository_of
 from hooks.component.planning.shadow import ShadowCluster
 from hooks.component.sources.flux import GROUP, FluxSource
 from hooks.component.sources.interface import Source
@@ -49,9 +50,10 @@ class _Versions(NamedTuple):
 
 
 class PlannedSources:
-    """`own` shows the objects as the plan has written them."""
+    """`own` shows the objects as the plan has written them. `download` gets a chart in place of Flux."""
 
-    def __init__(self, own: ShadowCluster) -> None:
+    def __init__(self, own: ShadowCluster, download: DownloadChart | None = None) -> None:
+        self.download = download
         self._own = own
         self._live: dict[Key, Raw | None] = {}
         self._sources: list[Source] = []
@@ -104,6 +106,22 @@ class PlannedSources:
         if fields := _changed_fields(live, planned):
             return f"{source} changes in {list_first(fields)}, and Flux has not fetched those files yet"
         return await self._explain_new_chart(source, planned, deadline) if source.kind == "HelmChart" else None
+
+    async def find_chart(
+        self, namespace: str, spec: ComponentSpec, deadline: Deadline, *, is_fetched: bool
+    ) -> ChartAddress | None:
+        """Returns the chart that Flux has fetched for a Component, or else the one that it would fetch."""
+        source = find_source(namespace, spec.sourceRef)
+        if not isinstance(source, FluxSource) or spec.revision or spec.digest:
+            return None
+        live, planned = await self._read(source, deadline)
+        if planned is None:
+            return None
+        repository = None
+        if key := repository_of(planned):
+            repository = (await self._read(FluxSource(key.namespace, key.name, key.kind), deadline)).planned
+        revision = str(dig(live, "status", "artifact", "revision") or "") if is_fetched else ""
+        return find_chart_address(planned, repository, revision)
 
     async def _explain_new_chart(self, source: FluxSource, chart: Raw, deadline: Deadline) -> str | None:
         """Flux builds a HelmChart from another source, which can be the checkout itself."""

@@ -1,6 +1,7 @@
 """Paths and folders of a source, which is a mapping from paths to contents."""
 
 import posixpath
+from abc import abstractmethod
 from collections.abc import Iterable, Mapping
 from typing import TypeVar
 
@@ -10,6 +11,21 @@ from hooks.component.render.fault import BadInput
 T = TypeVar("T")
 MAX_FOLDER_BYTES = 64 * 2**20
 """Largest folder that is sent to a worker."""
+
+
+class LazyFiles(Mapping[str, bytes]):
+    """Files that are read only on demand, and whose sizes are known before."""
+
+    @abstractmethod
+    def size(self, name: str) -> int: ...
+
+
+def size_of(files: Mapping[str, str | bytes], name: str) -> int:
+    """Returns the bytes of a file without reading it from a disk."""
+    if isinstance(files, LazyFiles):
+        return files.size(name)
+    content = files[name]
+    return len(content.encode() if isinstance(content, str) else content)
 
 
 def resolve_path(folder: str, path: str) -> str | None:
@@ -32,12 +48,13 @@ def files_below(files: Mapping[str, T], folder: str) -> dict[str, T]:
 
 def select_path(files: Mapping[str, str | bytes], path: str) -> dict[str, bytes]:
     """Returns the file with this path, or those in this folder, sorted by their path in the source."""
-    found = select_files(files, sorted(name for name in files if is_inside(path, name)))
-    if sum(map(len, found.values())) > MAX_FOLDER_BYTES:
+    sizes = {name: size_of(files, name) for name in files if is_inside(path, name)}
+    if sum(sizes.values()) > MAX_FOLDER_BYTES:
         raise BadInput(
-            f'the folder "{path or "."}" has more than {MAX_FOLDER_BYTES >> 20} MiB: specify a smaller folder'
+            f'the folder "{path or "."}" has more than {MAX_FOLDER_BYTES >> 20} MiB: specify a smaller folder, or '
+            f"leave out large files, such as {max(sizes, key=sizes.__getitem__)}"
         )
-    return found
+    return select_files(files, sorted(sizes))
 
 
 def select_files(files: Mapping[str, str | bytes], paths: Iterable[str]) -> dict[str, bytes]:
@@ -60,7 +77,7 @@ def read_values_files(
     files: Mapping[str, str | bytes], folder: str, paths: Iterable[str]
 ) -> tuple[tuple[str, bytes], ...]:
     """Returns the entries of `spec.valuesFiles` with their path in the source."""
-    found: list[tuple[str, bytes]] = []
+    found = []
     for index, entry in enumerate(paths):
         path = resolve_path("" if entry.startswith("/") else folder, entry.lstrip("/"))
         if path is None or path not in files:
@@ -70,10 +87,11 @@ def read_values_files(
             raise BadInput(
                 f'spec.valuesFiles[{index}] {problem}: specify a file relative to spec.path, or begin with "/"'
             )
-        found += select_files(files, [path]).items()
-    if sum(len(content) for _, content in found) > MAX_FOLDER_BYTES:
+        found.append(path)
+    if sum(size_of(files, path) for path in found) > MAX_FOLDER_BYTES:
         raise BadInput(f"spec.valuesFiles have more than {MAX_FOLDER_BYTES >> 20} MiB: use smaller files")
-    return tuple(found)
+    contents = select_files(files, found)
+    return tuple((path, contents[path]) for path in found)
 
 
 def as_text(content: bytes) -> str:

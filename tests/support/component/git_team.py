@@ -24,6 +24,7 @@ from hooks.component.engine.report.diff import comparable_content
 from hooks.component.model.names import DROPPED, OWNER_ID
 from hooks.component.model.status import Key
 from hooks.component.planning.planner import ComponentPlanner
+from hooks.component.planning.remote_charts import DownloadChart
 from hooks.component.render.pool import WorkerPool
 from hooks.component.settings import Settings
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
@@ -81,14 +82,16 @@ class GitTeam:
             (self.checkout / name).parent.mkdir(parents=True, exist_ok=True)
             (self.checkout / name).write_text(text)
 
-    async def plan(self, files: Files, only: str = "") -> PlanOutput:
+    async def plan(self, files: Files, only: str = "", download: DownloadChart | None = None) -> PlanOutput:
         """Returns what `plan .` shows, or with `only`, what `plan -f FILE --files .` shows."""
         self.save(files)
         inputs: Any = await read_checkout(self.checkout, None, "default", InProcessWorker())
         if only:
             inputs = [(only, raw) for raw in yaml.safe_load_all((self.checkout / only).read_text())]
         http, workers = AsyncClient(transport=self.cluster.net), WorkerPool([InProcessWorker()])
-        planner = ComponentPlanner(Settings(**self._settings), self.user.client, http, None, workers, self.user.clock)
+        planner = ComponentPlanner(
+            Settings(**self._settings), self.user.client, http, None, workers, self.user.clock, download
+        )
         async with aclosing(planner):
             plans = (await plan_inputs(planner, inputs, self.checkout, "default")).plans
         edits = await find_planned_edits(ApiClient(self.user.client, self.user.clock), plans)

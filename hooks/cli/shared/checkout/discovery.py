@@ -17,9 +17,9 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.text import normalize_text
 from hooks.component.archive import CHART_FILE
 from hooks.component.model.resources import COMPONENT
-from hooks.component.render.files import not_ignored, resolve_path
+from hooks.component.render.files import MAX_FOLDER_BYTES, not_ignored, resolve_path, size_of
 
-_IGNORE_FILES = (".gitignore", ".component-ignore")
+_IGNORE_FILE = ".component-ignore"
 _FIELD = re.compile(r"""(?im)(?:^|[{,])[ \t]*["']?(apiVersion|kind|metadata)["']?[ \t]*:""")
 _OWN_API = re.compile(rf"\b({re.escape(CLOUD_GROUP)}|{re.escape(COMPONENT.group)})/v\d")
 _REMOTE_BASE = re.compile(r"""(?m)^\s*-\s+["']?(\w+://|git@|github\.com/)""")
@@ -41,20 +41,25 @@ def find_contents(files: Mapping[str, bytes], folder: str) -> FolderContents:
     candidates = (path for path in paths if has_manifest_suffix(path) and path not in included)
     plain = (path for path in candidates if posixpath.dirname(path) not in kustomizations)
     return FolderContents(
-        [path for path in plain if _is_manifest(normalize_text(files[path]))],
+        [path for path in plain if is_searchable(files, path) and _is_manifest(normalize_text(files[path]))],
         sorted(kustomizations.keys() - included),
         sorted(chart for chart in charts if charts.isdisjoint(parents_of(chart))),
     )
 
 
 def visible_paths(paths: Iterable[str], files: Mapping[str, bytes], folder: str) -> list[str]:
-    """Returns the paths in a folder that are not hidden, and that no ignore file at the top of `files` lists."""
+    """Returns the paths in a folder that are not hidden, and that `.component-ignore` at the top does not list."""
     prefix = f"{folder}/" if folder else ""
-    rules = {name: files[name] for name in _IGNORE_FILES if name in files}
+    rules = {_IGNORE_FILE: files[_IGNORE_FILE]} if _IGNORE_FILE in files else {}
     candidates = set(paths)
     listing = dict.fromkeys(candidates, b"") | rules
-    wanted = sorted(candidates.intersection(*(not_ignored(listing, name) for name in _IGNORE_FILES)))
+    wanted = sorted(candidates.intersection(not_ignored(listing, _IGNORE_FILE)))
     return [path for path in wanted if path.startswith(prefix) and "/." not in f"/{path.removeprefix(prefix)}"]
+
+
+def is_searchable(files: Mapping[str, bytes], path: str) -> bool:
+    """Whether a search for manifests reads the file. No render would accept a larger one."""
+    return size_of(files, path) <= MAX_FOLDER_BYTES
 
 
 def has_manifest_suffix(path: str) -> bool:

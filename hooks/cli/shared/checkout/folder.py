@@ -6,7 +6,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
-from hooks.cli.shared.checkout.discovery import has_manifest_suffix
+from hooks.cli.shared.checkout.discovery import has_manifest_suffix, is_searchable
 from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.parsing.text import normalize_text
@@ -21,7 +21,7 @@ class Checkout(NamedTuple):
     folder: str
     """The folder with the manifests of one cluster, relative to `top`. It is empty for the top itself."""
     files: SourceFolder
-    """The files of the whole repository, without those that `.sourceignore` lists."""
+    """The files of the whole repository that would reach the cluster."""
 
 
 def open_checkout(path: Path, given_top: Path | None) -> Checkout:
@@ -34,9 +34,12 @@ def open_checkout(path: Path, given_top: Path | None) -> Checkout:
     top = (given_top or _find_top(path)).resolve()
     if not path.resolve().is_relative_to(top):
         raise InvalidFileError(f"{path} is not inside {given_top}: correct --files")
-    files = SourceFolder(top)
-    files.leave_out(SOURCE_IGNORE)
-    return Checkout(top, "/".join(path.resolve().relative_to(top).parts), files)
+    return Checkout(top, "/".join(path.resolve().relative_to(top).parts), open_commit(top))
+
+
+def open_commit(top: Path) -> SourceFolder:
+    """Returns the files that Flux would fetch after a commit of all changes. Raises BadInput and OSError."""
+    return SourceFolder(top, as_commit=True, ignore_file=SOURCE_IGNORE)
 
 
 def find_repositories(paths: Iterable[Path]) -> dict[Path, Path]:
@@ -74,8 +77,9 @@ def _find_limit(folder: Path) -> Path:
 
 def _source_paths(folder: Path) -> dict[Path, list[str]]:
     """Returns the values of the fields `path` in each file below a folder that refers to a source."""
-    files = SourceFolder(folder)
-    texts = ((name, normalize_text(files[name])) for name in files if has_manifest_suffix(name))
+    files = open_commit(folder)
+    names = (name for name in files if has_manifest_suffix(name) and is_searchable(files, name))
+    texts = ((name, normalize_text(files[name])) for name in names)
     return {folder / name: _PATH_FIELD.findall(text) for name, text in texts if "sourceRef" in text}
 
 

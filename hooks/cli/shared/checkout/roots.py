@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from hooks.cli.shared.checkout.discovery import (
     find_contents,
     folders_of,
+    has_manifest_suffix,
     has_remote_base,
+    is_searchable,
     outermost,
+    visible_paths,
 )
 from hooks.cli.shared.checkout.findings import (
     CheckedObject,
+    CheckFinding,
     FileOrigin,
     Loaded,
     error,
@@ -19,12 +23,14 @@ from hooks.cli.shared.checkout.findings import (
 )
 from hooks.cli.shared.checkout.folder import Checkout
 from hooks.cli.shared.checkout.sources import OwnSources
+from hooks.cli.shared.ignore_rules import GIT_IGNORE
 from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.documents import find_objects
 from hooks.component.engine.read.manifest import Manifest, read_manifest
 from hooks.component.model.kinds import CRD
 from hooks.component.model.resources import COMPONENT
 from hooks.component.planning.offline import ClusterFacts, load_offline
+from hooks.component.render.files import MAX_FOLDER_BYTES
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 
@@ -45,7 +51,17 @@ async def read_roots(checkout: Checkout, namespace: str, facts: ClusterFacts, po
     roots = [units[path] for path in _outermost(units, folders)]
     objects = [obj for found, _ in roots for obj in found]
     findings = [finding for _, found in roots for finding in found]
-    return objects, findings
+    return objects, [*findings, *_find_unread(checkout)]
+
+
+def _find_unread(checkout: Checkout) -> Iterator[CheckFinding]:
+    """Yields the files that may have manifests, but are not read."""
+    files = checkout.files
+    for path in visible_paths(files, files, checkout.folder):
+        if has_manifest_suffix(path) and not is_searchable(files, path):
+            yield unchecked(f"it is not read, because it has more than {MAX_FOLDER_BYTES >> 20} MiB", FileOrigin(path))
+    if doubt := files.describe_doubt():
+        yield unchecked(doubt, FileOrigin(GIT_IGNORE))
 
 
 def _outermost(units: Mapping[str, Loaded], folders: Collection[str]) -> list[str]:

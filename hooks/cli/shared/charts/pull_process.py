@@ -1,6 +1,6 @@
 """The process that downloads a chart. It reads the options of `pull` from stdin, and writes any error to stdout.
 
-A call into Helm's library has no time limit and ignores Ctrl-C, so `remote.py` runs this file as a script.
+A call into Helm's library has no time limit and ignores Ctrl-C, so `pull.py` runs this file as a script.
 """
 
 import json
