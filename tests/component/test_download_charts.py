@@ -22,10 +22,10 @@ def chart_files(version, template=None):
     return {"app/Chart.yaml": f"{{apiVersion: v2, name: app, version: {version}}}", "app/templates/all.yaml": template}
 
 
-def vendor_objects(version, url=URL):
+def vendor_objects(version, url=URL, **spec):
     reference = {"kind": "HelmRepository", "name": "charts"}
     return (
-        child("vendor", "app", sourceRef=VENDOR.ref),
+        child("vendor", "app", sourceRef=VENDOR.ref, **spec),
         source("HelmChart", "vendor", chart="app", version=version, sourceRef=reference, interval="1m"),
         source("HelmRepository", "charts", url=url),
     )
@@ -58,22 +58,26 @@ def test_the_address_of_a_helm_chart():
 
 async def test_a_new_chart_version_has_a_diff_on_request(tmp_path):
     async def download(address):
-        if address != ChartAddress("app", URL, "2.0.0"):
+        if address not in (ChartAddress("app", URL, "1.0.0"), ChartAddress("app", URL, "2.0.0")):
             raise ChartDownloadError(f"{address.version} was not found")
-        return {name: text.encode() for name, text in chart_files("2.0.0").items()}
+        return {name: text.encode() for name, text in chart_files(address.version).items()}
 
-    def files(version):
-        return SHOP | folder("apps", child("shop"), *vendor_objects(version))
+    def files(version, **spec):
+        return SHOP | folder("apps", child("shop"), *vendor_objects(version, **spec))
 
     async with git_team(tmp_path, SHOP) as team:
         await team.user.apply(crd_manifest(GROUP, "HelmRepository"))
-        await team.flux.publish("vendor", pack(chart_files("1.0.0")), kind="HelmChart")
         await team.merge(files("*"))
+        await team.flux.publish("vendor", pack(chart_files("1.0.0")), kind="HelmChart")
+        await team.user.until_state("Ready", "vendor", within=600)
         assert (await team.plan(files("2.0.0"))).says("run plan with --download-charts")
         output = await team.plan(files("2.0.0"), download=download)
         assert "Cannot be predicted" not in output.text
-        assert all(word in next(line for line in output.text.splitlines() if "data.text" in line) for word in "12")
+        assert output.says('"1.0.0" → "2.0.0"')
         assert (await team.plan(files("3.0.0"), download=download)).says("3.0.0 was not found")
+        del team.cluster.net.hosts["artifacts.test"]  # Flux's artifacts are reachable only from the cluster
+        output = await team.plan(files("*", values={"unused": 1}), download=download)
+        assert output.text.endswith("3 of 3 Components would be Ready"), "it downloads the version that Flux has"
 
 
 @pytest.fixture

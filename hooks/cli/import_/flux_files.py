@@ -29,8 +29,7 @@ def read_repository(names: Sequence[str], checkout: Path | None, namespace: str 
     """Returns the setup, or why it cannot be read. `namespace` is for objects that name none."""
     try:
         top = (checkout or _find_checkout(names[0])).resolve()
-        files = SourceFolder(top)
-        files.leave_out(SOURCE_IGNORE)
+        files = SourceFolder(top, ignore_file=SOURCE_IGNORE)
         repository = Repository(files, namespace or "default")
         return repository.follow([raw for name in names for raw in _read_objects(name, top, files, repository)])
     except OSError as error:
