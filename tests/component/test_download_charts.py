@@ -67,8 +67,9 @@ async def test_a_new_chart_version_has_a_diff_on_request(tmp_path):
 
     async with git_team(tmp_path, SHOP) as team:
         await team.user.apply(crd_manifest(GROUP, "HelmRepository"))
-        await team.merge(files("*"))
         await team.flux.publish("vendor", pack(chart_files("1.0.0")), kind="HelmChart")
+        await team.merge(files("*"))
+        await team.flux.fetch(VENDOR)
         await team.user.until_state("Ready", "vendor", within=600)
         assert (await team.plan(files("2.0.0"))).says("run plan with --download-charts")
         output = await team.plan(files("2.0.0"), download=download)

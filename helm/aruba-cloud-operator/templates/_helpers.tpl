@@ -133,6 +133,8 @@ Releases and copies of values-strict.yaml from before config.separateTenants are
 
 {{/* The values that can restrict users, each with its default. The CRD of Project records them. */}}
 {{- define "aruba.unrestricted" -}}
+config:
+  separateTenants: false
 settings:
   tenant-policy: any
   reference-policy: any

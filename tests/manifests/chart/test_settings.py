@@ -61,6 +61,7 @@ CHANGED = {  # for each value: an installation that uses it, and another valid v
     "kubernetesClusterDomain": (MINIMAL_VALUES, "cluster.local"),
     "config.existingConfigMap": (MINIMAL_VALUES, "other"),
     "config.existingSecret": (MINIMAL_VALUES, "other"),
+    "config.separateTenants": (APPROLE, True),
     "config.gateway": (MINIMAL_VALUES, "https://api.example"),
     "config.auth.idp": (MINIMAL_VALUES, "https://login.example"),
     "config.auth.realm": (MINIMAL_VALUES, "other"),

@@ -73,7 +73,7 @@ def older_release(tmp_path_factory):
 @pytest.mark.core
 @pytest.mark.parametrize(
     ("folder", "levels"),  # each operator's objects and restrictions; crds/ has only the Aruba operator's CRDs
-    [("", ["ok", "fail", "ok", "ok"]), ("crds", ["ok", "warn", "warn"]), ("helm", ["fail", "fail"])],
+    [("", ["ok", "ok", "ok", "ok"]), ("crds", ["ok", "warn", "warn"]), ("helm", ["fail", "fail"])],
 )
 async def test_a_downgrade_is_checked_for_both_operators(older_release, folder, levels) -> None:
     older = _read_older_crds(str(older_release / folder))
