@@ -159,7 +159,7 @@ MISTAKES = {
     "purge-order": wrong_annotation("purge-order", "1.5"),
     "moved": wrong_annotation("moved", "yes"),
     "status-hint": Case(app(objects=config_map(annotated(f"{OURS}/status-hint: ready {MARK}"))), "status-hint"),
-    "argo-hook": Case(app(objects=config_map(annotated(f"argocd.argoproj.io/hook: PreSync {MARK}"))), "Argo CD hook"),
+    "argo-hook": Case(app(objects=config_map(annotated(f"argocd.argoproj.io/hook: SyncFail {MARK}"))), "Argo CD hook"),
     "before-namespace": Case(
         app(objects=NAMESPACE + config_map("namespace: shop\n" + annotated(f"{OURS}/apply-order: '-1' {MARK}"))),
         "cannot exist without Namespace shop",

@@ -141,6 +141,7 @@ settings:
   adoption-scope: any
   database-consent: false
   blocked-prune-policy: resume
+  confirm-deletion: false
 rbac:
   aggregate: true
   aggregateToEdit: true

@@ -109,6 +109,8 @@ async def plan_inputs(
     if local and isinstance(local.files, SourceFolder) and local.files.skipped:
         skipped = list_first(local.files.skipped)
         planner.notes.append(f"a source can contain only regular files, so these are left out: {skipped}")
+    if local and isinstance(local.files, SourceFolder) and not local.is_whole_checkout:
+        planner.notes += filter(None, [local.files.describe_doubt()])
     if local is None and any(dig(raw, "spec", "sourceRef", "fluxGitRepository") for _, raw in documents):
         planner.notes.append(_IGNORES_CHECKOUT)
     manifests = [manifest for manifest in read_manifests(documents) if manifest.group != GROUP]

@@ -16,6 +16,7 @@ from hooks.cli.install.helm import render_chart
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.operators import ARUBA, COMPONENT
 from hooks.cli.shared.recorded_restrictions import RESTRICTIONS, recorded_restrictions
+from hooks.component.model.names import API_VERSION, PRUNE
 from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, vault
 from tests.support.manifests import cloud_object
 from tests.support.releases import BEFORE_RELEASE_SECRETS, BEFORE_SEPARATE_TENANTS, extract_release
@@ -143,6 +144,25 @@ async def test_going_back_to_the_first_strict_release(checkouts, values, has_rel
     cluster = installed(ARUBA, values, has_release=has_release)
     [found] = await going_back(cluster, ARUBA, checkouts[BEFORE_SEPARATE_TENANTS])
     assert found.startswith(expected)
+
+
+@pytest.mark.parametrize("has_release", [True, False])
+async def test_going_back_names_the_confirmation_of_deletions(checkouts, has_release):
+    older = checkouts[BEFORE_SEPARATE_TENANTS]
+    cluster = installed(
+        ARUBA, merged(MINIMAL_VALUES, nested("settings.confirm-deletion", True)), has_release=has_release
+    )
+    assert await going_back(cluster, ARUBA, older) == {"fail settings.confirm-deletion: true"}
+    assert recorded_restrictions(cluster.paths[f"{CRDS}/{ARUBA.main_kind}"])["settings"] == {"confirm-deletion": True}
+    values = merged(IMAGE, HOOK_TOKEN, nested("options.prune", "confirm-deletion"))
+    cluster = installed(COMPONENT, values, has_release=has_release)
+    policies = ("confirm-data", "confirm-deletion")
+    items = [{"metadata": {"name": name, "namespace": "shop", "annotations": {PRUNE: name}}} for name in policies]
+    cluster.paths[f"/apis/{API_VERSION}/components"] = {"items": items}
+    assert await going_back(cluster, COMPONENT, older) == {
+        "fail options.prune: confirm-deletion",
+        "fail Component shop/confirm-deletion: the older version treats prune: confirm-deletion as confirm-data",
+    }
 
 
 async def test_restrictions_that_cannot_be_read_are_not_reported_as_kept(checkouts, tmp_path):
