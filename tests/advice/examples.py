@@ -149,6 +149,9 @@ EXAMPLES = {
     "confirm-new-values": _example(COMPONENT, tokens="new-passwords:5d41402abc4b"),
     "restore-random-key": _example(secret="component-system/component-operator-random"),
     "orphan-object": _example(PVC),
+    "override-member": _example(kind="CloudServer", request="create"),
+    "declare-state": _example(kind="ElasticIP"),
+    "ignore-property": _example(kind="BlockStorage", path="image"),
     "keep-data": _example(
         COMPONENT, objects=PVC, pronoun="it", tokens="keep:PersistentVolumeClaim/shop/uploads@2e7b41aa"
     ),

@@ -15,11 +15,12 @@ from hooks.aruba.model.kind import Collection, Kind
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, States, classify_state, declare_state
 from hooks.aruba.model.wire import Call
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 
 _MemberPath = Annotated[str, StringConstraints(pattern=r"^[\w-]+(\.[\w-]+)*$")]
+_PropertyPath = Annotated[str, StringConstraints(pattern=r"^properties(\.[\w-]+)+$")]
 _State = Annotated[str, StringConstraints(max_length=40)]
 """With the ending of a declared state, it must fit into `status.cloudState`."""
 _IDENTIFYING_MEMBERS = ("metadata.id", "metadata.uri", "metadata.name", "metadata.tags", "metadata.project")
@@ -35,6 +36,15 @@ class RequestOverride(BaseModel):
     add: Mapping[_MemberPath, Any] = {}
 
 
+class ResponseOverride(BaseModel):
+    """The properties to ignore, and a map from the new to the old path of those that the cloud has renamed."""
+
+    model_config = ConfigDict(extra="forbid", frozen=True)
+
+    omit: tuple[_PropertyPath, ...] = ()
+    rename: Mapping[_PropertyPath, _PropertyPath] = {}
+
+
 class KindOverride(BaseModel):
     """The entry of one kind in the setting."""
 
@@ -44,6 +54,7 @@ class KindOverride(BaseModel):
     pending_states: tuple[_State, ...] = Field((), alias="pendingStates")
     create: RequestOverride = RequestOverride()
     update: RequestOverride = RequestOverride()
+    response: ResponseOverride = ResponseOverride()
 
 
 class Override(NamedTuple):
@@ -61,33 +72,57 @@ def no_overrides() -> Overrides:
 # Applying the setting
 
 
-def override_state(overrides: Overrides, path: str, live: Live) -> Live:
-    """Returns a resource of the collection at `path`, with its state marked if the setting declares that state."""
-    for entry in (override.entry for override in overrides if override.collection.has(path)):
-        declared = {StateClass.READY: entry.ready_states, StateClass.IN_PROGRESS: entry.pending_states}
-        for state_class, states in declared.items():
-            if live.state.lower() in map(str.lower, states):
-                return live.with_state(declare_state(live.state, state_class))
+def override_response(overrides: Overrides, path: str, live: Live) -> Live:
+    """Returns a resource of the collection at `path` as the engine sees it."""
+    entry = _entry_for(overrides, path)
+    if entry is None:
+        return live
+    if entry.response.omit or entry.response.rename:
+        body = deepcopy(dict(live.body))
+        for new, old in entry.response.rename.items():
+            if (value := raw_at(body, new)) is not None:
+                _add(body, old, value)
+        for member in entry.response.omit:
+            _omit(body, member)
+        live = live._replace(body=body)
+    declared = {StateClass.READY: entry.ready_states, StateClass.IN_PROGRESS: entry.pending_states}
+    for state_class, states in declared.items():
+        if live.state.lower() in map(str.lower, states):
+            return live.with_state(declare_state(live.state, state_class))
     return live
 
 
 def override_request(overrides: Overrides, call: Call) -> Call:
     """Returns the request as it is sent. Only the bodies of creates and updates change, not those of actions."""
     is_create = call.method == "POST"
-    path = call.path if is_create else call.path.rpartition("/")[0]
-    entry = next((override.entry for override in overrides if override.collection.has(path)), None)
+    entry = _entry_for(overrides, call.path if is_create else call.path.rpartition("/")[0])
     if entry is None or call.body is None:
         return call
-    changes, body = entry.create if is_create else entry.update, deepcopy(call.body)
+    changes = entry.create if is_create else entry.update
+    body = deepcopy(call.body)
     for member in changes.omit:
-        *parents, name = member.split(".")
-        for parent in _objects_at(body, parents, create=False):
-            parent.pop(_spelling_in(parent, name), None)
+        _omit(body, member)
     for member, value in changes.add.items():
-        *parents, name = member.split(".")
-        for parent in _objects_at(body, parents, create=True):
-            parent.setdefault(_spelling_in(parent, name), deepcopy(value))
+        _add(body, member, value)
     return call._replace(body=body)
+
+
+def _entry_for(overrides: Overrides, collection_path: str) -> KindOverride | None:
+    return next((override.entry for override in overrides if override.collection.has(collection_path)), None)
+
+
+def _omit(body: Raw, member: str) -> None:
+    *parents, name = member.split(".")
+    for parent in _objects_at(body, parents, create=False):
+        parent.pop(_spelling_in(parent, name), None)
+
+
+def _add(body: Raw, member: str, value: Any) -> None:
+    """Sets the member wherever it has no value."""
+    *parents, name = member.split(".")
+    for parent in _objects_at(body, parents, create=True):
+        if parent.get(_spelling_in(parent, name)) is None:
+            parent[_spelling_in(parent, name)] = deepcopy(value)
 
 
 def _objects_at(value: Any, path: Sequence[str], *, create: bool) -> Iterator[Raw]:
@@ -124,7 +159,11 @@ def parse_overrides(raw: str, catalog: Iterable[Kind]) -> tuple[Override, ...]:
             similar = get_close_matches(name, kinds, n=1, cutoff=0.5) or ["CloudServer"]
             raise ValueError(f"{name} is not a kind with a cloud resource of its own: expected one like {similar[0]}")
         entry = _read_entry(name, given)
-        for fault in (*_check_states(kinds[name], entry), *_check_members(kinds[name], entry)):
+        for fault in (
+            *_check_states(kinds[name], entry),
+            *_check_members(kinds[name], entry),
+            *_check_response(kinds[name], entry.response),
+        ):
             raise ValueError(f"{name}: {fault}")
         overrides.append(Override(kinds[name].collection, entry))
     return tuple(overrides)
@@ -136,8 +175,8 @@ def _read_entry(kind: str, given: object) -> KindOverride:
     except ValidationError as error:
         place = ".".join(map(str, (kind, *error.errors()[0]["loc"])))
         expected = (
-            "expected the lists readyStates and pendingStates, or create and update, which have a list omit and a map "
-            "add with dotted paths such as properties.billingPlan"
+            "expected the lists readyStates and pendingStates, create and update with a list omit and a map add, or "
+            "response with a list omit and a map rename. Paths are dotted, as in properties.billingPlan"
         )
         raise ValueError(f"{place} is not valid: {expected}") from None
 
@@ -161,6 +200,17 @@ def _check_members(kind: Kind, entry: KindOverride) -> Iterator[str]:
                 yield f"{member} cannot be changed, because {reason}"
         if not has_properties and _contains("properties", member):
             yield f"the requests of this kind have no member properties, so remove it from {member}"
+
+
+def _check_response(kind: Kind, response: ResponseOverride) -> Iterator[str]:
+    """The operator decides from links, parts and lists of items what it may delete, so these stay as they are."""
+    lists = (field.at.path for field in kind.keyed if field.at is not None)
+    sources = (field.at.path for field in kind.references if field.at is not None)
+    protected = ["linkedResources", *(part.uri for part in kind.parts), *lists, *sources]
+    for member in (*response.omit, *response.rename.values()):
+        path = member.removeprefix("properties.")
+        if any(_contains(path, other) or _contains(other, path) for other in protected):
+            yield f"{member} cannot be changed in a response, because the operator decides from it what it may delete"
 
 
 def _protected_members(kind: Kind) -> Iterator[tuple[str, str]]:

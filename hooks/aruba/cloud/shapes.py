@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from hooks.aruba.cloud.overrides import Overrides, no_overrides, override_state
+from hooks.aruba.cloud.overrides import Overrides, no_overrides, override_response
 from hooks.aruba.model.kind import Collection
 from hooks.aruba.model.live import Live
 
@@ -24,7 +24,7 @@ class BodyParser:
         """Returns the resource in a body. `path` is the path of its collection."""
         live = next((shape.live(path, body) for collection, shape in self._flat if collection.ids(path)), Live(body))
         overrides = self.overrides()
-        return override_state(overrides, path, live) if overrides else live
+        return override_response(overrides, path, live) if overrides else live
 
     def id_member(self, path: str) -> str:
         """Returns the member that identifies a resource of the collection at `path`."""

@@ -23,6 +23,15 @@ def used_by(live: Live) -> str | None:
     return ", ".join(holders(live)) or None
 
 
+def note_missing_address(_spec: object, live: Live) -> str | None:
+    if live.get("address"):
+        return None
+    return (
+        "the cloud does not show properties.address, so the address is unknown. If the cloud has renamed that member, "
+        "an administrator can map it with the setting cloud-overrides"
+    )
+
+
 class ElasticIPSpec(RegionalSpec):
     """A public IPv4 address."""
 
@@ -46,6 +55,7 @@ ELASTIC_IP = Kind(
     status=ElasticIPStatus,
     collection=Collection("/projects/{project}/providers/Aruba.Network/elasticIps"),
     changes=(Put(("tags", "billingPeriod"), body=("billingPlan",)),),
+    notes=(note_missing_address,),
     recreate=False,
     sample={**PROJECT_FIELD},
     full_sample={**REGIONAL_FIELDS, "billingPeriod": "Hour", **PROJECT_FIELD},

@@ -74,4 +74,11 @@ class Failure(NamedTuple):
         return self.cause is Cause.FORBIDDEN and not self.advice
 
 
+def incomplete_list(path: str) -> Failure:
+    """Returns the failure for a listing that cannot prove what a collection contains."""
+    text = f"the list at {path} is incomplete: the number of its `values` differs from its `total`, or is changing"
+    advice = "Wait for the next attempt. If the list stays incomplete, the command `probe` shows its response"
+    return Failure(Cause.TECHNICAL, text, sent=False, advice=advice)
+
+
 CONCERNS_ALL = AFFECT_ALL_REQUESTS  # released name

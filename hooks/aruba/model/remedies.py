@@ -226,12 +226,20 @@ OVERRIDE_MEMBER = Remedy(
     "override-member",
     "The cloud requires or refuses a member of a request that no field of the spec controls. See "
     "[When the cloud differs](../cloud/differences.md).",
-    f"An administrator can add or omit such a member with the setting cloud-overrides. {_REPORT}",
+    "An administrator can add or omit such a member with the setting cloud-overrides, as in "
+    "{{{kind}: {{{request}: {{add: {{properties.NAME: VALUE}}}}}}}}. " + _REPORT,
 )
 DECLARE_STATE = Remedy(
     "declare-state",
     "The cloud reports a state that the operator does not know. See [When the cloud differs](../cloud/differences.md).",
-    f"An administrator can declare this state as ready or pending with the setting cloud-overrides. {_REPORT}",
+    "An administrator can declare this state as ready or pending with the setting cloud-overrides, as in "
+    "{{{kind}: {{readyStates: [STATE]}}}}. " + _REPORT,
+)
+IGNORE_PROPERTY = Remedy(
+    "ignore-property",
+    "A new cloud resource shows another value than the operator has sent, such as the display name of an image.",
+    "If the cloud only shows the same value in another form, an administrator can make the operator ignore it with "
+    "the setting cloud-overrides, as in {{{kind}: {{response: {{omit: [properties.{path}]}}}}}}",
 )
 
 # Changes

@@ -145,5 +145,13 @@ def _format_welcome(
         first_steps="\n".join(f"  {command}" for command in _first_steps(info, repository)),
         live=page + f"Log:              {state / 'log'}\n" * ("dashboard" in endpoints or is_default_dir),
         hints=AUTO_DETECT_HINT * is_default_dir,
-        also_runs=info.extra_banner.format(**endpoints),
+        also_runs=_describe_cloud(info.extra_banner, endpoints),
     )
+
+
+def _describe_cloud(banner: str, endpoints: Mapping[str, str]) -> str:
+    """Names the cloud that the operator calls, which the environment can replace."""
+    cloud = endpoints.get("cloud", "")
+    if cloud and not endpoints["admin"].startswith(f"{cloud}/"):
+        return f"Cloud:            {cloud}, from ARUBA_API_GATEWAY\n"
+    return banner.format(**endpoints)

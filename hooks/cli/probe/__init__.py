@@ -10,6 +10,7 @@ from __future__ import annotations
 import asyncio
 import json
 import os
+import signal
 import sys
 from argparse import Namespace
 from datetime import timedelta
@@ -56,12 +57,15 @@ def run(args: Namespace) -> int:
         return 2
 
     async def connect_and_probe(settings: Settings) -> int:
+        task = asyncio.current_task()
+        assert task is not None
+        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, task.cancel)  # as Ctrl-C, it writes the report
         async with clients.outbound_client() as http:
             return await run_probe(args, settings, http, SystemClock())
 
     try:
         return uvloop.run(connect_and_probe(watcher.current))
-    except KeyboardInterrupt:
+    except (KeyboardInterrupt, asyncio.CancelledError):
         return 2
 
 
@@ -104,6 +108,8 @@ async def run_probe(
             raise
         finally:
             is_written = _write_report(findings, args.report)
+            for failure in steps.failures:  # the summary is longer than a screen
+                _log(f"this step has failed: {failure.step}: {failure.problem}")
             _warn_of_leftovers(args)
     return findings.exit_code() if is_written else 2
 

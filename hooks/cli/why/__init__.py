@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from copy import copy
 from functools import partial
 
+from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster_flags import with_cluster_flags
@@ -46,8 +47,15 @@ async def explain(objects: ObjectClient, namespace: str, args: Namespace) -> int
     if args.show_requests:
         from hooks.cli.why.requests import print_requests  # noqa: PLC0415 - it loads the whole Aruba operator
 
-        await print_requests(objects, selected, args)
+        await print_requests(objects, await _root_causes(reader, diagnoses) or selected, args)
     return 0
+
+
+async def _root_causes(reader: CachedReader, diagnoses: dict[ObjectKey, Diagnosis]) -> list[ObjectView]:
+    """Returns the cloud objects that are not ready and wait for no other object."""
+    keys = (key for key, item in diagnoses.items() if not (item.ready or item.causes))
+    views = [await reader.get_view(key) for key in keys if key.group == GROUP and reader.objects.catalog.get(key.kind)]
+    return [view for view in views if isinstance(view, ObjectView)]
 
 
 async def diagnose_objects(

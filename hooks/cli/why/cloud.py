@@ -1,12 +1,14 @@
 """Examines an object of the Aruba operator: what it waits for, or what the cloud has refused."""
 
+import re
+
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED
 from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.read.remembered import objects_in_old_message
 from hooks.aruba.model.annotations import DELETE_POLICY, UNDELETE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.phases import Phase
-from hooks.aruba.model.remedies import KEEP_RESOURCE, UNDELETE_APPLIED
+from hooks.aruba.model.remedies import KEEP_RESOURCE, OVERRIDE_MEMBER, UNDELETE_APPLIED
 from hooks.aruba.model.remedies import UNDELETE as UNDELETE_OBJECT
 from hooks.aruba.schedules.report import LAST_RUN_FAILED
 from hooks.cli.shared import remedies
@@ -22,7 +24,8 @@ from hooks.cli.why.diagnosis import (
     not_processed,
     unreadable_diagnosis,
 )
-from hooks.common.advice import Message
+from hooks.cli.why.remedies import SHOW_REQUESTS
+from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
@@ -40,6 +43,7 @@ WAITING_REASONS = frozenset(
     }
 )
 """Reasons with which `status.details` has the objects that are waited for."""
+_INVALID_REQUEST = re.compile(r"\(HTTP (400|422)\b")
 
 
 async def _find_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
@@ -122,8 +126,15 @@ def _next_steps(obj: ObjectView, deleter: ObjectView) -> Message:
     if obj.deleting and not obj.deletion_sent:
         return _cancel_deletion(obj, deleter)
     if dig(obj.raw, "status", "nextAttemptTime") and obj.reason not in IN_PROGRESS_REASONS:
-        return Message("", (obj.key.advise(remedies.RECONCILE, verb="retry"),))
-    return Message()
+        return Message("", (obj.key.advise(remedies.RECONCILE, verb="retry"), *_advise_on_refusal(obj)))
+    return Message("", _advise_on_refusal(obj))
+
+
+def _advise_on_refusal(obj: ObjectView) -> tuple[Advice, ...]:
+    """Points to the request if the cloud has called it invalid, also in a form that the operator does not know."""
+    is_invalid = _INVALID_REQUEST.search(str(dig(obj.raw, "status", "lastError") or "")) is not None
+    has_advice = any(advice.name == OVERRIDE_MEMBER.name for advice in obj.message.advice)
+    return (obj.key.advise(SHOW_REQUESTS),) if is_invalid and not (obj.ready or has_advice) else ()
 
 
 def _cancel_deletion(obj: ObjectView, deleter: ObjectView) -> Message:

@@ -53,3 +53,10 @@ RELEASE_VOLUME = Remedy(
     "kubectl delete {object}",
     destroys_data=True,
 )
+SHOW_REQUESTS = Remedy(
+    "show-requests",
+    "The cloud has refused a request. It may differ from its published API: see "
+    "[When the cloud differs](../cloud/differences.md).",
+    "If the spec is right, the cloud may need the setting cloud-overrides. To see the request",
+    "kubectl aruba why {object} --show-requests",
+)

@@ -66,7 +66,7 @@ async def describe_requests(objects: ObjectClient, obj: ObjectView, settings: Se
             lines.append("  The operator does not read the cloud for this object at present.")
         else:
             lines += await _read_resource(cloud, steps.collection, obj, exchanges)
-    lines += ["", "What the operator would send:"]
+    lines += ["", f"What the operator would send for {obj.key}:"]
     for call in steps.calls:
         sent = override_request(settings.cloud_overrides, call)
         target = sent._replace(query={"api-version": sent.version, **sent.query}).target

@@ -9,6 +9,7 @@ and `run` replaces how the printed command is run. A title only tells the cases 
 from __future__ import annotations
 
 import asyncio
+import json
 import shlex
 from argparse import ArgumentParser
 from copy import deepcopy
@@ -35,7 +36,7 @@ from tests.docs import situations_deleting as deleting
 from tests.support import databases, kinds, resizing, schedules, shop
 from tests.support.adoption import adopt_subject, create_foreign_resource, create_orphaned_resources
 from tests.support.checks import condition, whole_message
-from tests.support.deviating_cloud import require_property, set_overrides
+from tests.support.deviating_cloud import deviate, require_property, set_overrides
 from tests.support.faults import FaultyKubernetes, respond_with_status
 from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
@@ -338,10 +339,17 @@ async def member_is_required(system):
     return "VPC"
 
 
-def overrides_vpc(entry: dict):
+async def image_has_another_form(system):
+    deviate(system, rewrite=lambda path, body: json.loads(json.dumps(body).replace("LU24-001", "Ubuntu 24.04")))
+    await kinds.create_prerequisites(system, "BlockStorage")
+    await system.apply(kinds.subject("BlockStorage", bootable=True, image="LU24-001"))
+    return "BlockStorage"
+
+
+def overrides(kind: str, entry: dict):
     async def set_and_retry(problem: CloudProblem) -> None:
-        set_overrides(problem.system, {"VPC": entry})
-        await problem.system.annotate("VPC", "shop", reconcile_at="now")
+        set_overrides(problem.system, {kind: entry})
+        await problem.system.annotate(kind, "shop", reconcile_at="now")
 
     return set_and_retry
 
@@ -595,9 +603,18 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         "required member",
         member_is_required,
         is_ready,
-        overrides_vpc({"create": {"add": {"properties.costCenter": "shop"}}}),
+        overrides("VPC", {"create": {"add": {"properties.costCenter": "shop"}}}),
     ),
-    CloudCase(remedies.DECLARE_STATE, "new", creating.in_state("Up"), is_ready, overrides_vpc({"readyStates": ["Up"]})),
+    CloudCase(
+        remedies.DECLARE_STATE, "new", creating.in_state("Up"), is_ready, overrides("VPC", {"readyStates": ["Up"]})
+    ),
+    CloudCase(
+        remedies.IGNORE_PROPERTY,
+        "image",
+        image_has_another_form,
+        is_ready,
+        overrides("BlockStorage", {"response": {"omit": ["properties.image"]}}),
+    ),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
     CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored_from_backup, has_resources("VPC", count=1)),
     CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import os
 from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -11,6 +12,7 @@ from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from types import SimpleNamespace
+from unittest import mock
 
 import pytest
 import yaml
@@ -26,9 +28,10 @@ from hooks.cli.shared.remedies import RESUME_SOURCE
 from hooks.cli.shared.setup.remedies import READ_LOG
 from hooks.cli.undelete.remedies import ADOPT_AGAIN
 from hooks.cli.why import remedies as why
+from hooks.cli.why.remedies import SHOW_REQUESTS
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.details import read_message
-from hooks.common.http import Response
+from hooks.common.http import AsyncClient, Response, clients
 from hooks.component.model import remedies as component_operator
 from tests.advice import cloud
 from tests.advice.component import TOOL_METADATA, ComponentProblem, Row
@@ -357,6 +360,27 @@ async def remove_suspension(problem: cloud.CloudProblem) -> None:
         await problem.edit_manifest(problem.key, "arubacloud.com/suspend", None)
 
 
+async def refused_location(system):
+    item = await kinds.create_prerequisites(system, "VPC")
+    refusal = {"title": "Invalid", "errors": [{"field": "Metadata.Location", "message": "is not allowed"}]}
+    await system.inject_faults(
+        {"match": {"method": "POST", "path": "vpcs"}, "times": 1, "then": {"status": 422, "body": refusal}}
+    )
+    await system.apply(item)
+    return "VPC"
+
+
+async def show_and_retry(problem: cloud.CloudProblem, line: str) -> None:
+    """Runs the command, which shows the refused member. The fault has ended, so a retry succeeds."""
+    system = problem.system
+    with (
+        mock.patch.dict(os.environ, system.environ),
+        mock.patch.object(clients, "outbound_client", return_value=AsyncClient(transport=system.net)),
+    ):
+        assert '"location"' in await Commands(User(system.kube, system.clock))(line.removeprefix("kubectl "))
+    await system.annotate("VPC", "shop", reconcile_at="now")
+
+
 async def refused_create(system):
     item = await kinds.create_prerequisites(system, "VPC")
     await system.inject_faults({"match": {"method": "POST", "path": "vpcs"}, "times": 1, "then": {"status": 403}})
@@ -408,6 +432,14 @@ CLOUD_ROWS = [  # remedy, title, what produces the problem, what shows that it i
         read=advice_from("why blockstorage/shop -n team"),
     ),
     cloud.CloudCase(shared.RESUME, "VPC", suspended_vpc, is_ready, read=advice_from("why vpc/shop")),
+    cloud.CloudCase(
+        SHOW_REQUESTS,
+        "refused location",
+        refused_location,
+        is_ready,
+        read=advice_from("why vpc/shop"),
+        run=show_and_retry,
+    ),
     cloud.CloudCase(shared.RECONCILE, "refused create", refused_create, is_ready, read=advice_from("why vpc/shop")),
     cloud.CloudCase(
         cloud_operator.UNDELETE,

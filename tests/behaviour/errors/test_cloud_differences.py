@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 
 import pytest
 
@@ -29,7 +30,9 @@ def show_requests(monkeypatch, capsys):
         writes = await system.writes()
         assert await run_command(system, f"why {name} --show-requests") == 0
         assert await system.writes() == writes
-        return capsys.readouterr().out.partition("What the cloud returns")[2].split("What the operator would send:")
+        return re.split(
+            "What the operator would send .*", capsys.readouterr().out.partition("What the cloud returns")[2]
+        )
 
     return run
 
@@ -87,12 +90,28 @@ async def test_a_server_uses_an_address_whose_state_is_declared_ready(show_reque
         server = kinds.subject("CloudServer", elasticIpReference={"name": "shop"})
         await system.apply(*kinds.prerequisites("CloudServer"), server)
         await kinds.until_message(system, "ElasticIP", "unknown state 'Unassigned'")
-        assert '"state": "Unassigned"' in (await show_requests(system, "elasticip/shop"))[0]
+        assert '"state": "Unassigned"' in (await show_requests(system, "cloudserver/shop"))[0]  # its root cause
         set_overrides(system, {"ElasticIP": {"readyStates": ["Unassigned"]}})
         await system.until(system.all_active, within=600)
         await system.delete("Project", "shop")
         await system.until(system.all_gone, within=600)
         assert await system.resources() == []
+
+
+@pytest.mark.quick
+async def test_a_renamed_address_is_named_and_can_be_mapped():
+    async with running_system(kinds=["ElasticIP"]) as system:
+        deviate(
+            system, rewrite=lambda path, body: json.loads(json.dumps(body).replace('"address":', '"publicAddress":'))
+        )
+        await kinds.create_subject(system, "ElasticIP")
+        await kinds.until_message(system, "ElasticIP", "does not show properties.address")
+        set_overrides(
+            system, {"ElasticIP": {"response": {"rename": {"properties.publicAddress": "properties.address"}}}}
+        )
+        await run_command(system, "reconcile elasticip/shop")
+        status = await kinds.subject_status(system, "ElasticIP")
+        assert (status["address"], status.get("message", "")) == ("203.0.113.1", "")
 
 
 async def test_a_change_that_the_setting_leaves_out_is_not_sent_in_a_loop():

@@ -23,7 +23,7 @@ from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.resize import OpenResize, read_resize
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import RESIZING
-from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure import Cause, Failure, incomplete_list
 from hooks.aruba.model.live import Live, users
 from hooks.aruba.model.naming import unused_name
 from hooks.aruba.model.ports import Ports
@@ -180,7 +180,7 @@ async def _read(assessment: Assessment, uri: str, ports: Ports, deadline: Deadli
 async def _list(assessment: Assessment, path: str, ports: Ports, deadline: Deadline) -> Listing | Failure:
     listing = await ports.cloud.list_resources(assessment.tenant, path, ports.clock.now(), deadline, proof=True)
     if isinstance(listing, Listing) and not listing.complete:
-        return Failure(Cause.TECHNICAL, f"the list at {path} is incomplete")
+        return incomplete_list(path)
     return listing
 
 

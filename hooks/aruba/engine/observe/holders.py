@@ -9,7 +9,7 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import tag_of
 from hooks.aruba.model.backup_chain import ChainLink, later_increments
 from hooks.aruba.model.by_name import strip_id_suffix
-from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure import Failure, incomplete_list
 from hooks.aruba.model.kind import Holder
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.ports import CloudPort
@@ -76,8 +76,7 @@ class HoldFinder:
             rows = [row for row in _later_increments(holder, last_segment(uri), listing.rows) if row in rows]
         else:
             rows = [row for row in rows if _depends_on(row, holder, uri, target.allows_deletion)]
-        text = f"the list at {path} is incomplete, so the operator deletes nothing"
-        failure = None if listing.complete else Failure(Cause.TECHNICAL, text, sent=False)
+        failure = None if listing.complete else incomplete_list(path)
         return Hold(target, holder, tuple(rows), failure)
 
 

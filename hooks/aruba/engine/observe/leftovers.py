@@ -17,7 +17,7 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.catalog import Catalog
-from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure import Cause, Failure, incomplete_list
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, in_use, last_segment
@@ -217,7 +217,7 @@ class _LeftoverFinder:
                 return []
             raise _UnreadableError(listing)
         if not listing.complete:
-            raise _UnreadableError(Failure(Cause.TECHNICAL, f"the list at {path} is incomplete", sent=False))
+            raise _UnreadableError(incomplete_list(path))
         return list(filter(_exists, listing.rows))
 
 

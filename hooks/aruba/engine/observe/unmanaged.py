@@ -15,7 +15,7 @@ from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.remembered import read_remembered
 from hooks.aruba.model.annotations import REQUESTED, tag_of
 from hooks.aruba.model.by_name import strip_id_suffix
-from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.failure import Cause, Failure, incomplete_list
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live, last_segment
 from hooks.aruba.model.paths import is_id
@@ -144,8 +144,7 @@ class _UnmanagedFinder:
             gone = listing.cause is Cause.GONE and container is not self._tree[0]
             return UnmanagedContents(container, kind, failure=None if gone else listing)
         self._listed |= {row.id.lower(): row for row in listing.rows if row.id}
-        incomplete = Failure(Cause.TECHNICAL, f"the list at {path} is incomplete", sent=False)
-        return UnmanagedContents(container, kind, listing.rows, None if listing.complete else incomplete)
+        return UnmanagedContents(container, kind, listing.rows, None if listing.complete else incomplete_list(path))
 
     def _without_managed(self, found: UnmanagedContents) -> UnmanagedContents:
         remaining = (row for row in found.rows if _will_remain(row, found.kind))

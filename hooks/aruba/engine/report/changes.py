@@ -222,7 +222,12 @@ def _immutable_advice(assessment: Assessment, differences: list[ImmutableField])
         return Message("Deleting this object deletes the resource", (FOLLOW_CLOUD, keep))
     if all(field.name in assessment.kind.replace.fields for field in fields):
         return Message("A third value in the spec replaces the resource", (FOLLOW_CLOUD, CHANGE_BACK))
-    return Message(advice=(FOLLOW_CLOUD,) if assessment.origin is Origin.ADOPTED else (FOLLOW_CLOUD, CHANGE_BACK))
+    if assessment.origin is Origin.ADOPTED:
+        return Message(advice=(FOLLOW_CLOUD,))
+    has_never_matched = not assessment.previous.applied_spec
+    if has_never_matched and (at := fields[0].at) is not None and fields[0].to is None:
+        return Message(advice=(remedies.IGNORE_PROPERTY.advise(kind=assessment.kind, path=at.path), FOLLOW_CLOUD))
+    return Message(advice=(FOLLOW_CLOUD, CHANGE_BACK))
 
 
 def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:

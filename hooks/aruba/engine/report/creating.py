@@ -187,7 +187,7 @@ def _report_in_progress(assessment: Assessment, live: Live) -> PassReport:
     if assessment.situation.resource is ResourceState.UNKNOWN:
         text = f"The cloud reports the unknown state {live.state!r}; the operator keeps checking"
         report = PassReport(phase, Reason.SYNCHRONIZING, text, "UnknownState", ready="Unknown")
-        advice = remedies.DECLARE_STATE.advise()
+        advice = remedies.DECLARE_STATE.advise(kind=assessment.kind)
         return report._replace(requeue_after=requeue.POLL_INTERVAL, advice=(advice,))
     if assessment.situation.resource is ResourceState.DELETING:
         text = "Somebody is deleting the resource in the cloud; waiting for the result"

@@ -61,7 +61,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
     if advice := advice or _assumption_advice(assessment, failure) or _rotation_advice(assessment, failure):
         rule = rule._replace(advice=advice)
     elif failure.cause is Cause.SEMANTIC and not failure.advice:
-        failure = _explain_foreign_members(assessment.kind, failure)
+        failure = _explain_foreign_members(assessment.kind, failure, "create" if creating else "update")
         rule = rule._replace(advice=failure.advice or rule.advice)
     text = rule.append_advice(f"{CREATE_FAILED if creating else 'Change failed: '}{failure.text}")
     unknown = creating and failure.sent
@@ -119,13 +119,13 @@ def _rotation_advice(assessment: Assessment, failure: Failure) -> str:
     return "Either the API key lacks a permission, or the cloud does not support this change"
 
 
-def _explain_foreign_members(kind: Kind, failure: Failure) -> Failure:
+def _explain_foreign_members(kind: Kind, failure: Failure, request: str) -> Failure:
     """Explains a refusal that no edit of the spec can resolve. Returns other failures as they are."""
     members = members_outside_spec(kind, failure.fields)
     if not members:
         return failure
     text = f"The spec has no field for {list_first(list(dict.fromkeys(members)))}"
-    return failure._replace(advice=text, remedies=(remedies.OVERRIDE_MEMBER.advise(),))
+    return failure._replace(advice=text, remedies=(remedies.OVERRIDE_MEMBER.advise(kind=kind, request=request),))
 
 
 def _explain_tags(assessment: Assessment, failure: Failure) -> Failure:

@@ -4,7 +4,7 @@ from copy import deepcopy
 
 import pytest
 
-from hooks.aruba.cloud.overrides import override_request, override_state, parse_overrides
+from hooks.aruba.cloud.overrides import override_request, override_response, parse_overrides
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.states import StateClass, States, classify_state
@@ -76,7 +76,7 @@ def test_a_request_without_a_body_gets_none():
 )
 def test_declared_states_apply_to_their_kind(path, state, expected):
     overrides = parse_overrides('VPC:\n  readyStates: [Up, Pending, ""]\n  pendingStates: [Wiring]', KINDS)
-    live = override_state(overrides, path, Live({"status": {"state": state, "failureReason": "kept"}}))
+    live = override_response(overrides, path, Live({"status": {"state": state, "failureReason": "kept"}}))
     assert (classify_state(States.SHOWN, live.state), live.failure_reason) == (expected, "kept")
     assert live.state.startswith(state)
 
@@ -109,8 +109,21 @@ def test_declared_states_apply_to_their_kind(path, state, expected):
         ("CloudServer: {create: {add: {properties.userData: x}}}", "confidential"),
         ("DBaaSUser: {create: {omit: [password]}}", "confidential"),
         ("DBaaSUser: {create: {add: {properties.x: 1}}}", "no member properties"),
+        ("VPC: {response: {omit: [metadata.tags]}}", "VPC.response.omit.0 is not valid"),
+        ("VPC: {response: {rename: {properties.phase: status.state}}}", "is not valid"),
+        ("BlockStorage: {response: {omit: [properties.linkedResources]}}", "what it may delete"),
+        ("Backup: {response: {rename: {properties.other: properties.sourceVolume.uri}}}", "what it may delete"),
+        ("KaaS: {response: {omit: [properties.nodePools]}}", "what it may delete"),
+        ("KaaS: {response: {rename: {properties.vpc: properties.securityGroup}}}", "what it may delete"),
     ],
 )
 def test_a_faulty_setting_is_refused(setting, fault):
     with pytest.raises(ValueError, match=fault):
         parse_overrides(setting, KINDS)
+
+
+def test_a_response_is_mapped_in_a_copy():
+    setting = "VPC: {response: {omit: [properties.image], rename: {properties.new: properties.old.value}}}"
+    body = {"properties": {"image": "Ubuntu", "new": 1}}
+    live = override_response(parse_overrides(setting, KINDS), VPCS, Live(body))
+    assert (live.get("image"), live.get("old.value"), body["properties"]["image"]) == (None, 1, "Ubuntu")
