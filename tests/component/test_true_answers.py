@@ -54,7 +54,7 @@ async def test_deploy_names_a_live_edit_that_its_upgrade_has_not_reverted(user, 
 
 
 @pytest.mark.quick
-async def test_only_why_and_the_details_have_the_step_that_deletes_data(user):
+async def test_only_the_details_have_the_step_that_deletes_data(user):
     annotations = {"component-operator.cs.sap.com/prune": "confirm-data"}
     await user.set_manifests(claim("data"), config_map("a"))
     await user.apply(component("app") | {"metadata": {"name": "app", "annotations": annotations}})
@@ -63,11 +63,11 @@ async def test_only_why_and_the_details_have_the_step_that_deletes_data(user):
     await user.until_status("Ready", "confirmation")
     status = await user.status()
     text, token = status["conditions"][0]["message"], status["unconfirmed"][0]
-    assert "delete-policy=orphan" in text
+    assert "run `kubectl component confirm app -n default`" in text
     assert text.endswith("For other options, run `kubectl component why app -n default`")
     assert token not in text + (await events(user, "Component"))[-1]["message"]
     assert advised_commands(status)["confirm-deletion"][-1].endswith(token)
-    assert token in await Commands(user)("component why app")
+    assert token in await Commands(user)("component why app -o json")
 
 
 @pytest.mark.parametrize("problem", ["suspended child", "confirmation", "live edit", "suspended source"])

@@ -194,7 +194,8 @@ def test_the_probe_asks_before_it_creates_anything_and_keeps_an_old_journal(tmp_
         assert main(["probe", option]) == 2
         assert re.search("BILLED.*nothing was created", capsys.readouterr().err, re.DOTALL)
     assert main(["probe", "--all"]) == 2
-    assert "MONTH" not in capsys.readouterr().err  # --all leaves out the trial that is billed for a month
+    [monthly] = (line for line in capsys.readouterr().err.splitlines() if "MONTH" in line)
+    assert "KMS" not in monthly  # --all changes the billing period of the DBaaS, but leaves out the trial kms-month
     for other in ("--project=1", "--cleanup=journal.json"):
         assert (main(["probe", "--all", "--yes", other]), "create nothing" in capsys.readouterr().err) == (2, True)
     Path("probe-journal.json").touch()

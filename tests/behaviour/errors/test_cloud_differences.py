@@ -90,6 +90,7 @@ async def test_a_server_uses_an_address_whose_state_is_declared_ready(show_reque
         server = kinds.subject("CloudServer", elasticIpReference={"name": "shop"})
         await system.apply(*kinds.prerequisites("CloudServer"), server)
         await kinds.until_message(system, "ElasticIP", "unknown state 'Unassigned'")
+        await asyncio.sleep(60)  # the server's other dependencies become ready
         assert '"state": "Unassigned"' in (await show_requests(system, "cloudserver/shop"))[0]  # its root cause
         set_overrides(system, {"ElasticIP": {"readyStates": ["Unassigned"]}})
         await system.until(system.all_active, within=600)

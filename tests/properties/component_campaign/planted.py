@@ -95,7 +95,7 @@ TRANSITION_FAULTS = {
         finding="only a lookup has removed it",
     ),
     "a missing Lease counts as an ordinary deletion": PlantedFault(
-        "component.controllers.deletion.finalize:_await_confirmation",
+        "component.controllers.deletion.confirmation:await_confirmation",
         always(None),
         seed=24,
         finding="--cascade=orphan keeps it",

@@ -183,8 +183,8 @@ def advised_commands(status: Object) -> dict[str, list[str]]:
 
 
 def advised_confirmation(status: Object) -> str:
-    """Returns the value of the annotation `confirm` that a status advises, or an empty text."""
-    words = (word for command in advised_commands(status).values() for word in command)
+    """Returns the value of the annotation `confirm` that a status advises for going ahead, or an empty text."""
+    words = (word for name, command in advised_commands(status).items() if name != "keep-data" for word in command)
     return next((word.partition("=")[2] for word in words if word.startswith(f"{CONFIRM}=")), "")
 
 

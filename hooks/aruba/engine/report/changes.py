@@ -33,6 +33,7 @@ from hooks.aruba.needs import missing_members
 from hooks.common.advice import Message
 from hooks.common.reconcile import requeue
 from hooks.common.text import capitalize, list_first, one_line
+from hooks.common.times import parse_time
 
 CHANGE_BACK = advise_step("To keep the value of the spec, undo the change in the console if that is possible")
 FOLLOW_CLOUD = advise_step("Set the spec to the cloud's value (this changes nothing in the cloud)")
@@ -224,10 +225,16 @@ def _immutable_advice(assessment: Assessment, differences: list[ImmutableField])
         return Message("A third value in the spec replaces the resource", (FOLLOW_CLOUD, CHANGE_BACK))
     if assessment.origin is Origin.ADOPTED:
         return Message(advice=(FOLLOW_CLOUD,))
-    has_never_matched = not assessment.previous.applied_spec
-    if has_never_matched and (at := fields[0].at) is not None and fields[0].to is None:
+    if _was_never_ready(assessment) and (at := fields[0].at) is not None and fields[0].to is None:
         return Message(advice=(remedies.IGNORE_PROPERTY.advise(kind=assessment.kind, path=at.path), FOLLOW_CLOUD))
     return Message(advice=(FOLLOW_CLOUD, CHANGE_BACK))
+
+
+def _was_never_ready(assessment: Assessment) -> bool:
+    """Whether the object has not been Ready since its create request, so that nobody is likely to have changed it."""
+    ready, created = assessment.previous.condition("Ready"), assessment.attempt.at
+    since = parse_time(ready.get("lastTransitionTime"))
+    return ready.get("status") != "True" and since is not None and created is not None and since <= created
 
 
 def _label_wanted(assessment: Assessment, field: ImmutableField) -> Any:

@@ -15,7 +15,13 @@ from hooks.component.engine.decide.handover import (
     find_offers,
     find_predecessor,
 )
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, decide_deletion
+from hooks.component.engine.decide.protection import (
+    DeleteReason,
+    Verdict,
+    consent_token,
+    decide_deletion,
+    keeping_token,
+)
 from hooks.component.engine.decide.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import owner_id
@@ -302,11 +308,10 @@ def test_a_deletion_stays_paused_exactly_as_long_as_the_manifests_have_the_objec
     assert plan_waves([record(pruned)], snapshot([pruned])).steps == ()
 
 
-def test_the_advice_to_keep_data_includes_the_secrets_in_its_namespace():
+def test_the_advice_to_keep_data_includes_the_secrets_that_were_dropped_with_it():
     secrets = [live("Secret", "login"), live("Secret", "elsewhere", namespace="away")]
     advice = str(prune(live(PVC), *secrets, policies=policies(confirms_pruning=True)).consent)
-    assert "secret/login" in advice
-    assert "elsewhere" not in advice
+    assert all(keeping_token(kept) in advice for kept in (live(PVC), *secrets))
     assert consent_token(live(PVC)) in advice
 
 
