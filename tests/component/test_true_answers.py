@@ -48,7 +48,7 @@ async def test_deploy_names_a_live_edit_that_its_upgrade_has_not_reverted(user, 
     await user.patch("Deployment", "web", {"spec": {"replicas": 0}})
     assert await deploying.deploy(user, deploying.packed_manifests(web, config_map("a", text="new"))) == 0
     output = capsys.readouterr().out
-    assert "Some differ from their manifests" in output
+    assert "Some objects differ from their manifests" in output
     assert "Deployment default/web was edited: kubectl changed spec.replicas" in output
     assert "kubectl component reconcile app" in output
 

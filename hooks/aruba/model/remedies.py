@@ -339,6 +339,12 @@ CONTINUE_SCHEDULE = Remedy(
 
 # Permissions and Secrets
 
+CORRECT_TENANT = Remedy(
+    "correct-tenant",
+    "An object without a cloud resource names a tenant that its Namespace may not use, as a copied manifest does.",
+    "If the tenant is wrong, correct spec.tenant in the manifests, delete this object, which has no resource, and "
+    "apply the manifests again",
+)
 GRANT = Remedy(
     "grant",
     "A Namespace is not allowed to use a tenant, or to adopt resources in a project. `install --strict` also gives "
@@ -349,7 +355,8 @@ GRANT = Remedy(
 GRANT_REFERENCES = Remedy(
     "grant-references",
     "An object refers to an object in another Namespace, and that Namespace does not allow the reference.",
-    "Ask the owner of Namespace {other} to add {own} to its annotation {key}",
+    "If the reference is wrong, correct it. Otherwise, ask the owner of Namespace {other} to add {own} to its "
+    "annotation {key}",
 )
 GRANT_OBJECT = Remedy(
     "grant-object",

@@ -42,6 +42,7 @@ from hooks.cli.shared.formatting import print_message, print_stderr, report_fail
 from hooks.cli.shared.live_edits import LiveEdits, find_live_edits
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import check_installed
+from hooks.cli.shared.permissions import read_team_permissions
 from hooks.cli.shared.remedies import EXPLAIN, RUN_TESTS
 from hooks.cli.shared.views import component_key
 from hooks.cli.shared.yaml_output import as_yaml
@@ -165,6 +166,7 @@ async def deploy_inputs(
             _print_manifests(inputs._replace(bundle=bundle), args.namespace)
             return 0
         print_message(f"Component {namespace}/{bundle.name} at {cluster.server}: {bundle.summary}")
+        args.permissions = await read_team_permissions(cluster, namespace)
         may_remember = inputs.secrets and args.secret_files is None
         if may_remember and inputs.with_secret_files and await has_secret_files(bundle.name, namespace, cluster):
             bundle = inputs.with_secret_files()
@@ -285,10 +287,10 @@ async def _print_notes(cluster: ApiClient, component: Raw) -> None:
 def _print_result(message: Message, found: LiveEdits, args: Namespace) -> None:
     """An upgrade writes only the objects whose manifest has changed, so Ready does not mean that all objects match."""
     edits = found._replace(edits=tuple(edit for edit in found.edits if edit.is_drift))
+    print_message(for_cluster(message, args))
     if not edits.edits:
-        print_message(for_cluster(message, args))
         return
-    print_message(for_cluster(message.with_cause(f"{message.cause}. Some differ from their manifests:"), args))
+    print_message("Some objects differ from their manifests:")
     *first, last = (Message(f"  {paragraph}") for paragraph in edits.describe())
     for paragraph in (*first, last.with_advice(*edits.advice)):
         print_message(for_cluster(paragraph, args))

@@ -1,13 +1,23 @@
-"""Reads the settings with which the Component operator is installed, for `doctor` and `plan`."""
+"""Reads the settings with which the Component operator is installed, for `doctor` and the previews."""
+
+import os
 
 from hooks.cli.doctor.finding import Finding, fail, ok, skip, warn
 from hooks.cli.doctor.settings_sources import read_sources
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.published_settings import read_published_settings
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
 from hooks.cli.shared.workloads import Workload, list_workloads
+from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
+from hooks.component.engine.read.component import Component
 from hooks.component.names import NAMESPACE
 from hooks.component.settings import Settings
+
+_ASSUMES_DEFAULTS = (
+    "This preview assumes the defaults. If you changed a setting, pass it as a variable, "
+    "such as COMPONENT_DEFAULT_SERVICE_ACCOUNT"
+)
 
 
 async def check_settings(cluster: ApiClient, setup: OperatorSetup) -> tuple[Settings | None, list[Finding]]:
@@ -38,29 +48,38 @@ async def check_settings(cluster: ApiClient, setup: OperatorSetup) -> tuple[Sett
 async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], list[str]]:
     """Returns the settings as environment variables, and notes about those that stay unknown."""
     workloads = await list_workloads(cluster)
+    is_refused = isinstance(workloads, KubeFailure)
     if not isinstance(workloads, list):
+        if (published := await read_published_settings(cluster)) is not None:
+            known = {name: value for name, value in published.items() if value is not None}
+            return known, _note_unreadable(sorted(published.keys() - known.keys()))
         deployments = await cluster.list_items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
         workloads = [Workload("Deployment", item) for item in deployments] if isinstance(deployments, list) else []
     servers = [workload for workload in workloads if serves_components(workload)]
-    advice = (
-        "This preview assumes the defaults. If you changed a setting, pass it as a variable, "
-        "such as COMPONENT_DEFAULT_SERVICE_ACCOUNT"
-    )
     if len(servers) != 1:
-        cause = f"it has {len(servers)} Deployments" if servers else "its Deployment was not found"
-        return {}, [f"cannot read the settings of the Component operator, because {cause}. {advice}"]
+        missing = "you cannot read its Deployment" if is_refused else "its Deployment was not found"
+        cause = f"it has {len(servers)} Deployments" if servers else missing
+        return {}, [f"cannot read the settings of the Component operator, because {cause}. {_ASSUMES_DEFAULTS}"]
     sources, _ = await read_sources(cluster, servers[0].namespace, servers[0], Settings.PREFIX, ())
     assert sources is not None, "a workload without settings has the defaults"
     files = {Settings.variable(key.removeprefix(Settings.PREFIX)): text for key, text in sources.config.items()}
     unreadable = list(sources.unread_config_maps)
     public = [field.name for field in Settings.all_fields() if field.repr]
     unreadable += [name for name in public if name.replace("_", "-") in sources.unreadable]
-    notes = (
-        [f"cannot read some settings of the Component operator: {list_first(unreadable)}. {advice}"]
-        if unreadable
-        else []
-    )
-    return {**sources.environ, **files}, notes
+    return {**sources.environ, **files}, _note_unreadable(unreadable)
+
+
+def _note_unreadable(names: list[str]) -> list[str]:
+    if not names:
+        return []
+    return [f"cannot read some settings of the Component operator: {list_first(names)}. {_ASSUMES_DEFAULTS}"]
+
+
+async def with_installed_prune(cluster: ApiClient, component: Component) -> tuple[Component, list[str]]:
+    """Returns the Component as the operator sees it, with the setting `prune`, and notes if that may be unknown."""
+    variables, notes = await read_installed_settings(cluster)
+    prune = {**variables, **os.environ}.get(Settings.variable("prune"))
+    return component._replace(default_prune=prune or ""), [] if prune else notes
 
 
 def serves_components(workload: Workload) -> bool:

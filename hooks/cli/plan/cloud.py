@@ -3,7 +3,7 @@
 import os
 import sys
 from argparse import Namespace
-from collections.abc import AsyncIterator, Container, Iterable, Iterator, Sequence
+from collections.abc import AsyncIterator, Callable, Container, Iterable, Iterator, Sequence
 from contextlib import asynccontextmanager
 from functools import partial
 from typing import NamedTuple, Protocol, Self
@@ -14,6 +14,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.likely_mistakes import find_likely_mistakes
+from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import unpublished
 from hooks.aruba.planning import CloudReader, ShadowCloud, ShadowObjects, simulate
@@ -41,6 +42,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
 from hooks.common.times import format_time
+from hooks.component.model.names import OBJECT_NAME
 
 
 class CloudReaders(Protocol):
@@ -187,11 +189,12 @@ async def simulate_manifests(
     (schedules, manifests), (pruned_schedules, pruned) = split_schedules(manifests), split_schedules(rendered.deleted)
     catalog, unserved = await _find_kinds(cluster, in_files)
     namespaces = {str(dig(item, "metadata", "name")) for item in foreign if item.get("kind") == "Namespace"}
-    objects = await copy_objects(catalog, cluster, [*manifests, *schedules, *pruned])
+    unread: list[str] = []
+    objects = await copy_objects(catalog, cluster, [*manifests, *schedules, *pruned], unread.append)
     admissible = _without_checked(manifests, unserved, whole)
     notes, refused = await check_admission(cluster, objects, admissible, namespaces, delete=delete)
     refusals, manifests = [*refusals, *refused], _without(manifests, refused)
-    notes = [*notes, *_note_kinds(catalog, unserved, foreign)]
+    notes = [*unread, *notes, *_note_kinds(catalog, unserved, foreign)]
     clock, absent = ShadowClock(cluster.now()), [] if delete else objects.prune_candidates(in_files, prune or "")
     planner = SchedulePlanner(catalog, cluster, objects, settings)
     if delete:
@@ -294,19 +297,58 @@ def _warn_of_rejections(manifests: list[Raw], planned: list[PlannedAction], obje
             yield f"{kind} {path}: the cloud refused the previous spec, and only the cloud can check the new spec"
 
 
-async def copy_objects(catalog: Catalog, cluster: ApiClient, manifests: list[Raw]) -> ShadowObjects:
+async def copy_objects(
+    catalog: Catalog, cluster: ApiClient, manifests: list[Raw], note: Callable[[str], None] = lambda _: None
+) -> ShadowObjects:
     """Copies the objects of the cluster. Kinds that are not installed yet have none."""
-    found: list[Raw] = []
-    for name, items in (await cluster.list_kinds(await cluster.served_kinds(catalog), slim=True)).items():
-        if isinstance(items, KubeFailure):
-            raise CannotPlan(f"{name}: {items.text}")
-        found += [{"apiVersion": API_VERSION, "kind": name, **item} for item in items or ()]
+    served = await cluster.served_kinds(catalog)
+    found = await _list_objects(served, cluster, "")
+    if isinstance(found, KubeFailure) and found.code == 403:
+        found = await _list_related_namespaces(served, cluster, manifests)
+        note("you cannot list the cloud objects of all Namespaces, so objects that depend on these may be missing")
+    if isinstance(found, KubeFailure):
+        raise CannotPlan(found.text)
     namespaces = {str(item["metadata"].get("namespace")) for item in (*found, *manifests)}
     listed = await cluster.list_items("/api/v1/namespaces") if len(namespaces) > MAX_NAMESPACED_REQUESTS else None
     if isinstance(listed, list):
         return ShadowObjects(catalog, found, {path_name(raw): raw for raw in listed})
     by_name = {name: await cluster.get(f"/api/v1/namespaces/{name}") for name in sorted(namespaces)}
     return ShadowObjects(catalog, found, {name: raw for name, raw in by_name.items() if isinstance(raw, dict)})
+
+
+async def _list_objects(catalog: Catalog, cluster: ApiClient, namespace: str) -> list[Raw] | KubeFailure:
+    found: list[Raw] = []
+    for name, items in (await cluster.list_kinds(catalog, namespace, slim=True)).items():
+        if isinstance(items, KubeFailure):
+            return items._replace(text=f"{name}: {items.text}")
+        found += [{"apiVersion": API_VERSION, "kind": name, **item} for item in items or ()]
+    return found
+
+
+async def _list_related_namespaces(
+    catalog: Catalog, cluster: ApiClient, manifests: list[Raw]
+) -> list[Raw] | KubeFailure:
+    """Lists the Namespaces of the manifests, and all that objects refer to. Otherwise targets would seem missing."""
+    found: list[Raw] = []
+    listed: set[str] = set()
+    while pending := _named_namespaces(catalog, [*manifests, *found]) - listed:
+        namespace = min(pending)
+        items = await _list_objects(catalog, cluster, namespace)
+        if isinstance(items, KubeFailure):
+            return items
+        listed.add(namespace)
+        found += items
+    return found
+
+
+def _named_namespaces(catalog: Catalog, objects: list[Raw]) -> set[str]:
+    names = set()
+    for item in objects:
+        namespace = item["metadata"]["namespace"]
+        names.add(namespace)
+        if kind := catalog.get(item["kind"]):
+            names |= {ref.namespace for _, ref in named_references(kind, item.get("spec") or {}, namespace)}
+    return {name for name in names if OBJECT_NAME.fullmatch(name)}
 
 
 def log(text: str) -> None:

@@ -21,6 +21,7 @@ from hooks.cli.shared.cluster import ApiClient, open_client
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.deletion_preview import PreviewAccess
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
+from hooks.cli.shared.permissions import read_team_permissions
 from hooks.cli.shared.progress import ProgressLine
 from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.clock import SystemClock
@@ -60,6 +61,7 @@ async def plan_components(
     download = ChartDownloads().download if args.download_charts else None
     async with kube, open_planner(cluster, WorkerProcess(), args.config_dir, args.secret_dir, download) as planner:
         planner.notes[:0] = warnings
+        args.permissions = await read_team_permissions(cluster, args.namespace or context_namespace)
         with progress.display():
             planned = await plan_inputs(
                 planner, inputs, args.files, args.namespace or context_namespace, progress.count

@@ -5,6 +5,7 @@ from __future__ import annotations
 from argparse import Namespace
 from collections.abc import Callable
 
+from hooks.cli.doctor.component_settings import with_installed_prune
 from hooks.cli.plan.cloud import print_cloud_plan
 from hooks.cli.rollback.preview import preview_rollback
 from hooks.cli.rollback.progress import RollbackProgress
@@ -13,7 +14,7 @@ from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import annotate_component, component_path, find_component
-from hooks.cli.shared.formatting import print_line, print_message
+from hooks.cli.shared.formatting import print_line, print_message, print_stderr
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, read_revision, require_history
 from hooks.cli.shared.views import component_key, message_of, parse_component
@@ -80,6 +81,7 @@ async def _print_preview(cluster: ApiClient, component: Component, target: Revis
             f"{title} makes changes that cannot be shown, because its manifests are not readable: {stored.text}"
         )
         return False
+    component, notes = await with_installed_prune(cluster, component)
     preview = await preview_rollback(cluster, component, stored, args)
     if isinstance(preview, Fault):
         raise CommandError(f"a rollback to revision {target.revision} would fail: {preview.text}", *preview.advice)
@@ -87,6 +89,8 @@ async def _print_preview(cluster: ApiClient, component: Component, target: Revis
     print_message(f"{title} will:" if effects else f"{title} changes no object.")
     for verb, subject, remark in effects:
         print_line(f"  {verb:<7}  {one_line(f'{subject}: {remark}' if remark else subject)}")
+    if any(effect.verb == "delete" for effect in effects):
+        print_stderr("rollback", *(f"note: {note}" for note in notes))
     print_cloud_plan(in_cloud, args)
     return True
 

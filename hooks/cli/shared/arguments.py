@@ -15,6 +15,7 @@ from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import is_component_kind, unknown_name
 from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.shared.permissions import read_team_permissions
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.cli.usage.options import NAME_FORMS
 from hooks.common.text import list_first
@@ -36,6 +37,7 @@ def run_with_objects(
         except ValueError:
             raise KubeconfigError(f"--namespace {namespace!r} is not a valid namespace name") from None
         catalog = await cluster.served_kinds(discover())
+        args.permissions = await read_team_permissions(cluster, namespace)
         try:
             return await action(ObjectClient(cluster, catalog, getattr(args, "timeout", None) or 0.0), namespace, args)
         except CommandError as error:

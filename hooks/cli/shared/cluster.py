@@ -29,7 +29,7 @@ from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, Patched, Stale
 from hooks.kube.discovery import Discovery
-from hooks.kube.kubeconfig import KubeconfigError
+from hooks.kube.kubeconfig import Impersonation, KubeconfigError
 from hooks.kube.responses import is_precondition_failed, json_body, to_failure, to_object, to_stale
 from hooks.kube.transport import JSON, MERGE_PATCH, KubeTransport, path_of
 
@@ -187,6 +187,8 @@ def cluster_access(args: Namespace) -> ClusterAccess:
     """Resolves the arguments of `add_kubeconfig`, once for each command. Raises `KubeconfigError`."""
     if "access" not in args:
         args.access = resolve_access(args.kubeconfig, args.context, os.environ, SystemClock())
+        if user := getattr(args, "as_user", ""):
+            args.access = args.access._replace(config=args.access.config._replace(impersonation=Impersonation(user)))
     access: ClusterAccess = args.access
     return access
 

@@ -11,6 +11,7 @@ from hooks.aruba.model.phases import GROUP
 from hooks.aruba.schedules.model import SCHEDULE, has_schedules
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient
+from hooks.cli.shared.permissions import Write, explain_refusal
 from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex, parse_object
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw, dig
@@ -106,7 +107,10 @@ class ObjectClient:
             response = await self.cluster.patch(
                 self.path(obj.key), desired | {"metadata": desired["metadata"] | preconditions}, manager
             )
-            if isinstance(require(response, f"cannot change {obj.key}"), Patched):
+            if isinstance(response, KubeFailure):
+                write = Write("patch", f"{obj.key.kind.lower()}.{obj.key.group}", obj.key.namespace)
+                raise CommandError(f"cannot change {obj.key}: {await explain_refusal(self.cluster, write, response)}")
+            if isinstance(response, Patched):
                 return
         raise CommandError(f"another program keeps changing {obj.key}: run the command again")
 

@@ -33,6 +33,9 @@ def add_scope(parser: ArgumentParser) -> None:
     add_kubeconfig(parser)
     parser.add_argument("-n", "--namespace", default="", help="namespace (default: the context's namespace)")
     parser.add_argument("-A", "--all-namespaces", action="store_true", help="look in all namespaces")
+    keep_abbreviations(parser)
+    help_text = "user to impersonate, such as system:serviceaccount:NAMESPACE:deployer"
+    parser.add_argument("--as", dest="as_user", default="", metavar="USER", help=help_text)
 
 
 def add_settings(parser: ArgumentParser) -> None:

@@ -251,13 +251,14 @@ def _build_descendant(
     parent, policies = as_parent(other), policies_of(ctx, other, namespaces)
     previous, attempt = read_status(parent), create_attempt(parent.metadata)
     manager = ctx.installation.other_manager(other.annotation(INSTALLATION), other.uid, previous.installation)
+    had_resource = bool(previous.resource_id or attempt.at)
     return Descendant(
         other,
         policies,
-        has_resource=bool(previous.resource_id or attempt.at) and not (previous.deletion_sent or other.handed_over),
+        has_resource=had_resource and not (previous.deletion_sent or other.handed_over),
         keeps_resource=is_kept(other, policies),
         managed_elsewhere=bool(manager),
-        stuck=_is_stuck(other),
+        stuck=had_resource and _is_stuck(other),
         outside_users=users,
     )
 

@@ -10,10 +10,10 @@ from typing import NamedTuple
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import EngineSettings, namespace_annotations
 from hooks.aruba.engine.read.references import ResolvedRefs, other_namespaces, spec_tenant
-from hooks.aruba.engine.read.status import is_reconcile_requested
+from hooks.aruba.engine.read.status import is_reconcile_requested, read_status
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import remedies
-from hooks.aruba.model.annotations import DELETE_POLICY, REFERENCE_GRANTS, RESOURCE_TENANT
+from hooks.aruba.model.annotations import DELETE_POLICY, REFERENCE_GRANTS, RESOURCE_TENANT, create_attempt
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references, omitted
 from hooks.aruba.model.phases import GROUP, VERSION
@@ -24,6 +24,7 @@ from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
+from hooks.common.text import list_first
 from hooks.common.webhook_api.requests import Parent, Related, SyncCall
 
 ALLOWED_TENANTS = "arubacloud.com/tenants"
@@ -182,27 +183,27 @@ def check_tenancy(
 
     `call_tenant` comes from an annotation, in which the author of the object could name somebody else's account.
     """
-    in_spec, meta = named_tenant(parent, references), parent.metadata
-    own_namespace = namespaces.get(meta.namespace or "") if settings.restricts_tenants else None
+    in_spec = named_tenant(parent, references)
+    own_namespace = namespaces.get(parent.metadata.namespace or "") if settings.restricts_tenants else None
     project = _project_reference(references)
     unknown = not in_spec and (project.raw is None if project is not None else bool(omitted(kind, parent.spec)))
-    spec_errors = () if in_spec == call_tenant or unknown else _check_tenant(in_spec, meta, own_namespace)
+    spec_errors = () if in_spec == call_tenant or unknown else _check_tenant(in_spec, parent, own_namespace)
     for_changes = [*spec_errors, *_check_tenant_required(kind, in_spec, settings)]
     for_changes += _check_grants(kind, parent, references, namespaces)
     if settings.database_consent:
         for_changes += _check_own_consent(parent, references)
     if settings.references == SAME_TENANT and not (unknown and project is None):
         for_changes += _check_same_tenant(parent, references, in_spec)
-    for_calls = () if unknown and not call_tenant else _check_tenant(call_tenant, meta, own_namespace)
+    for_calls = () if unknown and not call_tenant else _check_tenant(call_tenant, parent, own_namespace)
     return TenancyCheck(for_calls, tuple(for_changes))
 
 
-def _check_tenant(tenant: str, meta: ObjectMeta, own_namespace: Grants | None) -> tuple[Violation, ...]:
+def _check_tenant(tenant: str, parent: Parent, own_namespace: Grants | None) -> tuple[Violation, ...]:
     """Checks the name of a tenant, and the list of the object's Namespace if the settings ask for it."""
     if not is_valid_tenant(tenant):
         return (_invalid_name_violation(tenant),)
     if own_namespace is not None and tenant not in own_namespace.tenants:
-        return (_not_allowed_violation(tenant, meta, own_namespace),)
+        return (_not_allowed_violation(tenant, parent, own_namespace),)
     return ()
 
 
@@ -217,12 +218,19 @@ def _check_tenant_required(kind: Kind, tenant: str, settings: EngineSettings) ->
         yield Violation("TenantRequired", text)
 
 
-def _not_allowed_violation(tenant: str, meta: ObjectMeta, grants: Grants) -> Violation:
+def _not_allowed_violation(tenant: str, parent: Parent, grants: Grants) -> Violation:
+    """Advises a correction before a grant, which would open another team's account to a copied manifest."""
+    meta = parent.metadata
     cause = f"the tenant {tenant!r} is not allowed" if tenant else "an object without a tenant is not allowed"
     text = f"{cause} in Namespace {meta.namespace}{grants.remark}"
     if not tenant:
         return Violation("TenantMustBeAllowed", f"{text}: set spec.tenant of its Project", NOT_ALLOWED)
     advice = advise_grant(meta.namespace or "", grants.raw, ALLOWED_TENANTS, tenant)
+    if grants.tenants:
+        text += f", whose annotation {ALLOWED_TENANTS} lists only {list_first(sorted(grants.tenants))}"
+    may_have_resource = read_status(parent).resource_id or create_attempt(meta).at
+    if grants.tenants and not may_have_resource:
+        advice = (remedies.CORRECT_TENANT.advise(), *advice)
     return Violation("TenantMustBeAllowed", text, NOT_ALLOWED, advice)
 
 
