@@ -268,8 +268,8 @@ rbac:
   # existing Namespaces in which the operator may impersonate ServiceAccounts and read Secrets; requires
   # `options.defaultServiceAccount`. If empty, the operator has all permissions in the cluster
   namespaces: []
-  # add Components and Blueprints to the default roles `view`, `edit` and `admin`; requires
-  # `options.defaultServiceAccount`
+  # add Components and Blueprints to the default roles `view`, `edit` and `admin`, and let all users read the
+  # cluster's ID and the settings that a preview needs; requires `options.defaultServiceAccount`
   aggregate: false
 
 networkPolicy:

@@ -131,6 +131,14 @@ RESTORE_NAMESPACE = Remedy(
     annotations={keys.ADOPTION_POLICY: "restore"},
     once=True,
 )
+GRANT_RESTORE = Remedy(
+    "grant-restore",
+    "An object has the records of an earlier object, as after a restore, and its Namespace may not adopt resources.",
+    "If the manifest is a copy of an object that still exists, give it another name. If it is restored from a backup, "
+    "a cluster administrator can let the Namespace adopt until all objects are Ready. To do so",
+    annotations={keys.ADOPTION_POLICY: "restore", "{key}": "{value}"},
+    once=True,
+)
 NAME_RESOURCE = Remedy(
     "name-resource",
     "The adoption policy is `restore`, but the operator finds no cloud resource for the object.",

@@ -19,7 +19,7 @@ from hooks.cli.plan.root_pruning import RootPruning, find_root_pruning
 from hooks.cli.shared.charts.downloads import ChartDownloads
 from hooks.cli.shared.cluster import ApiClient, open_client
 from hooks.cli.shared.components import component_path
-from hooks.cli.shared.deletion_preview import PreviewAccess
+from hooks.cli.shared.deletion_preview import UNDESCRIBED, PreviewAccess, find_undescribed
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.shared.permissions import read_team_permissions
 from hooks.cli.shared.progress import ProgressLine
@@ -78,7 +78,12 @@ async def is_applied_by_component(checkout: CheckoutRoots, args: Namespace, note
     """
     kube, _ = open_client(args, SAP_OPERATOR_NAME, lean=True)
     async with kube:
-        found = await ApiClient(kube, SystemClock()).list_items(component_path(""))
+        cluster = ApiClient(kube, SystemClock())
+        found = await cluster.list_items(component_path(""))
+        if isinstance(found, KubeFailure):
+            own = await cluster.list_items(component_path(checkout.namespace))
+            if isinstance(own, list) and checkout.find_appliers(own):
+                return True
     if isinstance(found, KubeFailure):
         notes.append(f"if a Component applies this checkout, the plan does not show what it would prune: {found.text}")
         return False
@@ -101,7 +106,8 @@ async def plan_inputs(
     local: LocalFiles | None = None
     pruning = RootPruning([], [], [])
     if isinstance(inputs, CheckoutRoots):
-        live = await planner.list_components()
+        named = (dig(raw, "metadata", "namespace") for _, raw in inputs.documents())
+        live = await planner.list_components({namespace, *filter(None, named)})
         documents, local = inputs.documents(live), inputs.local_files(live)
         pruning = await find_root_pruning(inputs, live, PreviewAccess(*await planner.open_cluster()))
     else:
@@ -118,6 +124,9 @@ async def plan_inputs(
     manifests = [manifest for manifest in read_manifests(documents) if manifest.group != GROUP]
     plans = await planner.plan(manifests, namespace, local, progress)
     planner.notes += pruning.notes
+    changed = [change.key for plan in plans if plan.is_local for change in plan.changes if change.before]
+    if undescribed := await find_undescribed(changed, PreviewAccess(*await planner.open_cluster())):
+        planner.notes.append(f"{UNDESCRIBED}: {list_first(list(map(str, undescribed)))}")
     planner.direct_changes += pruning.changes
     removed = {plan.name: plan for plan in pruning.components}
     return PlannedInputs([*(plan for plan in plans if plan.name not in removed), *removed.values()], documents)

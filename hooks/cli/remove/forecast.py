@@ -4,7 +4,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.deletion_preview import DeletionPreview, DeletionRequest, PreviewAccess, preview_deletions
+from hooks.cli.shared.deletion_preview import (
+    UNDESCRIBED,
+    DeletionPreview,
+    DeletionRequest,
+    PreviewAccess,
+    find_undescribed,
+    preview_deletions,
+)
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import or_failure
@@ -44,10 +51,16 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Compone
     forecasts = list(_describe_objects(inventory, preview))
     if preview.access is None:
         return ComponentForecast(forecasts)
+    undescribed = await find_undescribed((entry.key for entry in forecasts if entry.deleted), preview.access)
+    forecasts = [_with_remark(entry, UNDESCRIBED) if entry.key in undescribed else entry for entry in forecasts]
     leftovers = [hook for hook in component.hooks if isinstance(await preview.access.read(hook), dict)]
     forecasts += (Forecast(hook.key, False, "from a Helm hook") for hook in leftovers)
     instances = await _describe_foreign_instances(component, preview.forecast.snapshot.owner, preview.access)
     return ComponentForecast(forecasts, instances or preview.forecast.obstacles, preview.deleted_objects)
+
+
+def _with_remark(forecast: Forecast, remark: str) -> Forecast:
+    return forecast._replace(remark="; ".join(filter(None, (forecast.remark, remark))))
 
 
 def _describe_objects(inventory: Iterable[Item], preview: DeletionPreview) -> Iterator[Forecast]:

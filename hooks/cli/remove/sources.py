@@ -11,6 +11,7 @@ from hooks.cli.shared.cluster import ApiClient, path_name, resource_path
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.deployed import GIT_REPOSITORY, SOURCE_FIELDS, is_deployed, source_kind
 from hooks.cli.shared.object_client import CommandError, require
+from hooks.cli.shared.published_settings import read_published_settings
 from hooks.common.advice import Message, Subject
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig
@@ -107,6 +108,8 @@ async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Ne
     namespace, name = source.key[2:]
     components = (item for item in neighbours.active if source_kind(item, namespace, name) == source.resource)
     users, complete = [f"Component {path_name(item)}" for item in components], neighbours.complete
+    if source.resource == BLUEPRINT and not complete:  # unlike a source of Flux, it cannot be shared
+        complete = dig(await read_published_settings(cluster), "COMPONENT_CROSS_NAMESPACE_SOURCES") == "false"
     for resource in _FLUX_USERS if source.resource == GIT_REPOSITORY else ():
         items = await cluster.list_items(resource_path(resource, ""))
         if isinstance(items, KubeFailure):

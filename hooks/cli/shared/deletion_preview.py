@@ -3,7 +3,7 @@
 If an object cannot be read, its record stands in for it.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -12,6 +12,7 @@ from hooks.cli.shared.object_client import CommandError, require
 from hooks.common.advice import Message, Subject
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import MAX_LISTED, list_first
@@ -21,14 +22,16 @@ from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.ownership import OwnedPvcs, OwnerId, owner_id, owner_of
 from hooks.component.engine.read.component import Component
-from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.descriptions import default_kinds, may_hold_data
+from hooks.component.model.kinds import is_custom
+from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from hooks.component.model.remedies import ORPHAN
 from hooks.component.model.status import Item, Key
 from hooks.kube.dynamic import ClusterClient, DynamicClient
 
 READ_TIMEOUT = 120.0
 """Seconds for reading all objects."""
+UNDESCRIBED = "whether it holds data is unknown, because you cannot read its CRD"
 
 
 class PreviewAccess(NamedTuple):
@@ -100,6 +103,16 @@ async def preview_deletions(cluster: ApiClient, request: DeletionRequest) -> Del
     forecast = await or_failure(forecast_removal(request.items, snapshot, *access))
     failure = "cannot check what depends on the objects, so nothing was deleted"
     return DeletionPreview(require(forecast, failure), unread, access)
+
+
+async def find_undescribed(keys: Iterable[Key], access: PreviewAccess) -> list[Key]:
+    """Returns the custom objects whose kind may have a description that the operator reads, but the user cannot."""
+    described = set(default_kinds())
+    custom = [key for key in keys if is_custom(key) and key[:2] not in described and key.group != GROUP]
+    if not custom:
+        return []
+    descriptions = await access.client.crd_annotations(KIND_DESCRIPTION, access.deadline, fresh=False)
+    return custom if isinstance(descriptions, KubeFailure) else []
 
 
 def preview_from_records(request: DeletionRequest, cause: str, now: datetime) -> DeletionPreview:

@@ -6,6 +6,7 @@ administrator.
 """
 
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from hooks.aruba.model.phases import GROUP
@@ -14,11 +15,12 @@ from hooks.cli.shared.published_settings import read_published_settings
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.model.resources import COMPONENT
 from hooks.kube.responses import json_body
 from hooks.kube.transport import JSON
 
 _RULES_REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectrulesreviews"
-_KUBECTL_VERBS = {"annotate": "patch", "label": "patch", "patch": "patch", "create": "create", "delete": "delete"}
+_KUBECTL_VERBS = {"annotate": "patch", "label": "patch", "patch": "patch", "delete": "delete"}
 _PATCHING_COMMANDS = ("confirm", "reconcile", "resume", "suspend", "undelete")
 
 
@@ -28,15 +30,20 @@ class Write(NamedTuple):
     verb: str
     resource: str
     namespace: str
+    subresource: str = ""
 
 
 def write_of(command: Sequence[str]) -> Write | None:
     """Returns the change that an advised command makes, or None if it only reads or is not known."""
-    namespace = command[command.index("-n") + 1] if "-n" in command else ""
+    namespace = next((value for flag, value in pairwise(command) if flag == "-n"), "")
     match command:
         case ("kubectl", "aruba", name, target, *_) if name in _PATCHING_COMMANDS:
             kind = target.partition("/")[0].removesuffix(f".{GROUP}")
             return Write("patch", f"{kind}.{GROUP}", namespace)
+        case ("kubectl", "component", "undelete", *_):
+            return Write("patch", f"{COMPONENT.kind.lower()}.{COMPONENT.group}", namespace, "status")
+        case ("kubectl", "create", "namespace", *_):
+            return Write("create", "namespace", "")
         case ("kubectl", name, target, *_) if name in _KUBECTL_VERBS:
             return Write(_KUBECTL_VERBS[name], target.partition("/")[0], namespace)
     return None
@@ -58,13 +65,13 @@ class TeamPermissions(NamedTuple):
         resource = self._find(write)
         if resource is None or (resource.namespaced and write.namespace != self.namespace):
             return False
-        return not _allows(self.user_rules, write.verb, resource)
+        return not _allows(self.user_rules, write, resource)
 
     def account_allows(self, write: Write) -> bool:
         resource = self._find(write)
         if resource is None or write.namespace != self.namespace:
             return False
-        return _allows(self.account_rules, write.verb, resource)
+        return _allows(self.account_rules, write, resource)
 
     def _find(self, write: Write) -> ApiResource | None:
         kind, _, group = write.resource.partition(".")
@@ -115,7 +122,8 @@ async def _read_rules(cluster: ApiClient, namespace: str, account: str = "") -> 
     return list(status.get("resourceRules") or ())
 
 
-def _allows(rules: Sequence[Raw], verb: str, resource: ApiResource) -> bool:
+def _allows(rules: Sequence[Raw], write: Write, resource: ApiResource) -> bool:
     """A rule for single objects counts too, so that no command is called forbidden that may work."""
-    wanted = {"verbs": verb, "apiGroups": resource.group, "resources": resource.plural}
+    path = f"{resource.plural}/{write.subresource}" if write.subresource else resource.plural
+    wanted = {"verbs": write.verb, "apiGroups": resource.group, "resources": path}
     return any(all({value, "*"} & set(rule.get(field) or ()) for field, value in wanted.items()) for rule in rules)

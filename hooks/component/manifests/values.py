@@ -123,8 +123,8 @@ VALUES = (
     flag_value(
         "rbac.aggregate",
         False,
-        "add Components and Blueprints to the default roles `view`, `edit` and `admin`; requires "
-        "`options.defaultServiceAccount`",
+        "add Components and Blueprints to the default roles `view`, `edit` and `admin`, and let all users read the "
+        "cluster's ID and the settings that a preview needs; requires `options.defaultServiceAccount`",
     ),
     *NETWORK_VALUES,
     flag_value("uninstallCheck.enabled", True, "block `helm uninstall` while objects have the operator's finalizer"),

@@ -11,6 +11,7 @@ from contextlib import suppress
 
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
 from hooks.component.engine.observe.ownership import has_owner, is_deleting, owner_of
@@ -36,6 +37,8 @@ class Schedule:
 
     def __init__(self, ports: Ports, own: OperatorObjects, kube: PlannedKube, sources: PlannedSources) -> None:
         self.notes: list[str] = []
+        self.namespaces: set[str] = set()
+        """Where to look for Components if the user may not list those of all Namespaces."""
         self._context = RunContext(ports, own, kube, self._is_unfinished, self._holds_parent)
         self._own = own
         self._sources = sources
@@ -46,17 +49,28 @@ class Schedule:
         self._users: dict[Key, list[ComponentName]] = defaultdict(list)
 
     async def list_live(self) -> dict[ComponentName, Raw]:
-        """Returns the Components in the cluster. Without the permission, the plan finds only children."""
+        """Returns the Components in the cluster, as far as the user may list them. Children are found in any case."""
         if self._live is None:
             found = await self._own.real.list(COMPONENT, self._context.deadline())
             if isinstance(found, KubeFailure):
-                self.notes.append(f"the change may also reach Components that the plan does not show: {found.text}")
-                found = []
+                found = await self._list_own_namespaces(found)
             self._live = {ComponentName.of(raw): raw for raw in found if not is_deleting(raw)}
             for name, raw in self._live.items():
                 for key in inputs_of(raw):
                     self._users[key].append(name)
         return self._live
+
+    async def _list_own_namespaces(self, failure: KubeFailure) -> list[Raw]:
+        found: list[Raw] = []
+        listed = []
+        for namespace in sorted(self.namespaces) if failure.code == 403 else ():
+            items = await self._own.real.list(COMPONENT, self._context.deadline(), namespace=namespace)
+            if not isinstance(items, KubeFailure):
+                found += items
+                listed.append(namespace)
+        cause = f"you cannot list those outside {list_first(listed)}" if listed else failure.text
+        self.notes.append(f"the change may also reach Components that the plan does not show: {cause}")
+        return found
 
     def add(self, raw: Raw, *, is_requested: bool = False) -> None:
         """Plans a Component, or continues its plan."""

@@ -448,6 +448,12 @@ async def tenant_not_allowed(system):
     return "Project"
 
 
+async def correct_tenant(problem: CloudProblem) -> None:
+    await problem.system.delete("Project", "shop")
+    await problem.until(partial(is_gone, problem))
+    await problem.system.apply(cloud_object("Project", "shop", {"tenant": "ARU-000002"}))
+
+
 async def keeps_other_tenant(problem: CloudProblem) -> bool:
     namespace = await problem.live(ObjectName("Namespace", "", "default"))
     return await is_ready(problem) and "ARU-000002" in namespace["metadata"]["annotations"]["arubacloud.com/tenants"]
@@ -717,6 +723,17 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     ),
     CloudCase(
         remedies.GRANT, "tenant", tenant_not_allowed, keeps_other_tenant, environ={"ARUBA_TENANT_POLICY": "namespace"}
+    ),
+    CloudCase(
+        remedies.CORRECT_TENANT,
+        "copied manifest",
+        tenant_not_allowed,
+        is_ready,
+        correct_tenant,
+        environ={"ARUBA_TENANT_POLICY": "namespace"},
+    ),
+    CloudCase(
+        remedies.GRANT_RESTORE, "backup", adopting.restored_from_backup, has_resources("VPC", 1), environ=NEEDS_GRANT
     ),
     CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", count=1), environ=NEEDS_GRANT),
     CloudCase(

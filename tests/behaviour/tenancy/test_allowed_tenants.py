@@ -470,3 +470,36 @@ async def test_a_tenant_that_was_added_to_an_existing_project_can_be_removed_aga
 
         assert "tenantAdded" not in (await live_subject(system, "Project"))["status"]
         assert await system.writes(since) == []
+
+
+@pytest.mark.quick
+async def test_a_copied_project_with_a_foreign_tenant_can_be_deleted_with_its_children() -> None:
+    """The tenant is immutable, so a deletion is the only way to correct it. Nothing advises a grant first."""
+    async with two_tenants(**BY_NAMESPACE) as system:
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
+        await system.apply(
+            cloud_object("Project", "site", {"tenant": OTHER_TENANT}),
+            cloud_object("VPC", "site", {"projectReference": ref("site")}),
+        )
+        for kind in ("Project", "VPC"):
+            await system.until_reason(kind, "site", NOT_ALLOWED)
+            message = (await system.status(kind, "site"))["message"]
+            assert f"lists only {OWN_TENANT}" in message
+            assert "correct spec.tenant" in message
+            assert "kubectl annotate" not in message
+        await system.delete("Project", "site")
+        await asyncio.sleep(900)
+        assert [await system.get(kind, "site") for kind in ("Project", "VPC")] == [None, None]
+
+
+@pytest.mark.quick
+async def test_nobody_is_advised_to_delete_an_object_with_a_resource_whose_tenant_is_no_longer_allowed() -> None:
+    async with two_tenants(**BY_NAMESPACE) as system:
+        await system.annotate("Namespace", "default", tenants=OWN_TENANT)
+        await system.apply(cloud_object("Project", "site", {"tenant": OWN_TENANT}))
+        await system.until(system.all_active)
+        await system.annotate("Namespace", "default", tenants=OTHER_TENANT)
+        await system.until_reason("Project", "site", NOT_ALLOWED)
+        message = (await system.status("Project", "site"))["message"]
+        assert "delete this object" not in message
+        assert f"arubacloud.com/tenants={OTHER_TENANT},{OWN_TENANT}" in message

@@ -24,7 +24,7 @@ from hooks.aruba.engine.observe.shared_advice import (
 )
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED, advise_grant
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED, advise_grant, namespace_subject, with_grant
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
@@ -32,11 +32,13 @@ from hooks.aruba.model.annotations import (
     MAX_SKEW,
     MOVED_FROM,
     RESOURCE_ID,
+    is_copy,
     is_owner_tag,
     owner_tag,
 )
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.model.live import Live, last_segment
+from hooks.aruba.model.paths import is_id
 from hooks.aruba.model.phases import Phase
 from hooks.common.advice import Advice, Message
 from hooks.common.times import parse_time
@@ -145,12 +147,16 @@ def refuse_adoption(ctx: Context, missing: Sequence[str] = ()) -> Observation:
     rename = () if ctx.move.predecessor else (remedies.NAME_OLD_OBJECT.advise(),)
     may_be_rename = not (ctx.annotated_id or missing)
     ways = Message(advice=(*rename, *_advise_grant(ctx)) if may_be_rename else (*_advise_grant(ctx), *rename))
+    if restore := _advise_restore(ctx):
+        ways = Message(advice=(*restore, *rename))
     if ctx.previous.resource_id not in ("", ctx.previous.text_of("resourceID")):
         cause = f"the annotation {CREATED_ID} names a resource without this object's tag, and {refusal}"
         message = ways.with_cause(cause).with_advice(advise_new_resource(ctx, name_is_taken=True))
     elif ctx.annotated_id or ctx.move.offered_id:
         annotation = MOVED_FROM if ctx.move.offered_id else RESOURCE_ID
         cause = f"the annotation {annotation} asks for an existing resource, and {refusal}"
+        if not ctx.move.offered_id:
+            cause += ". If the manifest was copied from another object, remove that annotation"
         message = ways.with_cause(cause).with_advice(advise_new_resource(ctx, name_is_taken=True))
     elif missing or ctx.kind.collection.cloud_names:
         hidden = f" (the cloud does not show {', '.join(missing)})" if missing else ""
@@ -160,6 +166,20 @@ def refuse_adoption(ctx: Context, missing: Sequence[str] = ()) -> Observation:
         message = with_other_name(ctx, ways.with_cause(f"a resource with this name already exists, and {refusal}"))
     violation = Violation("AdoptionMustBeAllowed", message.cause, "AdoptionNotAllowed", message.advice)
     return Observation(ResourceState.NOT_OURS, violation=violation)
+
+
+def _advise_restore(ctx: Context) -> tuple[Advice, ...]:
+    """Returns both annotations that a restored object needs. Its own record has the ID of a Project."""
+    meta = ctx.parent.metadata
+    if ctx.settings.adoption == "none" or not is_copy(meta):
+        return ()
+    recorded = meta.annotations.get(CREATED_ID, "").partition(" ")[0]
+    project = ctx.kind.collection.ids(ctx.path or "").get("project") or recorded
+    name, raw = ctx.namespaces_used[0]
+    if not (raw and is_id(project)):
+        return ()
+    value = with_grant(raw, ADOPTION_GRANTS, project)
+    return (remedies.GRANT_RESTORE.advise(namespace_subject(name, raw), key=ADOPTION_GRANTS, value=value),)
 
 
 def _advise_grant(ctx: Context) -> tuple[Advice, ...]:

@@ -238,9 +238,14 @@ def namespace_subject(name: str, raw: Raw | None) -> Subject:
     return Subject.of("", "Namespace", {**(raw or {}).get("metadata", {}), "name": name})
 
 
+def with_grant(raw: Raw | None, annotation: str, item: str) -> str:
+    """Returns the value of a Namespace's annotation with one more item."""
+    return ",".join((*_split_annotation(raw, annotation), item))
+
+
 def advise_grant(namespace: str, raw: Raw | None, annotation: str, item: str) -> tuple[Advice, ...]:
     """Returns how to add an item to a list of grants. Without the present list, a command would replace it."""
-    value = ",".join((*_split_annotation(raw, annotation), item))
+    value = with_grant(raw, annotation, item)
     return (remedies.GRANT.advise(namespace_subject(namespace, raw), key=annotation, value=value),) if raw else ()
 
 
