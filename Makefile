@@ -231,8 +231,8 @@ image: | $(RUN) ## build the container image: make image IMAGE=registry.example/
 	@$(RUN) -m tools.release image --operator $(OPERATOR) $(IMAGE) $(if $(BASE),--base $(BASE)) $(if $(PLATFORM),--platform $(PLATFORM))
 
 .PHONY: images
-images: | $(RUN) ## build both images and push them for `install --registry`: make images REGISTRY=registry.example/team PLATFORM=linux/amd64
-	@$(RUN) -m tools.release images "$(REGISTRY)" $(if $(BASE),--base $(BASE)) $(if $(PLATFORM),--platform $(PLATFORM))
+images: | $(RUN) ## build both images and push them for `install --registry`: make images REGISTRY=registry.example/team PLATFORM=linux/amd64 [IMAGE_TAG=build-2]
+	@$(RUN) -m tools.release images "$(REGISTRY)" $(if $(IMAGE_TAG),--tag "$(IMAGE_TAG)") $(if $(BASE),--base $(BASE)) $(if $(PLATFORM),--platform $(PLATFORM))
 
 release: $(VENV)/.test ## build the wheel, charts, images, SBOMs, notes and checksums in dist/release-VERSION
 	@$(RUN) -m tools.release release $(if $(BASE),--base $(BASE)) $(if $(ENGINE),--engine $(ENGINE))

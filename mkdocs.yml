@@ -116,6 +116,7 @@ nav:
       - Reference:
           - reference/advice.md
           - reference/installation.md
+          - reference/upgrade-notes.md
           - reference/strict.md
           - reference/security.md
           - Aruba Cloud operator:

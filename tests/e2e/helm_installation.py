@@ -12,6 +12,7 @@ HELM_GUIDE = "docs/operate/install-with-helm.md"
 INSTALL_GUIDE = "docs/operate/install.md"
 INSTALL_REFERENCE = "docs/reference/installation.md"
 UPGRADE_GUIDE = "docs/operate/upgrade.md"
+NEW_TAG = "build-2"
 UNINSTALL_GUIDE = "docs/operate/uninstall.md"
 INSTALL_SECTION = ["Install with Helm/1. Install the Aruba operator"]
 BUNDLED_METACONTROLLER = "metacontroller:\n  enabled: true\n"
@@ -54,7 +55,13 @@ async def install_with_helm(env: InstallEnvironment, skip: Collection[str] = ())
 
 async def upgrade_with_helm(env: InstallEnvironment, skipped: str = "component-operator") -> None:
     """Follows the upgrade guide for one operator. `skipped` is the release of the other."""
-    await follow_page(env, UPGRADE_GUIDE, ["Upgrade with Helm instead"], {f"helm upgrade {skipped} ": skip_command})
+    instead = {f"helm upgrade {skipped} ": skip_command, "$tag": partial(run_with_new_tag, env)}
+    await follow_page(env, UPGRADE_GUIDE, ["2. Upgrade/With Helm"], instead)
+
+
+async def run_with_new_tag(env: InstallEnvironment, command: str) -> str:
+    """Sets the variable that step 1 of the upgrade guide sets."""
+    return await env.sh(f"tag={NEW_TAG}\n{command}")
 
 
 async def create_project_tree(env: InstallEnvironment) -> None:

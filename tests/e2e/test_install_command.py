@@ -5,12 +5,13 @@ from __future__ import annotations
 import shlex
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from functools import partial
 from pathlib import Path
 
 import pytest
 import yaml
 
-from tests.e2e.helm_installation import INSTALL_GUIDE
+from tests.e2e.helm_installation import INSTALL_GUIDE, NEW_TAG, UPGRADE_GUIDE, run_with_new_tag
 from tests.e2e.install_environment import (
     FAST_METACONTROLLER_FLAGS,
     InstallEnvironment,
@@ -231,9 +232,9 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
         values = "helm get values cloud -n ops && helm get values apps -n ops"
         before = await env.sh(values), await secrets(env), await env.cloud_writes()
 
-        output = await follow_page(env, "docs/operate/upgrade.md", ["Run the upgrade"])
+        output = await env.sh("aruba-hooks install")
+        assert "To run a new build, pass --image-tag" in output
         assert "Components are not restricted" in output
-        await follow_page(env, "docs/operate/upgrade.md", ["Check the result"])
         assert "Everybody who has the role edit or admin in any Namespace can use the API key" in output
         refusal = await env.sh("aruba-hooks install --strict --dry-run", fails=True)
         assert "- Because their Namespaces have no ServiceAccount deployer:\n    Component default/shop\n" in refusal
@@ -245,6 +246,11 @@ async def test_install_upgrades_the_charts_of_an_earlier_release(tmp_path: Path)
         )
         assert set((await env.sh(GET_POD_UIDS)).split()) <= set(pods.split())
         assert (await env.sh(values), await secrets(env), await env.cloud_writes()) == before
+
+        await follow_page(env, UPGRADE_GUIDE, ["2. Upgrade/With install"], {"$tag": partial(run_with_new_tag, env)})
+        report = await follow_page(env, UPGRADE_GUIDE, ["3. Check the result"])
+        assert f"aruba-cloud-operator:{NEW_TAG}" in report
+        assert f"component-operator:{NEW_TAG}" in report
 
         await env.sh("aruba-hooks uninstall")
         await env.sh(f"{WAIT_UNTIL_READY} && kubectl -n metacontroller rollout status statefulset/metacontroller")

@@ -12,6 +12,7 @@ import yaml
 from tests.e2e.helm_installation import (
     INSTALL_REFERENCE,
     INSTALLING_COMMANDS,
+    NEW_TAG,
     PROJECT_TREE,
     TREE_KINDS,
     UNINSTALL_GUIDE,
@@ -38,7 +39,7 @@ pytestmark = pytest.mark.real_time
 
 TAGS_TYPE_JSONPATH = "{.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties.tags.type}"
 WITHOUT_FRACTION = slice(len("2026-01-01T00:00:00"))  # cuts a timestamp after its seconds
-NEW_IMAGE = "registry.example/team/aruba-cloud-operator:0.1.0"
+NEW_IMAGE = f"registry.example/team/aruba-cloud-operator:{NEW_TAG}"
 INVALID_OBJECT = (
     "metadata: {name: outdated, namespace: default}\nspec: {tenant: ARU-000001, tags: [UPPER CASE, UPPER CASE]}\n"
 )

@@ -89,6 +89,15 @@ def test_both_images_are_pushed_under_the_names_that_install_uses(capfd, fake_en
     assert pushed == [f"shop.example/team/{chart.name}:{__version__}" for chart in CHARTS.values()]
 
 
+def test_a_build_with_its_own_tag_leaves_the_tag_of_the_version_alone(capfd, fake_engine, find):
+    fake_engine("podman", 'test "$1" != push || echo "PUSHED $2"')
+    assert push_images(ROOT, "shop.example", find=find, tag="build-2") == 0
+    pushed = [line.split()[1] for line in capfd.readouterr().out.splitlines() if line.startswith("PUSHED")]
+    assert pushed == [f"shop.example/{chart.name}:build-2" for chart in CHARTS.values()]
+    command = ["make", "--dry-run", "RUN=/bin/true", "images", "IMAGE_TAG=build-2"]
+    assert '--tag "build-2"' in subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
+
+
 @pytest.mark.parametrize("engine", ["docker", "podman", "buildah"])
 @pytest.mark.parametrize(("platform", "builds"), [("linux/amd64", 2), ("", 0)])
 def test_both_images_are_built_for_the_given_platform(capfd, fake_engine, find, engine, platform, builds):

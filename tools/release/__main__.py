@@ -33,7 +33,7 @@ def _image(args: Namespace) -> int:
 def _images(args: Namespace) -> int:
     from tools.release.image import push_images
 
-    return push_images(ROOT, args.registry, args.base, platform=args.platform)
+    return push_images(ROOT, args.registry, args.base, platform=args.platform, tag=args.tag)
 
 
 def _release(args: Namespace) -> int:
@@ -86,6 +86,7 @@ def main() -> int:
     images.add_argument("registry", metavar="HOST/PATH")
     images.add_argument("--base", metavar="IMAGE", help="as for `image`")
     images.add_argument("--platform", default="", metavar="OS/ARCH", help="as for `image`")
+    images.add_argument("--tag", default="", help="the tag of both images (default: the version)")
     images.set_defaults(run=_images)
     release = commands.add_parser("release", help="build everything that a maintainer publishes")
     release.add_argument("--output", type=Path, default=ROOT / "dist", metavar="FOLDER")

@@ -46,19 +46,28 @@ def build_image(
 
 
 def push_images(
-    root: Path, registry: str, base: str | None = None, find: FindProgram = shutil.which, platform: str = ""
+    root: Path,
+    registry: str,
+    base: str | None = None,
+    find: FindProgram = shutil.which,
+    platform: str = "",
+    *,
+    tag: str = "",
 ) -> int:
-    """Builds both images and pushes them under the names that `install --registry` expects. Returns the exit code."""
+    """Builds both images and pushes them under the names that `install --registry` expects. Returns the exit code.
+
+    With a `tag`, the version's tag is left alone, so that the running installation keeps its image.
+    """
     if not registry:
         print("images: name your registry, as in: make images REGISTRY=registry.example/team", file=sys.stderr)
         return 2
     version = tomllib.loads((root / "pyproject.toml").read_text("utf-8"))["project"]["version"]
     for operator, name in (("aruba", "aruba-cloud-operator"), ("component", "component-operator")):
-        tag = f"{registry.rstrip('/')}/{name}:{version}"
-        if code := build_image(root, tag, base, find, operator=operator, platform=platform):
+        image = f"{registry.rstrip('/')}/{name}:{tag or version}"
+        if code := build_image(root, image, base, find, operator=operator, platform=platform):
             return code
-        if subprocess.run([str(find_engine(find)[0]), "push", tag], check=False).returncode:
-            print(f"images: cannot push {tag}: log in to the registry, and run the command again", file=sys.stderr)
+        if subprocess.run([str(find_engine(find)[0]), "push", image], check=False).returncode:
+            print(f"images: cannot push {image}: log in to the registry, and run the command again", file=sys.stderr)
             return 1
     return 0
 

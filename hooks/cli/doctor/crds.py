@@ -1,6 +1,7 @@
 """Checks that the CRDs are installed and match this version."""
 
 import asyncio
+from collections.abc import Iterator
 from typing import Any
 
 from hooks.cli.doctor.expected import ExpectedManifests
@@ -10,6 +11,7 @@ from hooks.cli.shared.setup import OperatorSetup, Step
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
 
 
 async def check_crds(cluster: ApiClient, expected: ExpectedManifests, setup: OperatorSetup) -> list[Finding]:
@@ -19,18 +21,61 @@ async def check_crds(cluster: ApiClient, expected: ExpectedManifests, setup: Ope
     if all(isinstance(live, KubeFailure) for live in found):
         return [not_checked("CRDs", next(live for live in found if isinstance(live, KubeFailure)))]
     fix = setup.reinstall_crds("To install the CRDs of this version", expected.groups)
+    version = expected.names.version
+    pairs = list(zip(desired.values(), found, strict=True))
+    newer = _find_newer_crds(pairs, version)
     problems = {
-        name: finding
-        for (name, crd), live in zip(desired.items(), found, strict=True)
-        if (finding := _check_crd(crd, live, expected.names.version, fix))
+        crd["metadata"]["name"]: finding
+        for crd, live in pairs
+        if (finding := _check_crd(crd, live, version, fix, compare=not newer))
     }
+    if newer:
+        kept = warn(
+            f"the CRDs are newer than this version, which lacks fields or values of {list_first(newer)}",
+            "keep them, because older CRDs would drop fields from your objects",
+        )
+        return [kept, *merge_by_fix(problems)]
     matching = len(desired) - len(problems)
     count = f"{matching} of {len(desired)}" if problems else f"all {len(desired)}"
     summary = [ok(f"CRDs: {count} are established and match this version")] if matching else []
     return [*summary, *merge_by_fix(problems)]
 
 
-def _check_crd(desired: Raw, live: Raw | KubeFailure | None, version: str, fix: Step) -> Finding | None:
+def _find_newer_crds(pairs: list[tuple[Raw, Raw | KubeFailure | None]], version: str) -> list[str]:
+    """Returns the CRDs that accept more than this version's, or nothing if any installed CRD accepts less.
+
+    A CRD does not record its release, but releases only add fields. The fix replaces all CRDs at once, so one newer
+    CRD rules it out for the others too.
+    """
+    newer = []
+    for desired, live in pairs:
+        if not isinstance(live, dict):
+            continue
+        needed, accepted = (
+            set(_list_fields(dig(_find_version(crd, version), "schema", "openAPIV3Schema"))) for crd in (desired, live)
+        )
+        if needed - accepted:
+            return []
+        if accepted - needed:
+            newer.append(desired["metadata"]["name"])
+    return newer
+
+
+def _list_fields(schema: Any, path: str = "") -> Iterator[str]:
+    """Yields the path of each field in a schema, and each value of an enumeration."""
+    if not isinstance(schema, dict):
+        return
+    yield path
+    yield from (f"{path}={value}" for value in schema.get("enum") or ())
+    for name, child in (schema.get("properties") or {}).items():
+        yield from _list_fields(child, f"{path}.{name}")
+    for key in ("items", "additionalProperties"):
+        yield from _list_fields(schema.get(key), f"{path}[]")
+
+
+def _check_crd(
+    desired: Raw, live: Raw | KubeFailure | None, version: str, fix: Step, *, compare: bool
+) -> Finding | None:
     name = desired["metadata"]["name"]
     if live is None:
         return fail(f"CRD {name} is missing", fix)
@@ -43,12 +88,13 @@ def _check_crd(desired: Raw, live: Raw | KubeFailure | None, version: str, fix: 
         if dig(conditions, condition, "status") != "True":
             reason = dig(conditions, condition, "message") or "the API server gives no reason"
             return fail(f"CRD {name} is not {condition}: {reason}", "look for another CRD with the same names")
-    return _compare_version(name, _find_version(desired, version), _find_version(live, version), fix)
+    live_version = _find_version(live, version)
+    if not live_version.get("served"):
+        return fail(f"CRD {name} does not serve {version}", fix)
+    return _compare_version(name, _find_version(desired, version), live_version, fix) if compare else None
 
 
 def _compare_version(name: str, desired: Raw, live: Raw, fix: Step) -> Finding | None:
-    if not live.get("served"):
-        return fail(f"CRD {name} does not serve {desired['name']}", fix)
     for part in ("schema", "subresources"):
         field = find_difference(desired.get(part), live.get(part), part)
         if field:

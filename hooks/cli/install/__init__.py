@@ -49,7 +49,13 @@ def run(args: Namespace) -> int:
     try:
         values = merge_values(args.values, args.set, args.set_string, args.set_file)
         choices = Choices(
-            values, args.registry, tuple(args.restrict_to), tuple(args.databases_in), args.strict, args.confirm_deletion
+            values,
+            args.registry,
+            tuple(args.restrict_to),
+            tuple(args.databases_in),
+            args.strict,
+            args.confirm_deletion,
+            args.image_tag or "",
         )
         return run_with_helm("install", args, lambda: (_export if args.export else _install)(args, choices))
     except InvalidFileError as error:

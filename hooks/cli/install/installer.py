@@ -35,6 +35,7 @@ from hooks.cli.install.values import (
     api_key_secret,
     choose_values,
     chooses_metacontroller,
+    describe_kept_image,
     has_metacontroller,
     missing_team_options,
     raise_memory,
@@ -274,8 +275,10 @@ class Installer:
         name, namespace = installation.name, installation.namespace
         what = f"the {chart.title}{' and Metacontroller' if has_metacontroller(values) else ''}"
         self._report(f"{'Upgrading' if release else 'Installing'} {what} (Helm release {namespace}/{name})")
-        if pin := dig(values, "image", "digest") or dig(values, "image", "tag"):
-            self._report(f"  The values pin its image to {pin}. To use the image of this version, pass --registry.")
+        is_same_version = installation.version == chart_metadata(chart)["version"]
+        choices = self._request.choices
+        if note := describe_kept_image(installation.values, values, choices, is_same_version=is_same_version):
+            self._report(f"  {note}")
         if release:
             await unlock_release(self._cluster, installation, release)
             await self._helm.upgrade(chart, name, namespace, values, force_conflicts=self._request.force_conflicts)

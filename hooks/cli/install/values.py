@@ -33,6 +33,7 @@ class Choices(NamedTuple):
     databases_in: tuple[str, ...] = ()
     strict: bool = False
     confirm_deletion: bool = False
+    image_tag: str = ""
 
 
 def split_choices(choices: Choices, charts: Sequence[OperatorChart]) -> list[Choices]:
@@ -64,12 +65,35 @@ def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, inst
     if choices.registry:
         image = {"registry": "", "repository": f"{choices.registry.rstrip('/')}/{chart.name}", "tag": "", "digest": ""}
         values = merge_values(values, {"image": image})
+    if choices.image_tag:
+        values = merge_values(values, {"image": {"tag": choices.image_tag, "digest": ""}})
     values = merge_values(values, choices.values)
     if choices.restrict_to and chart.has_team_accounts:
         values = _restrict(values, choices.restrict_to)
     if choices.databases_in and chart.has_kind_groups:
         values = merge_values(values, {"enableGroups": dict.fromkeys(_DATABASE_GROUPS, True)})
     return values if installed else _with_default_secrets(chart, values)
+
+
+def describe_kept_image(previous: Raw, values: Raw, choices: Choices, *, is_same_version: bool) -> str:
+    """Returns a note if the Pods may keep their old code although the chart is upgraded, or else an empty string.
+
+    All builds of one version have the same default tag, and a node does not pull a tag that it already has.
+    """
+    if choices.image_tag:
+        return ""
+    if pin := dig(values, "image", "digest") or dig(values, "image", "tag"):
+        return (
+            f"The values pin its image to {pin}. To use the image of this version, pass --registry. "
+            "To run another build, pass --image-tag."
+        )
+    repository = dig(values, "image", "repository")
+    if is_same_version and repository and repository == dig(previous, "image", "repository"):
+        return (
+            "Its image has the version as its tag, so the nodes keep the build that they already have. "
+            "To run a new build, pass --image-tag (docs/operate/upgrade.md)."
+        )
+    return ""
 
 
 def missing_team_options(values: Raw) -> list[TeamOption]:

@@ -9,6 +9,7 @@ from hooks.common.times import parse_duration
 EXAMPLES = """
 %(prog)s --registry registry.example/team --strict --confirm-deletion --restrict-to default
 %(prog)s --strict --dry-run
+%(prog)s --image-tag build-2
 %(prog)s --operator component --restrict-to shop --restrict-to blog
 %(prog)s --operator aruba --client-id-file client-id --client-secret-file client-secret
 %(prog)s --databases-in shop-dev --databases-in shop-prod
@@ -64,6 +65,11 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--timeout", type=parse_duration, default="10m", help=help_text)
     keep_abbreviations(parser)
     help_text = (
+        "tag of the images. Give each build its own tag, because a node does not pull a tag that it already has "
+        "(default: the tag from the last run, or with --registry the version)"
+    )
+    parser.add_argument("--image-tag", type=_parse_image_tag, metavar="TAG", help=help_text)
+    help_text = (
         "ask before any data is deleted, also if kubectl, a Namespace or a GitOps tool deletes it. The command confirm "
         "answers. Upgrades keep this option"
     )
@@ -79,6 +85,12 @@ def add_installation_options(parser: ArgumentParser, operator_help: str) -> None
     )
     parser.add_argument("-n", "--namespace", type=_parse_namespace, help=help_text)
     add_kubeconfig(parser)
+
+
+def _parse_image_tag(text: str) -> str:
+    if not re.fullmatch(r"\w[\w.-]{0,127}", text, re.ASCII):
+        raise ArgumentTypeError(f"{text!r} is not the tag of an image, such as build-2")
+    return text
 
 
 def _parse_registry(text: str) -> str:

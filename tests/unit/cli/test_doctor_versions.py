@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from argparse import Namespace
+from copy import deepcopy
 
 import pytest
 
@@ -20,7 +21,7 @@ from tests.support.component.user import config_map
 from tests.support.pages import REPO_ROOT
 from tests.support.releases import BEFORE_BACKUPS, WITH_HELM_HOOKS_AS_WAVES, extract_release
 from tests.support.time import LoopClock
-from tests.unit.cli.installed import ARUBA_API, InstalledCluster, api_error, only_problem
+from tests.unit.cli.installed import ARUBA_API, CRDS, InstalledCluster, api_error, only_problem
 
 
 async def test_a_plural_that_another_api_group_also_has_is_reported() -> None:
@@ -34,6 +35,30 @@ async def test_a_plural_that_another_api_group_also_has_is_reported() -> None:
     }
     installation.paths["/apis/silent.example/v1"] = api_error(503)
     assert (await only_problem(installation)).what.endswith("only one of backups.arubacloud.com and backups.velero.io")
+
+
+def spec_fields(installation: InstalledCluster, plural: str) -> dict:
+    (version,) = installation.paths[f"{CRDS}/{plural}.arubacloud.com"]["spec"]["versions"]
+    return version["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]
+
+
+@pytest.mark.parametrize("addition", [{"profile": {"type": "string"}}, {"powerState": {"enum": ["On", "Off", "Idle"]}}])
+async def test_newer_crds_are_kept_also_if_another_crd_differs_only_in_its_text(addition) -> None:
+    installation = InstalledCluster()
+    installation.paths = deepcopy(installation.paths)
+    spec_fields(installation, "cloudservers").update(addition)
+    spec_fields(installation, "vpcs")["tags"]["description"] = "Another text."
+    found = await only_problem(installation)
+    assert str(found).startswith("warn  the CRDs are newer than this version")
+    assert found.steps == ("keep them, because older CRDs would drop fields from your objects",)
+
+
+async def test_crds_that_lack_a_field_must_be_replaced_even_if_they_have_another() -> None:
+    installation = InstalledCluster()
+    installation.paths = deepcopy(installation.paths)
+    spec_fields(installation, "cloudservers")["profile"] = {"type": "string"}
+    del spec_fields(installation, "vpcs")["tags"]
+    assert str(await only_problem(installation)).startswith("fail  CRD ")
 
 
 async def downgrade_findings(installation: InstalledCluster, older) -> list[str]:

@@ -23,7 +23,7 @@ from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
 from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.install.team_namespaces import check_namespaces_usable
-from hooks.cli.install.values import Choices, choose_values, raise_memory
+from hooks.cli.install.values import Choices, choose_values, describe_kept_image, raise_memory
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import ARUBA, COMPONENT  # the Helm charts of the two operators
 from hooks.cli.shared.setup import OperatorSetup  # how an operator was installed
@@ -456,6 +456,40 @@ def test_the_export_has_only_the_metacontroller_that_the_values_choose(capsys):
     assert main([*EXPORT, "--set", "component.metacontroller.enabled=true"]) == 0
     servers = [item for item in yaml.safe_load_all(capsys.readouterr().out) if item["kind"] == "StatefulSet"]
     assert [item["metadata"]["namespace"] for item in servers] == [COMPONENT.namespace]
+
+
+@pytest.mark.parametrize("chart", [ARUBA, COMPONENT], ids=["aruba", "component"])
+@pytest.mark.parametrize("pin", [{}, {"tag": "build-1"}, {"digest": "sha256:" + "0" * 64}])
+def test_an_upgrade_with_an_image_tag_changes_the_image_of_the_pods(chart, pin):
+    previous = choose_values(chart, {}, Choices({"image": pin}, registry="r.example"), installed=False)
+    choices = Choices({}, image_tag="1234567")
+    values = choose_values(chart, previous, choices, installed=True)
+    (deployment,) = (item for item in render_chart(chart, "a", "b", values) if item["kind"] == "Deployment")
+    assert deployment["spec"]["template"]["spec"]["containers"][0]["image"] == f"r.example/{chart.name}:1234567"
+    assert not describe_kept_image(previous, values, choices, is_same_version=True)
+
+
+@pytest.mark.parametrize(
+    ("image", "is_same_version", "note"),
+    [
+        ({"repository": "old"}, True, "the nodes keep the build that they already have"),
+        ({"repository": "old", "tag": "build-1"}, False, "The values pin its image to build-1"),
+        ({"repository": "old"}, False, ""),
+        ({"repository": "new"}, True, ""),
+    ],
+)
+def test_an_upgrade_says_when_the_pods_keep_their_code(image, is_same_version, note):
+    previous = {"image": {"repository": "old"}}
+    printed = describe_kept_image(previous, {"image": image}, Choices({}), is_same_version=is_same_version)
+    assert note in printed
+    assert bool(printed) == bool(note)
+
+
+@pytest.mark.parametrize("tag", ["", "team/operator:2"])
+def test_an_invalid_image_tag_is_refused(capsys, tag):
+    with pytest.raises(SystemExit):
+        main([*EXPORT, "--image-tag", tag])
+    assert "is not the tag of an image" in capsys.readouterr().err
 
 
 async def plan_installation(cluster, helm, choices):
