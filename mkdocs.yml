@@ -46,6 +46,8 @@ nav:
       - start/limits.md
       - start/faq.md
       - start/glossary.md
+      - Changelog: repository/CHANGELOG.md
+      - repository/SECURITY.md
       - contents.md
   - Cloud resources:
       - Tutorial: cloud/tutorial.md
@@ -68,7 +70,6 @@ nav:
           - reference/manifests.md
           - reference/annotations.md
           - reference/phases.md
-          - reference/messages.md
   - Applications:
       - Tutorial: apps/tutorial.md
       - How it works: apps/how-it-works.md
@@ -114,7 +115,6 @@ nav:
       - operate/sizing.md
       - operate/performance.md
       - Reference:
-          - reference/advice.md
           - reference/installation.md
           - reference/upgrade-notes.md
           - reference/strict.md
@@ -131,17 +131,23 @@ nav:
       - Overview: reference/commands.md
       - reference/commands/common-options.md
       - reference/commands/*
-  - Troubleshooting: troubleshooting.md
-  - Project:
-      - Changelog: repository/CHANGELOG.md
+  - Troubleshooting:
+      - incident.md
+      - By symptom: troubleshooting.md
+      - reference/messages.md
+      - Reference:
+          - reference/outages.md
+          - reference/vault-errors.md
+          - reference/advice.md
+  - Contributors:
       - repository/CONTRIBUTING.md
-      - repository/TESTING.md
-      - repository/RELEASING.md
-      - repository/SECURITY.md
       - architecture.md
+      - repository/TESTING.md
+      - contributing/*
+      - repository/RELEASING.md
       - Background: [background/*]
-      - Italiano:
-          - Panoramica: it/README.md
-          - it/local-mode.md
-          - it/web-server.md
-          - it/how-it-works.md
+  - Italiano:
+      - Panoramica: it/README.md
+      - it/local-mode.md
+      - it/web-server.md
+      - it/how-it-works.md

@@ -84,11 +84,15 @@ def report(item: Object) -> Report:
     status = item.get("status") or {}
     stalled = condition(item, "Stalled").get("status") == "True"
     reason = str(condition(item, "Ready").get("reason"))
-    message = read_message(status, status.get("message", ""))
+    return report_of(status, str(status.get("phase")), reason, status.get("message", ""), stalled=stalled)
+
+
+def report_of(status: Object, phase: str, reason: str, stored_text: str, *, stalled: bool) -> Report:
+    message = read_message(status, stored_text)
     texts = map(with_placeholders, (str(message), message.cause))
     labels = (advice.action if advice.name == MANUAL_STEP.name else advice.name for advice in message.advice)
     advice = tuple(dict.fromkeys(map(with_placeholders, labels)))
-    return Report(str(status.get("phase")), reason, stalled, *texts, advice, status.get("message", ""), message)
+    return Report(phase, reason, stalled, *texts, advice, stored_text, message)
 
 
 def with_placeholders(text: str) -> str:

@@ -6,10 +6,10 @@ import re
 
 import pytest
 
-from tests.docs.messages import CHAPTERS, PAGE, entry_for, group_rows, page  # a situation provokes one message
+from tests.docs.messages import CLOUD_SITUATIONS, PAGE, page, report_for  # a situation provokes one message
 from tests.docs.situation import Report
+from tests.docs.situations_components import COMPONENT_SITUATIONS
 
-ALL_SITUATIONS = [(chapter.title, situation) for chapter in CHAPTERS for situation in chapter.situations]
 REASONS_THAT_NEED_A_NAME = (
     "WaitingForReferences",
     "DependencyFailed",
@@ -46,17 +46,17 @@ def assert_has_only_the_first_advice(report: Report) -> None:
 @pytest.mark.core
 def test_the_page_is_up_to_date_and_each_message_has_a_next_step() -> None:
     """If this fails after a change of a message: run `python -m tests.docs.messages --write`."""
-    entries = [entry_for(chapter, situation) for chapter, situation in ALL_SITUATIONS]  # each runs the operator
-    for (_, situation), (_, report) in zip(ALL_SITUATIONS, entries, strict=True):
+    reports = [report_for(situation) for situation in CLOUD_SITUATIONS]  # each runs the operator
+    for situation, report in zip(CLOUD_SITUATIONS, reports, strict=True):
         assert situation.must_name in report.message, situation.title
         assert report.advice or NEXT_STEP.search(report.message) or INVALID_FIELD.match(report.message), report.message
         assert_has_only_the_first_advice(report)
-    assert page(group_rows(entries)) == PAGE.read_text()
+    assert page(reports, map(report_for, COMPONENT_SITUATIONS)) == PAGE.read_text()
 
 
 def test_messages_about_other_objects_name_those_objects() -> None:
     assert [
         situation.title
-        for _, situation in ALL_SITUATIONS
+        for situation in CLOUD_SITUATIONS
         if situation.reason in REASONS_THAT_NEED_A_NAME and not situation.must_name
     ] == []

@@ -1,11 +1,11 @@
-"""The examples of the toolkit in TESTING.md pass."""
+"""The examples of the page about the test toolkit pass."""
 
 import re
 from pathlib import Path
 
 import pytest
 
-PAGE = Path(__file__).parents[2] / "TESTING.md"
+PAGE = Path(__file__).parents[2] / "docs/contributing/toolkit.md"
 
 
 @pytest.mark.sweep

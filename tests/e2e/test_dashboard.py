@@ -7,10 +7,12 @@ import re
 from contextlib import closing
 
 import pytest
+import yaml
 
 from tests.e2e.browser import chromium
 from tests.process.local.conftest import checkout, new_reader, reader_type
 from tests.process.local.reader import STATE_FOLDER, GuideReader
+from tests.support.component.user import blueprint, component, config_map
 
 __all__ = ["checkout", "new_reader", "reader_type"]  # fixtures; `new_reader` needs the other two
 pytestmark = pytest.mark.real_time
@@ -201,3 +203,22 @@ async def test_a_component_has_its_own_view_with_its_own_url(new_reader, tmp_pat
         await page.until_text("#edits", "data.password")
         assert await page.post("se/log", type="browser") == []
     assert "Traceback" not in new_reader.output
+
+
+async def test_the_ready_groups_of_a_large_tree_start_folded(new_reader, tmp_path):
+    files = {f"{number}.yaml": config_map(f"{{{{ name }}}}-{number}") for number in range(20)}
+    objects = [blueprint("app") | {"spec": {"files": files}}]
+    objects += (component(name, sourceRef={"blueprint": {"name": "app"}}) for name in ("dev", "prod"))
+    new_reader.start_local_mode()
+    new_reader.run(f"kubectl apply -f - <<'YAML'\n{yaml.safe_dump_all(objects)}YAML")
+    new_reader.run("kubectl wait --for=condition=Ready component --all --timeout=10m")
+    async with chromium(tmp_path) as page:
+        await page.visit(page_url(new_reader))
+        assert "ConfigMap" not in await page.until_text("#objects", "dev .*20 inside .* prod .*20 inside")
+        await page.click("#objects .fold")
+        assert "prod-0" not in await page.until_text("#objects", "ConfigMap dev-0")
+        await page.press(ENTER)  # the button has kept the focus
+        await page.until_text("#objects", "dev .*20 inside .* prod .*20 inside")
+        await page.type("#filter", "prod-7")
+        await page.until_text("#objects", "^ConfigMap prod-7")
+        assert await page.post("se/log", type="browser") == []

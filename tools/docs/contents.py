@@ -15,7 +15,7 @@ PATH = "contents.md"
 _OUTSIDE = "repository/"
 """The navigation has the files outside docs/ below this folder."""
 _GUIDES = ("cloud/", "apps/", "operate/", "troubleshooting.md")
-_STEP = re.compile(r"\d\. |(Check the result|Undo|Next steps|Before you start)$")
+_STEP = re.compile(r"\d\. |(Check the result|Undo|Clean up|Next steps|Before you start)$")
 """Matches the headings that say nothing without the rest of their page."""
 _CODE_BLOCK = re.compile(r"^```.*?^```$", re.DOTALL | re.MULTILINE)
 

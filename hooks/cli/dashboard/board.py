@@ -108,7 +108,7 @@ class Board:
 
     def _invalidate_rows(self) -> None:
         self._rows = None
-        self._cached_views.clear()  # the Events of a Component depend on its objects
+        self._cached_views.clear()  # the Events that are shown depend on the objects
 
     def rows(self) -> list[BoardRow]:
         """Returns all objects, each owner before its dependents, and failures first."""
@@ -155,7 +155,7 @@ class Board:
         events = (entry for informer in self._event_informers for entry in informer.items.values())
         if component:
             shown = {row.key[:3] for row in select_component(self.rows(), component)}
-            events = (entry for entry in events if itemgetter("kind", "namespace", "name")(entry[1]) in shown)
+            events = (entry for entry in events if _subject_of(entry[1]) in shown)
         # Each class has its own limit, so that frequent Events do not displace the Warnings.
         by_class: dict[tuple[str, bool], list[tuple[str, Raw]]] = defaultdict(list)
         for order, event in events:
@@ -164,7 +164,23 @@ class Board:
         newest = []
         for entries in by_class.values():
             newest += heapq.nlargest(MAX_EVENTS, entries, key=itemgetter(0))
-        return {"events": [event for _, event in sorted(newest, key=itemgetter(0), reverse=True)]}
+        latest_first = [event for _, event in sorted(newest, key=itemgetter(0), reverse=True)]
+        return {"events": self._mark_past_warnings(latest_first)}
+
+    def _mark_past_warnings(self, events: list[Raw]) -> list[Raw]:
+        """Adds `since` to each Warning whose object is now ready or deleted, so that it does not look current."""
+        styles = {row.key[:3]: row.style for row in self.rows() if not row.listed_by}
+        knows_all_objects = not self._has_unread_kinds() and self._component_informer.status in (200, 404)
+        marked = []
+        for event in events:
+            style = styles.get(_subject_of(event))
+            if event["type"] == "Warning" and style == "good":
+                marked.append(event | {"since": "now ready"})
+            elif event["type"] == "Warning" and style is None and knows_all_objects:
+                marked.append(event | {"since": "now deleted"})
+            else:
+                marked.append(event)
+        return marked
 
     def _has_unread_kinds(self) -> bool:
         informers = (informer for informer in self._cloud_informers if informer not in self._without_crd)
@@ -183,6 +199,10 @@ class Board:
 def _matches(terms: list[str], values: Iterable[object]) -> bool:
     text = " ".join(map(str, values)).lower()
     return all(term in text for term in terms)
+
+
+def _subject_of(event: Raw) -> tuple[str, str, str]:
+    return event["kind"], event["namespace"], event["name"]
 
 
 def _to_schedule_entry(raw: Raw) -> _CloudEntry:

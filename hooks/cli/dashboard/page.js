@@ -2,6 +2,7 @@
 const EVERY = 500;
 const DETAILS_EVERY = 5000; // The details of an object cost requests to the cluster.
 const REST = 4; // After a slow answer, it waits this many times as long, so that the command does not need a whole core.
+const SCREEN = 30; // About as many rows as fit into a window.
 const LOST = "The command that serves this page is not responding. Start it again, and open the address that it prints.";
 
 const byId = (id) => document.getElementById(id);
@@ -18,6 +19,8 @@ const NO_DETAILS = {
 let [state, details] = [EMPTY, NO_DETAILS];
 let view = {}; // What the address asks for: a filter, a Component as NAMESPACE/NAME, and the ID of an open object.
 let linkToFocus = null; // The `subject` of a link that gets the focus when it is drawn.
+let openDepth = null; // Groups at this depth or below start folded. It is chosen once, so that rows do not move later.
+const foldedByUser = new Map(); // Whether the user has folded or opened a group, by the ID of its owner.
 const wakers = new Set();
 
 function element(tag, className, textContent = "") {
@@ -72,9 +75,50 @@ function objectRow(object) {
   const link = element("a", object.component ? "name component" : "name", object.name);
   const opens = object.component ? { component: object.component } : { object: object.id };
   made.firstChild.after(Object.assign(link, { opens, subject: object.component || object.id }));
+  if (object.isGroup) made.append(foldButton(object));
   made.style.setProperty("--depth", object.depth);
   made.ariaLevel = object.depth + 1;
   return made;
+}
+
+function foldButton({ id, name, folded }) {
+  const button = element("button", "fold");
+  Object.assign(button, { group: id, ariaExpanded: !folded, ariaLabel: `Objects of ${name}` });
+  button.addEventListener("click", () => {
+    foldedByUser.set(id, !folded);
+    draw();
+    [...byId("objects").querySelectorAll(".fold")].find(({ group }) => group === id)?.focus();
+  });
+  return button;
+}
+
+// Returns the deepest level down to which the tree fits on a screen. The roots are always shown.
+function fittingDepth(objects) {
+  if (objects.length <= SCREEN) return Infinity;
+  let depth = 0;
+  while (objects.filter((object) => object.depth <= depth + 1).length <= SCREEN) depth += 1;
+  return objects.filter((object) => object.depth === 0).length === 1 ? Math.max(depth, 1) : depth;
+}
+
+// Leaves out the members of folded groups. A group with an object that is not ready is open unless the user folds it.
+function withoutFolded(objects) {
+  if (view.filter) return objects;
+  if (!state.loading) openDepth ??= fittingDepth(objects);
+  const shown = [];
+  for (let index = 0; index < objects.length; index += 1) {
+    const object = objects[index];
+    let end = index + 1;
+    while (objects[end]?.depth > object.depth) end += 1;
+    const members = objects.slice(index + 1, end);
+    const unready = members.filter((member) => member.tone !== "good").length;
+    const startsFolded = !unready && object.depth >= (openDepth ?? Infinity);
+    const folded = members.length > 0 && (foldedByUser.get(object.id) ?? startsFolded);
+    const summary = [`${members.length} inside`, ...(unready ? [`${unready} of them not ready`] : [])];
+    const facts = folded ? [...summary, ...(object.facts ?? [])] : object.facts;
+    shown.push({ ...object, facts, folded, isGroup: members.length > 0 });
+    if (folded) index = end - 1;
+  }
+  return shown;
 }
 
 // The links follow the view without new rows, which would light up as changes.
@@ -102,10 +146,10 @@ function whyRow(paragraph) {
 
 function eventRow(event) {
   return row(
-    event.type === "Warning" ? "bad" : "busy",
+    event.since ? "idle past" : event.type === "Warning" ? "bad" : "busy",
     ["quiet", clock(event.time)],
     ["", `${event.kind} ${event.name} ${event.place}`],
-    ["tone", event.reason],
+    ["tone", [event.reason, event.since].filter(Boolean).join(", ")],
     ["message", event.message],
   );
 }
@@ -220,7 +264,7 @@ function draw() {
   fill("edits-advice", details.edits.advice ?? [], (advice) => adviceElement("li", advice));
   fill("bar", ["good", "busy", "leaving", "warn", "bad", "idle"].map((name) => [name, count(name)]), share);
   fill("problems", state.problems, (text) => element("li", "", text));
-  fill("objects", placedInTree(state.objects), objectRow);
+  fill("objects", placedInTree(withoutFolded(state.objects)), objectRow);
   updateLinks();
   fill("events", events.map(placed), eventRow);
   fill("calls", (state.calls ?? []).filter((call) => byId("reads").checked || call.method !== "GET"), callRow);
@@ -279,6 +323,7 @@ function followAddress() {
   if (view.component !== before.component) {
     [state, details] = [{ ...EMPTY, source: state.source }, NO_DETAILS];
     linkToFocus = before.component || null;
+    openDepth = null;
     if (before.component !== undefined) byId("title").focus();
     draw();
   } else if (view.object !== before.object) {

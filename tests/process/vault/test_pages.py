@@ -108,14 +108,14 @@ def test_the_policy_of_the_page_allows_only_reads(unshared_bao: OpenBao, tmp_pat
         assert unshared_bao.request(method, path, {}, token=token).status_code == 403, path
 
 
-def test_every_vault_error_on_the_troubleshooting_page_exists_in_the_code() -> None:
+def test_every_vault_error_in_the_reference_exists_in_the_code() -> None:
     """Each part of a message between the placeholders "…" must be in the code or come from Vault."""
     packages = (PACKAGE_ROOT / "aruba" / package for package in ("credentials", "cloud"))
     code = "".join(path.read_text() for package in packages for path in package.glob("*.py"))
     code = code.replace("{_NOT_KV2}", vault._NOT_KV2).replace("{state}", "deleted")  # fills in two f-strings
     code += "".join((PACKAGE_ROOT / "common" / name).read_text() for name in ("parsing/files.py", "http/errors.py"))
     messages_of_vault = ("Vault is sealed", "invalid role or secret ID", "permission denied")
-    section = (REPO_ROOT / "docs/troubleshooting.md").read_text().split("## Vault errors")[1]
+    section = (REPO_ROOT / "docs/reference/vault-errors.md").read_text()
     table = section.split("| The message says |")[1].split("\n\n")[0]
     first_cells = [line.split(" | ")[0] for line in table.splitlines() if line.startswith("| `")]
     messages = [message for first in first_cells for message in re.findall(r"`(.+?)`", first)]

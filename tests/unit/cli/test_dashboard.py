@@ -29,6 +29,7 @@ from hooks.fakes.loopback import Loopback
 from tests.fakes.kubernetes.widgets import CRDS
 from tests.support.manifests import project
 from tests.support.time import LoopClock
+from tests.support.types import MERGE_PATCH_HEADERS
 
 PROJECTS = f"{ARUBA_API}/namespaces/default/projects"
 
@@ -124,6 +125,27 @@ async def test_frequent_events_do_not_displace_a_warning_and_only_normal_ones_ar
             *[("Normal", "Created", False)] * 2,
             ("Warning", "InUse", False),
         ]
+
+
+@pytest.mark.parametrize(("forbidden", "of_missing"), [("nothing", "now deleted"), ("/projects", None)])
+async def test_a_warning_is_marked_as_past_if_its_object_is_ready_or_known_to_be_deleted(forbidden, of_missing):
+    async with running_board(forbidden) as (board, _, user):
+        await install_project_crd(user)
+        for name, ready in (("solved", "True"), ("failing", "False")):
+            await user.post(PROJECTS, json=project(name))
+            condition = {"type": "Ready", "status": ready, "reason": "Some", "message": "", "observedGeneration": 1}
+            condition["lastTransitionTime"] = "2026-01-01T00:00:00Z"
+            status = {"phase": "Active", "observedGeneration": 1, "conditions": [condition]}
+            path = f"{PROJECTS}/{name}/status"
+            (await user.patch(path, json={"status": status}, headers=MERGE_PATCH_HEADERS)).raise_for_status()
+        for name in ("solved", "failing", "missing"):
+            involved = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "Project", "namespace": "default"}
+            event = {"apiVersion": "v1", "kind": "Event", "metadata": {"name": name}, "type": "Warning"}
+            event["involvedObject"] = involved | {"name": name}
+            (await user.post("/api/v1/namespaces/default/events", json=event)).raise_for_status()
+        await asyncio.sleep(1)
+        since = {event["name"]: event.get("since") for event in board.build_state()["events"]}
+        assert since == {"solved": of_missing and "now ready", "failing": None, "missing": of_missing}
 
 
 def deleting(kind: str, reason: str, message: str, **status) -> dict:

@@ -26,7 +26,7 @@ def on_files(files: Files, config: MkDocsConfig) -> Files:
 
 
 def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
-    page.meta["search"] = {"boost": search_weight(page.file.src_uri)}
+    page.meta.setdefault("search", {"boost": search_weight(page.file.src_uri)})  # source files exclude themselves
     return indent_lists(markdown)
 
 

@@ -38,6 +38,7 @@ def _replace_patterns(item: Any, matches: dict[str, list[str]]) -> Any:
 
 def search_weight(page: str) -> float:
     """Puts guides first among the results of a search. Most who search want to do something, and read English."""
-    if page.startswith(("start/", "cloud/", "apps/", "operate/", "troubleshooting.md")):
+    if page.startswith(("start/", "cloud/", "apps/", "operate/", "troubleshooting.md", "incident.md")):
         return 2
-    return 0.02 if page.startswith(("it/", "background/", "repository/C", "repository/tests/")) else 1
+    is_for_contributors = page.startswith(("background/", "contributing/", "repository/C", "repository/tests/"))
+    return 0.02 if is_for_contributors or page.startswith("it/") else 1
