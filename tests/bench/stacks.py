@@ -29,4 +29,18 @@ async def stacks(count: int, real: bool = False) -> list[Figure]:
             figures.append(Figure("to_active", active - began, "seconds"))
             figures.append(Figure("to_gone", time.monotonic() - active, "seconds"))
         assert not env.resources(), f"{env.resources()} resources are left in the cloud"
-        return limited([*figures, *await report()], passes=20)  # at most 20 passes for each object
+        figures += await report()
+        return limited([*figures, *_all_requests(figures)], passes=23)
+
+
+def _all_requests(figures: list[Figure]) -> list[Figure]:
+    """Adds up the requests of the webhooks and of Metacontroller. Only the real Metacontroller counts its own."""
+    values = {figure.name: figure.value for figure in figures}
+    if "metacontroller_requests" not in values:
+        return []
+    of_hooks = values["kubernetes_reads"] + values["kubernetes_writes"]
+    total = of_hooks + values["metacontroller_requests"] / values["objects"]
+    limit = (
+        55 if values["objects"] > 200 else None
+    )  # fewer objects share fewer reads, and Metacontroller's start counts
+    return [Figure("kubernetes_requests", total, "per-object", limit, goal=36)]

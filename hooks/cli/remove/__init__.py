@@ -8,7 +8,7 @@ from argparse import Namespace
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
-from hooks.cli.plan.cloud import plan_writes, print_cloud_plan
+from hooks.aruba.model.phases import API_VERSION
 from hooks.cli.remove import remedies
 from hooks.cli.remove.forecast import ComponentForecast, Forecast, forecast_deletion
 from hooks.cli.remove.sources import LiveObject, Neighbours, find_sources, list_neighbours, plan_sources
@@ -28,15 +28,17 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.text import list_first, one_line
-from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.engine.decide.dependencies import dependency_names
+from hooks.component.engine.decide.protection import has_hooks_to_run
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.remedies import DELETE_OBJECT
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Reason
 from hooks.kube.transport import JSON
 
+FIRST_POLL_INTERVAL = 0.05
 POLL_INTERVAL = 0.5
+"""The interval between two reads grows to this many seconds. Most deletions end sooner."""
 BLOCKED_LIMIT = 30.0
 """Seconds for which a blocked deletion is awaited. A Component that is being deleted too blocks only briefly."""
 
@@ -65,8 +67,8 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         print_message("The chart's delete hooks will run.")
     _print_forecasts([*forecasts, *([Forecast(live.key, deleted=True)] if live else []), *source_forecasts])
     _print_notes(source_forecasts, (live, *to_delete), args)
-    print_cloud_plan(in_cloud := await plan_writes(cluster, (), deleted, args), args)
-    if in_cloud and not in_cloud.succeeds and to_start:
+    would_finish = await _print_cloud_plan(cluster, deleted, args)
+    if to_start and not would_finish:
         raise CommandError("nothing was deleted, because the deletion of these cloud objects would not finish")
     if args.dry_run:
         print_message("Nothing was deleted, because of --dry-run")
@@ -80,6 +82,17 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         await _wait_until_gone(cluster, item, args)
         print_message(f"{item.key} is deleted")
     return 0
+
+
+async def _print_cloud_plan(cluster: ApiClient, deleted: Sequence[Raw], args: Namespace) -> bool:
+    """Prints what the deletion does in the cloud. Returns False if it would not finish there."""
+    if not any(obj["apiVersion"] == API_VERSION for obj in deleted):
+        return True
+    from hooks.cli.plan import cloud  # noqa: PLC0415 - slow to import
+
+    report = await cloud.plan_writes(cluster, (), deleted, args)
+    cloud.print_cloud_plan(report, args)
+    return report is None or report.succeeds
 
 
 def _print_notes(source_forecasts: list[Forecast], deleted: Iterable[LiveObject | None], args: Namespace) -> None:
@@ -166,4 +179,4 @@ async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace
             if item.resource != COMPONENT:
                 raise CommandError(f"{cause}. Check that its controller runs")
             raise CommandError(cause, component_key(item.key.namespace, item.key.name).advise(EXPLAIN))
-        await clock.sleep(POLL_INTERVAL)
+        await clock.sleep(min(max(FIRST_POLL_INTERVAL, (now - started) / 20), POLL_INTERVAL))

@@ -19,6 +19,7 @@ from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal, forecast_without_reading
 from hooks.component.engine.decide.protection import DeletePolicies
 from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.ownership import OwnedPvcs, OwnerId, owner_id, owner_of
 from hooks.component.engine.read.component import Component
@@ -93,8 +94,7 @@ async def preview_deletions(cluster: ApiClient, request: DeletionRequest) -> Del
     request = request._replace(policies=request.policies._replace(kinds=kinds))
     live: dict[Key, Raw] = {}
     unread: dict[Key, str] = {}
-    for item in request.items:
-        found = await access.read(item)
+    for item, found in zip(request.items, await run_concurrently(map(access.read, request.items)), strict=True):
         if isinstance(found, KubeFailure):
             unread[item.key] = "you cannot read it" if found.permanent else found.text
         elif found:

@@ -11,7 +11,6 @@ from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, S
 from hooks.common.webhook_api.requests import Parent, SyncCall
 from hooks.component.controllers.backoff import BackoffTracker
 from hooks.component.controllers.customize import is_wait_watched, poll_delays
-from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run
 from hooks.component.controllers.dependencies import Subscribe
 from hooks.component.controllers.desired.inputs import load_secrets
 from hooks.component.controllers.ports import Ports
@@ -23,6 +22,7 @@ from hooks.component.controllers.wakeups.watch_leases import (
     delete_watch_leases,
     ensure_watch_leases,
 )
+from hooks.component.engine.decide.protection import has_hooks_to_run
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.report.outcome import (
     DELETED,

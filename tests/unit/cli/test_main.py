@@ -49,9 +49,10 @@ print(*set(sys.modules) - before)
 
 
 @pytest.mark.sweep
-def test_deploy_does_not_import_the_operator():
+@pytest.mark.parametrize("command", ["deploy", "remove"])
+def test_a_command_does_not_import_the_operator(command):
     """Its controllers and its logging would add half a second to each run."""
-    script = "import sys, hooks.cli.deploy; print(*sys.modules)"
+    script = f"import sys, hooks.cli.{command}; print(*sys.modules)"
     imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
     assert {"hooks.component.controllers", "hooks.common.telemetry"}.isdisjoint(imported)
 

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.cli import remove
+from hooks.cli.plan import cloud
 from hooks.cli.shared.deployed import MANAGED_LABEL
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
@@ -269,9 +270,9 @@ async def test_nothing_is_deleted_if_the_plan_for_the_cloud_fails(monkeypatch):
     async def failing_plan(*_arguments):
         return SimpleNamespace(succeeds=False)
 
-    monkeypatch.setattr(remove, "plan_writes", failing_plan)
-    monkeypatch.setattr(remove, "print_cloud_plan", lambda *_arguments: None)
-    await assert_refused(deployed(), "would not finish")
+    monkeypatch.setattr(cloud, "plan_writes", failing_plan)
+    monkeypatch.setattr(cloud, "print_cloud_plan", lambda *_arguments: None)
+    await assert_refused(deployed(inventory=[record("VPC", "net")]), "would not finish")
 
 
 async def test_a_running_deletion_is_not_requested_again_and_keeps_its_source():
@@ -404,9 +405,9 @@ async def test_the_plan_for_the_cloud_stops_neither_a_possible_nor_a_running_del
     async def plan(*_arguments):
         return SimpleNamespace(succeeds=succeeds)
 
-    monkeypatch.setattr(remove, "plan_writes", plan)
-    monkeypatch.setattr(remove, "print_cloud_plan", lambda *_arguments: None)
-    cluster = deployed()
+    monkeypatch.setattr(cloud, "plan_writes", plan)
+    monkeypatch.setattr(cloud, "print_cloud_plan", lambda *_arguments: None)
+    cluster = deployed(inventory=[record("VPC", "net")])
     if is_running:
         finish_deletion_after(cluster, 0.7)
     assert await cluster.run(REMOVE) == 0

@@ -10,7 +10,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent
-from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.decide.protection import has_hooks_to_run
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
@@ -18,16 +18,8 @@ from hooks.component.engine.read.helm_hooks import SplitManifests, read_hooks
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.resources import COMPONENT, NAMESPACES
-from hooks.component.model.status import Operation, OperationStage, OperationType
+from hooks.component.model.status import Operation, OperationStage
 from hooks.component.stored.release import legacy_hooks_secret_name, release_secret_name
-
-
-def has_hooks_to_run(component: Component) -> bool:
-    """Says whether delete hooks must still run. They can destroy data, so none runs if the objects are orphaned."""
-    operation, spec = component.status.operation, component.raw.get("spec") or {}
-    if operation is None or (operation.type, operation.stage) == (OperationType.DELETE, OperationStage.DONE):
-        return False
-    return bool(operation.deleteHooksIn) and not spec.get("skipHooks") and not delete_policies(component).orphan
 
 
 async def run_delete_hooks(component: Component, operation: Operation, rollout: Rollout, ports: Ports) -> Plan | Fault:

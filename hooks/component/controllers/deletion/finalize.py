@@ -9,7 +9,7 @@ from hooks.common.text import list_first
 from hooks.component.clusters.remotes import no_slot_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.confirmation import Question, await_confirmation
-from hooks.component.controllers.deletion.delete_hooks import has_hooks_to_run, run_delete_hooks
+from hooks.component.controllers.deletion.delete_hooks import run_delete_hooks
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
 from hooks.component.controllers.handover import check_handed_over
 from hooks.component.controllers.ports import Ports
@@ -18,7 +18,7 @@ from hooks.component.engine.act.deletion_checks import find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import is_settled
 from hooks.component.engine.decide.operation import NO_OPERATION
-from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.decide.protection import delete_policies, has_hooks_to_run
 from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.decide.reverts import is_paused
 from hooks.component.engine.decide.steps import Plan

@@ -43,7 +43,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET
 from hooks.component.model.names import HOOK, HOOK_RUN, UPDATE_POLICY
 from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
-from hooks.component.model.status import Item, Key, LeftResource, OperationStage
+from hooks.component.model.status import Item, Key, LeftResource, OperationStage, OperationType
 
 _BY_POLICY = "by its delete policy"
 
@@ -169,6 +169,14 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         left_resources=component.status.leftResources,
         rules_version=operation.rulesVersion if operation else 0,
     )
+
+
+def has_hooks_to_run(component: Component) -> bool:
+    """Says whether delete hooks must still run. They can destroy data, so none runs if the objects are orphaned."""
+    operation, spec = component.status.operation, component.raw.get("spec") or {}
+    if operation is None or (operation.type, operation.stage) == (OperationType.DELETE, OperationStage.DONE):
+        return False
+    return bool(operation.deleteHooksIn) and not spec.get("skipHooks") and not delete_policies(component).orphan
 
 
 def decide_deletion(
