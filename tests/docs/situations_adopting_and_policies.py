@@ -377,9 +377,11 @@ async def back_in_source(system: System) -> str:
 
 
 CONFIRMS_PRUNES = {"kinds": ("Snapshot",), "environ": {"ARUBA_BLOCKED_PRUNE_POLICY": "confirm"}}
+ASKS_FIRST = {"environ": {"ARUBA_CONFIRM_DELETION": "true"}}
 SUBNET = "Subnet default/shop"
 BLOCKED_DELETIONS = [
     Situation("The deletion has just been requested", "DeletionDelayed", deleted_with()),
+    Situation("The installation asks first", "ConfirmationRequired", deleted_with("BlockStorage"), options=ASKS_FIRST),
     Situation("An owner is protected", "DeletionBlocked", owner_is_protected, must_name="VPC default/shop"),
     Situation(
         "Another object asks for its data", "DeletionBlocked", wanted_by_other_object, "BlockStorage default/files"
