@@ -2,17 +2,21 @@
 
 import json
 from argparse import Namespace
+from collections.abc import Sequence
+from itertools import pairwise
 
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import find_component
-from hooks.cli.shared.formatting import MAX_CELL_LENGTH, format_table, print_message
+from hooks.cli.shared.formatting import MAX_CELL_LENGTH, format_table, print_message, print_stderr
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, require_history
 from hooks.cli.shared.views import message_of
 from hooks.common.text import one_line
 from hooks.common.times import format_time
 from hooks.component.model.status import Revision
+
+_GAPS_NOTE = "note: some numbers are missing, because those revisions changed no object or never became ready"
 
 
 def run(args: Namespace) -> int:
@@ -32,13 +36,20 @@ async def print_history(objects: ObjectClient, namespace: str, args: Namespace) 
         changes = _describe_changes(entry)
         cells = (entry.revision, ready_at, entry.sourceRevision or "", entry.chart or "", entry.objects, state, changes)
         rows.append(tuple(one_line(str(cell), MAX_CELL_LENGTH) for cell in cells))
-    print(*format_table(rows, gap=2), sep="\n")
+    print(*format_table(rows, gap=2), sep="\n", flush=True)
+    if _has_gaps(entries):
+        print_stderr("history", _GAPS_NOTE)
     for condition in component.status.conditions:
         if condition.status != "True":
             print()
             message = for_cluster(message_of(component.raw), args)
             print_message(message.with_cause(f"{condition.reason}: {message.cause}"))
     return 0
+
+
+def _has_gaps(entries: Sequence[Revision]) -> bool:
+    numbers = sorted(entry.revision for entry in entries)
+    return any(later - earlier > 1 for earlier, later in pairwise(numbers))
 
 
 def _describe_changes(entry: Revision) -> str:

@@ -82,9 +82,9 @@ async def test_commits_that_change_no_object_do_not_evict_the_previous_release(u
     for number in range(4):
         await commit(user, release("bad") | {"README.md": str(number)})
     assert (await revision_numbers(user), len(await history_secrets(user))) == ([1, 6], 2)
-    assert "in use  changed: ConfigMap/a; same objects since revision 2" in await Commands(user)(
-        "component history app"
-    )
+    printed = await Commands(user)("component history app")
+    assert "in use  changed: ConfigMap/a; same objects since revision 2" in printed
+    assert "some numbers are missing" in printed
     await Commands(user)("component rollback app")
     await assert_holds(user)
     assert "Revision 3 has the same objects as" in await Commands(user)("component rollback app --to-revision 3")

@@ -8,7 +8,8 @@ from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.setup.remedies import INSTALL
+from hooks.cli.shared.setup.detection import runs_local_mode
+from hooks.cli.shared.setup.remedies import INSTALL, RUN_BOTH_LOCALLY
 from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig
@@ -87,6 +88,8 @@ async def get_object(cluster: ApiClient, path: str) -> Raw | None:
                 "a Git repository needs Flux's source controller, which this cluster lacks. Clone the repository and "
                 "deploy its folder, or install that controller"
             )
+        if await runs_local_mode(cluster):
+            raise DeployError("local mode runs without the Component operator", RUN_BOTH_LOCALLY.advise())
         install = INSTALL.advise(operators="it", flags=("--operator", "component"))
         raise DeployError("this cluster has no Component operator", install)
     if response.status_code not in (200, 404):

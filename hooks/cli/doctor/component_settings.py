@@ -7,6 +7,7 @@ from hooks.cli.doctor.settings_sources import read_sources
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.published_settings import read_published_settings
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup
+from hooks.cli.shared.setup.detection import runs_local_mode
 from hooks.cli.shared.workloads import Workload, list_workloads
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
@@ -56,6 +57,8 @@ async def read_installed_settings(cluster: ApiClient) -> tuple[dict[str, str], l
         deployments = await cluster.list_items(f"/apis/apps/v1/namespaces/{NAMESPACE}/deployments")
         workloads = [Workload("Deployment", item) for item in deployments] if isinstance(deployments, list) else []
     servers = [workload for workload in workloads if serves_components(workload)]
+    if not servers and await runs_local_mode(cluster):
+        return {}, []  # the file `env` of local mode exports its settings
     if len(servers) != 1:
         missing = "you cannot read its Deployment" if is_refused else "its Deployment was not found"
         cause = f"it has {len(servers)} Deployments" if servers else missing

@@ -17,8 +17,8 @@ from hooks.cli.doctor.webhook_server import ServerReport, check_server
 from hooks.cli.shared.cluster import ApiClient, meta
 from hooks.cli.shared.operators import OperatorChart
 from hooks.cli.shared.setup import InstallMethod, OperatorSetup, Step, find_setup
-from hooks.cli.shared.setup.detection import PART_OF
-from hooks.cli.shared.setup.remedies import RESTART
+from hooks.cli.shared.setup.detection import PART_OF, runs_local_mode
+from hooks.cli.shared.setup.remedies import RESTART, RUN_BOTH_LOCALLY
 from hooks.cli.shared.setup.steps import install, read_log
 from hooks.cli.shared.workloads import Workload, find_predecessors, list_workloads
 from hooks.common.http import AsyncClient
@@ -102,7 +102,7 @@ async def check_installation(
     api_ok = ok(f"the Kubernetes API responds: {version.get('gitVersion', 'unknown version')} at {cluster.server}")
     setup, workloads = await find_setup(cluster, expected.chart), await list_workloads(cluster)
     if _is_absent(setup, workloads):
-        return [_report_absent(cluster, [setup])], None
+        return [await _report_absent(cluster, [setup])], None
     listed = workloads if isinstance(workloads, list) else []
     setup = setup._replace(workload=find_webhooks_workload(listed, setup))
     crd_findings = await check_crds(cluster, expected, setup)
@@ -132,7 +132,7 @@ async def check_any_is_installed(cluster: ApiClient, charts: Iterable[OperatorCh
     if any(setup.method is not InstallMethod.NONE for setup in setups):
         return None
     workloads = await list_workloads(cluster)
-    return _report_absent(cluster, setups) if all(_is_absent(setup, workloads) for setup in setups) else None
+    return await _report_absent(cluster, setups) if all(_is_absent(setup, workloads) for setup in setups) else None
 
 
 def _is_absent(setup: OperatorSetup, workloads: list[Workload] | KubeFailure | None) -> bool:
@@ -143,9 +143,10 @@ def _is_absent(setup: OperatorSetup, workloads: list[Workload] | KubeFailure | N
     return not others and not any(_runs_webhooks(workload, setup) for workload in workloads or ())
 
 
-def _report_absent(cluster: ApiClient, setups: Sequence[OperatorSetup]) -> Finding:
+async def _report_absent(cluster: ApiClient, setups: Sequence[OperatorSetup]) -> Finding:
     subject = f"the {setups[0].chart.title} is" if len(setups) == 1 else "the operators are"
-    return fail(f"{subject} not installed at {cluster.server}", install(setups))
+    step = RUN_BOTH_LOCALLY.advise() if await runs_local_mode(cluster) else install(setups)
+    return fail(f"{subject} not installed at {cluster.server}", step)
 
 
 def find_webhooks_workload(workloads: Iterable[Workload], setup: OperatorSetup) -> Workload | None:

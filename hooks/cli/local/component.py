@@ -45,3 +45,9 @@ async def run_local(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
         names_of = partial(names, flux_plurals=(source_controller.PLURAL,) if options.repository else ())
         yield await install_operator(stack, cluster, operator, crds(), names_of, options)
         await operator.limiter.drain(2.0)
+
+
+def shell_exports(environ: Mapping[str, str]) -> dict[str, str]:
+    """Returns the settings that the user has given to local mode, so that previews use them too. Omits secrets."""
+    names = (Settings.variable(field.name) for field in Settings.all_fields() if field.repr)
+    return {name: environ[name] for name in names if name in environ}

@@ -67,7 +67,7 @@ async def _serve(operator: str, options: LocalOptions, live: bool, announce: Cal
             log = exit_stack.enter_context((state / "log").open("w", buffering=1, encoding="utf-8"))
             exit_stack.enter_context(redirect_stderr(log))
         endpoints = await exit_stack.enter_async_context(run_mode(replace(options, ready_file=None), os.environ))
-        announce(_write_env(state / "env", endpoints))
+        announce(_write_env(state / "env", operator, endpoints))
         if live:
             endpoints["dashboard"] = await exit_stack.enter_async_context(_run_dashboard(endpoints))
         publish_endpoints(endpoints, options)
@@ -104,11 +104,13 @@ async def _run_both(options: LocalOptions, environ: Mapping[str, str]) -> AsyncI
         yield aruba | {f"component-{name}": component[name] for name in ("hooks", "metrics")}
 
 
-def _write_env(file: Path, endpoints: Mapping[str, Any]) -> Variables:
+def _write_env(file: Path, operator: str, endpoints: Mapping[str, Any]) -> Variables:
     """Writes the shell commands that lead kubectl, `plan` and `import` to this session, and returns the variables."""
     variables = {"KUBECONFIG": str(Path(endpoints["kubeconfig"]).absolute())}
     if "admin" in endpoints:
         variables |= _import_local_mode("aruba").shell_exports(endpoints["admin"], os.environ)
+    if operator in (BOTH, "component"):
+        variables |= _import_local_mode("component").shell_exports(os.environ)
     lines = [f"export {name}={quote(value)}\n" for name, value in variables.items()]
     file.write_text(
         "".join(lines) + f'export PATH={quote(str(_link_commands(file.parent / "commands")))}:"$PATH"\n', "utf-8"

@@ -6,6 +6,8 @@ from difflib import get_close_matches
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient, meta
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, require
+from hooks.cli.shared.setup.detection import runs_local_mode
+from hooks.cli.shared.setup.remedies import RUN_BOTH_LOCALLY
 from hooks.cli.usage.options import COMPONENT_NAME_FORMS
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Patched
@@ -43,6 +45,8 @@ async def find_component(cluster: ApiClient, arguments: Sequence[str], namespace
         if found is not None:
             return found
     listed = await cluster.list_items(component_path(namespace))
+    if listed is None and await runs_local_mode(cluster):
+        raise CommandError("local mode runs without the Component operator", RUN_BOTH_LOCALLY.advise())
     if listed is None:
         raise CommandError(f"{cluster.server} has no CRD for Components: install the operator, or pass --context")
     if isinstance(listed, KubeFailure) and not namespace:

@@ -16,7 +16,7 @@ import pytest
 from hooks.aruba.model.annotations import DELETE_POLICY
 from hooks.cli.local.remedies import ORPHAN_BY_POLICY
 from hooks.cli.shared.remedies import START_LOCAL
-from hooks.cli.shared.setup.remedies import RESTART_LOCAL
+from hooks.cli.shared.setup.remedies import RESTART_LOCAL, RUN_BOTH_LOCALLY
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
@@ -80,6 +80,30 @@ async def problem_found_by_doctor(remedy: Remedy, breaking_command: str, _tool: 
 
 
 @asynccontextmanager
+async def only_the_aruba_operator_runs(command: str, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    with TemporaryDirectory() as home:
+        home_folder, printed = HomeFolder(home), []
+
+        async def message() -> Message:
+            printed[:] = printed or [await home_folder.sh(command)]  # runs only if no output is kept
+            return parse_advice(printed[0], [RUN_BOTH_LOCALLY])
+
+        async def restart(_advice: Advice) -> None:
+            await home_folder.restart("aruba-hooks local --operator both")
+            printed.clear()
+
+        async def serves_components() -> bool:
+            return "No resources found" in await home_folder.sh("kubectl get components")
+
+        try:
+            await home_folder.restart()
+            await home_folder.sh("kubectl create configmap app --dry-run=client -o yaml > $HOME/app.yaml")
+            yield ScriptedProblem(message, take_manual_steps=restart, check=serves_components)
+        finally:
+            await home_folder.stop()
+
+
+@asynccontextmanager
 async def delete_with_cascade_orphan(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     with TemporaryDirectory() as home:
         home_folder = HomeFolder(home)
@@ -112,6 +136,15 @@ CASES = [
         "no CRD",
         partial(problem_found_by_doctor, RESTART_LOCAL, "kubectl delete crd vpcs.arubacloud.com"),
         all_advice_destroys_data=True,  # a restart discards local mode's data, and there is no alternative
+    ),
+    *(
+        Case(
+            RUN_BOTH_LOCALLY,
+            command.split()[0],
+            partial(only_the_aruba_operator_runs, f"aruba-hooks {command}"),
+            all_advice_destroys_data=True,
+        )
+        for command in ("deploy app $HOME/app.yaml", "doctor --operator component", "history app")
     ),
     Case(ORPHAN_BY_POLICY, "project", delete_with_cascade_orphan),
 ]

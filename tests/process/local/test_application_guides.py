@@ -39,10 +39,16 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
 
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     reader.follow_page(TUTORIAL, "1.", "2.")
-    reader.follow_page("docs/operate/pipelines.md", "Preview a change")
+    assert "settings" not in reader.follow_page("docs/operate/pipelines.md", "Preview a change")
     reader.follow_page("docs/apps/drift.md")
     reader.follow_page("docs/apps/upgrades.md")
     assert reader.run(GET_IMAGE) == "nginx:1.29"
+
+
+def test_commands_get_the_settings_with_which_local_mode_was_started(new_reader: GuideReader) -> None:
+    new_reader.start("COMPONENT_PRUNE=confirm-deletion aruba-hooks local")
+    new_reader.export("source ~/.local/state/aruba-hooks/local/env")
+    assert new_reader.run("printenv COMPONENT_PRUNE") == "confirm-deletion\n"
 
 
 def test_the_guides_about_deploying_can_be_followed(reader: GuideReader) -> None:

@@ -27,10 +27,9 @@ _CLUSTER_ROLES = "/apis/rbac.authorization.k8s.io/v1/clusterroles"
 
 async def find_setup(cluster: ApiClient, chart: OperatorChart) -> OperatorSetup:
     """Returns the setup of an operator. What cannot be read counts as manifests, whose steps suit every cluster."""
-    listed = await cluster.list_items(f"{CRD_API}/customresourcedefinitions", headers={"Accept": METADATA_LIST})
-    crds = _in_group(listed, chart)
+    crds = _in_group(await _list_crds(cluster), chart)
     main_crd = next((crd for crd in crds if meta(crd)["name"] == chart.main_kind), None)
-    if any(dig(crd, "metadata", "annotations", SESSION_ANNOTATION) for crd in crds):
+    if any(map(_is_from_local_mode, crds)):
         return OperatorSetup(chart, InstallMethod.LOCAL)
     marked = await _find_marked_object(cluster, chart)
     if isinstance(marked, KubeFailure):
@@ -54,6 +53,20 @@ async def find_setup(cluster: ApiClient, chart: OperatorChart) -> OperatorSetup:
     return OperatorSetup(
         chart, method, applier, release, version, manages_crds, read_at=f"{cluster.now():%Y%m%dT%H%M%S.%f}"
     )
+
+
+async def runs_local_mode(cluster: ApiClient) -> bool:
+    """Whether local mode runs one of the operators in this cluster."""
+    crds = await _list_crds(cluster)
+    return isinstance(crds, list) and any(map(_is_from_local_mode, crds))
+
+
+async def _list_crds(cluster: ApiClient) -> list[Raw] | KubeFailure | None:
+    return await cluster.list_items(f"{CRD_API}/customresourcedefinitions", headers={"Accept": METADATA_LIST})
+
+
+def _is_from_local_mode(crd: Raw) -> bool:
+    return bool(dig(crd, "metadata", "annotations", SESSION_ANNOTATION))
 
 
 async def find_workload_setup(cluster: ApiClient, workload: Workload, chart: OperatorChart) -> OperatorSetup:

@@ -64,6 +64,13 @@ RESTART_LOCAL = Remedy(
     "To discard the data of local mode and start over, stop `aruba-hooks local` and start it again",
     destroys_data=True,
 )
+RUN_BOTH_LOCALLY = Remedy(
+    "run-both-locally",
+    "A command needs an operator, but local mode runs only the other operator.",
+    "To discard the data of local mode and run both operators, stop `aruba-hooks local` and start it again with "
+    "`--operator both`",
+    destroys_data=True,
+)
 SCALE = Remedy(
     "scale",
     "An operator or Metacontroller must be started, or a competing operator must be stopped.",
