@@ -92,7 +92,19 @@ nav:
           - reference/component-operator/states.md
           - reference/component-operator/annotations.md
           - reference/component-operator/templates.md
+          - reference/component-operator/variables.md
+          - reference/component-operator/source-rules.md
+          - reference/component-operator/chart-rules.md
+          - reference/component-operator/order-rules.md
           - reference/component-operator/upgrade-rules.md
+          - reference/component-operator/kept-fields.md
+          - reference/component-operator/drift-rules.md
+          - reference/component-operator/deletion-rules.md
+          - reference/component-operator/remote-clusters.md
+          - reference/component-operator/plan-rules.md
+          - reference/component-operator/permissions.md
+          - reference/component-operator/takeover-rules.md
+          - reference/component-operator/sap-differences.md
           - reference/component-operator/health-checks.md
           - reference/component-operator/release.md
           - reference/component-operator/kind-descriptions.md

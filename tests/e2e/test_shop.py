@@ -155,7 +155,6 @@ async def test_the_guide_to_the_shop_works_and_loses_no_data(tmp_path: Path) -> 
         created, writes = await resources_of(env, project), await env.cloud_writes()
         await assert_dev_cannot_reach_prod(env, project)
 
-        edit_prod(env, image="nginx:1.29")
         await follow_page(env, PAGE, ["Promote a version"])
         await until_component_state(env, "shop-prod", "shop", "Ready")
         promoted = await prod_pod_images(env)

@@ -1,4 +1,4 @@
-"""Writes the pictures, the list of all pages, and the references of Flux's fields and of the commands.
+"""Writes the pictures, the list of all pages, and the references of Flux's fields, of kept fields and of the commands.
 
 `make generate` runs it.
 """
@@ -10,7 +10,7 @@ from pathlib import Path
 
 import yaml
 
-from tools.docs import commands, contents, flux_fields
+from tools.docs import commands, contents, flux_fields, kept_fields
 from tools.docs.pictures import architecture, cascade, component, draw_pictures, life
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -31,7 +31,8 @@ def generate_files() -> dict[str, str]:
     """Returns the contents by their paths below docs/."""
     italian = draw_pictures(architecture, cascade, translate=to_italian)
     pictures = draw_pictures(architecture, cascade, component, life)
-    pages = {flux_fields.PATH: flux_fields.flux_fields_page()} | commands.command_pages(DOCS)
+    pages = {flux_fields.PATH: flux_fields.flux_fields_page(), kept_fields.PATH: kept_fields.kept_fields_page()}
+    pages |= commands.command_pages(DOCS)
     pages[contents.PATH] = contents.contents_page(DOCS, pages)
     return pictures | {f"it/{name}": text for name, text in italian.items()} | pages
 

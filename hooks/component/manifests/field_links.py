@@ -1,9 +1,9 @@
 """Where the behaviour of each field of a Component is described. The links start at the page of the kind."""
 
 _PINNING = "../../../apps/sources.md#pinning-a-version"
-_FOLDERS = "../../../apps/sources.md#charts-kustomizations-and-plain-manifests"
+_FOLDERS = "../source-rules.md#charts-kustomizations-and-plain-manifests"
 _VALUES = "../../../apps/sources.md#values"
-_FLUX_SOURCES = "../../../apps/sources.md#flux-sources"
+_FLUX_SOURCES = "../source-rules.md#flux-sources"
 _FLUX_SYNTAX = "../../../apps/kustomize.md#flux-syntax"
 
 FIELD_LINKS = {
@@ -22,7 +22,7 @@ FIELD_LINKS = {
     "spec.values": _VALUES,
     "spec.valuesFiles": _VALUES,
     "spec.valuesFrom": _VALUES,
-    "spec.decryption": "../../../apps/secrets.md#files-encrypted-with-sops",
+    "spec.decryption": "../source-rules.md#files-encrypted-with-sops",
     "spec.postBuild": "../../../apps/kustomize.md#change-objects-with-postbuild",
     "spec.postBuild.substitute": "../../../apps/kustomize.md#variables",
     "spec.postBuild.substituteFrom": "../../../apps/kustomize.md#variables",
@@ -38,12 +38,12 @@ FIELD_LINKS = {
     "spec.skipCrds": "../../../apps/charts.md#crds",
     "spec.dependencies": "../../../apps/order.md#dependencies",
     "spec.serviceAccountName": "../../../operate/teams-components.md",
-    "spec.kubeConfig": "../../../apps/other-cluster.md#how-remote-clusters-work",
+    "spec.kubeConfig": "../remote-clusters.md#how-remote-clusters-work",
     "spec.adoptionPolicy": "../../../apps/drift.md#existing-objects",
     "spec.updatePolicy": "../../../apps/drift.md#existing-objects",
     "spec.ignoreFields": "../../../apps/drift.md#ignoring-fields",
     "spec.deletePolicy": "../../../apps/deletion.md#keep-objects",
-    "spec.missingNamespacesPolicy": "../../../apps/deletion.md#namespaces-and-crds",
+    "spec.missingNamespacesPolicy": "../deletion-rules.md#namespaces-and-crds",
     "spec.requeueInterval": "../states.md#the-next-pass",
     "spec.retryInterval": "../states.md#the-next-pass",
     "spec.timeout": "../states.md#the-timeout",
@@ -54,12 +54,12 @@ FIELD_LINKS = {
     "spec.rollback": "../../../apps/upgrades.md",
     "spec.rollback.history": "../../../apps/upgrades.md#where-revisions-are-stored",
     "spec.rollback.automatic": "../../../apps/upgrades.md#roll-back-automatically",
-    "spec.reapplyInterval": "../../../apps/drift.md#when-drift-is-corrected",
+    "spec.reapplyInterval": "../drift-rules.md#when-drift-is-corrected",
     "spec.suspend": "../../commands/suspend.md",
-    "spec.additionalManagedTypes": "../../../apps/deletion.md#namespaces-and-crds",
+    "spec.additionalManagedTypes": "../deletion-rules.md#namespaces-and-crds",
     "status.lastHandledReconcileAt": "../annotations.md#on-a-component",
     "status.processingSince": "../states.md#the-timeout",
-    "status.operation": "../../../apps/charts.md#install-upgrade-and-delete",
+    "status.operation": "../chart-rules.md#install-upgrade-and-delete",
     "status.history": "../../../apps/upgrades.md",
     "status.tests": "../../../apps/charts.md#tests",
     "status.keyFingerprint": "../templates.md#generated-values",
@@ -70,7 +70,7 @@ FIELD_LINKS = {
     "status.staleSource": "../states.md#a-stale-source",
     "status.sinceReady": "../../../operate/monitor.md#what-is-reported",
     "status.state": "../states.md",
-    "status.cluster": "../../../apps/other-cluster.md#how-remote-clusters-work",
+    "status.cluster": "../remote-clusters.md#how-remote-clusters-work",
     "status.clusterID": "../../../apps/other-cluster.md#if-the-cluster-is-unreachable-or-replaced",
     "status.sourceRef": _PINNING,
     "status.sourceWait": "../states.md#a-server-asks-to-wait",

@@ -28,8 +28,7 @@ def test_the_shop_becomes_ready_and_edits_of_its_files_are_deployed(new_reader: 
     new_reader.follow(apply)
     new_reader.export(apply.text.splitlines()[0])  # later commands need the variables of its first line
     new_reader.follow_page(PAGE, "Check")
-    new_reader.run("perl -pi -e s/1.28/1.29/ shop/environments/prod.yaml")
-    new_reader.follow_page(PAGE, "Promote")
+    new_reader.follow_page(PAGE, "Promote", "Roll back")
 
 
 @pytest.mark.sweep

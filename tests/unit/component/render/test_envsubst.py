@@ -10,12 +10,14 @@ import pytest
 from hooks.component.render.envsubst import expand
 from hooks.component.render.fault import BadInput
 
-PAGE = Path(__file__).parents[4] / "docs/apps/kustomize.md"
+DOCS = Path(__file__).parents[4] / "docs"
+PAGES = (DOCS / "apps/kustomize.md", DOCS / "reference/component-operator/variables.md")
 VARIABLES = {"v": "web.eu.web", "U": "ABC", "utf8": "größe", "with_syntax": "${v}$$\\\\"}
 
 
 def test_the_examples_of_the_reference_page():
-    rows = dict(re.findall(r"(?m)^\| `([^`]+)` \| `([^`]+)` \|", PAGE.read_text("utf-8")))
+    pages = "".join(page.read_text("utf-8") for page in PAGES)
+    rows = dict(re.findall(r"(?m)^\| `([^`]+)` \| `([^`]+)` \|", pages))
     assert len(rows) > 25  # the pattern still finds the table
     assert {text: expand(text, VARIABLES) for text in rows} == rows
 
