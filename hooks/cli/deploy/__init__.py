@@ -227,7 +227,7 @@ async def _print_plan(objects: list[Raw], args: Namespace) -> int:
     """Returns 0 if the Component would become Ready, else 1."""
     from hooks.cli.plan import cloud, components, manifests, output  # noqa: PLC0415 - slow to import
 
-    options = Namespace(**vars(args), files=None, config_dir=None, secret_dir=None)
+    options = Namespace(**vars(args), files=None, config_dir=None, secret_dir=None, download_charts=False)
     try:
         report, rendered, _ = await components.plan_components([(args.name, item) for item in objects], [], options)
     except manifests.CannotPlan as error:

@@ -31,7 +31,9 @@ tar czf podinfo-6.9.2.tgz podinfo
 @pytest.mark.core
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     reader.follow_page("docs/start/local-mode.md", "Check")  # only the sections whose titles begin with this text
-    reader.follow_page(TUTORIAL)
+    reader.follow_page(TUTORIAL, "1.", "2.")
+    assert "settings" not in reader.follow_page("docs/operate/pipelines.md", "Preview a change")
+    reader.follow_page(TUTORIAL, "3.", "4.", "5.")
     assert reader.run(LIST_ALL_OBJECTS) == ""
     reader.interrupt()  # Ctrl-C stops local mode
     reader.run("! kubectl get components --request-timeout=5s 2>/dev/null")
@@ -39,7 +41,6 @@ def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
 
 def test_the_guides_about_changes_can_be_followed(reader: GuideReader) -> None:
     reader.follow_page(TUTORIAL, "1.", "2.")
-    assert "settings" not in reader.follow_page("docs/operate/pipelines.md", "Preview a change")
     reader.follow_page("docs/apps/drift.md")
     reader.follow_page("docs/apps/upgrades.md")
     assert reader.run(GET_IMAGE) == "nginx:1.29"
