@@ -93,7 +93,7 @@ async def only_the_aruba_operator_runs(command: str, _tool: Tool) -> AsyncIterat
             printed.clear()
 
         async def serves_components() -> bool:
-            return "No resources found" in await home_folder.sh("kubectl get components")
+            return "/components.core.cs.sap.com" in await home_folder.sh("kubectl get crd -o name")
 
         try:
             await home_folder.restart()
