@@ -70,6 +70,11 @@ nav:
           - reference/manifests.md
           - reference/annotations.md
           - reference/phases.md
+          - reference/server-rules.md
+          - reference/backup-rules.md
+          - reference/deletion-rules.md
+          - reference/adoption-rules.md
+          - reference/go-operator-differences.md
   - Applications:
       - Tutorial: apps/tutorial.md
       - How it works: apps/how-it-works.md
@@ -130,6 +135,8 @@ nav:
           - reference/installation.md
           - reference/upgrade-notes.md
           - reference/strict.md
+          - reference/team-rules.md
+          - reference/notifications.md
           - reference/security.md
           - Aruba Cloud operator:
               - Settings: reference/settings.md

@@ -78,7 +78,7 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         await env.sh(f"{rename} && kubectl wait --for=delete secret/shop-database --timeout=60s")
         assert "kindGroups lacks databases, but the cluster has objects" in await env.sh(DISABLE_DATABASES, fails=True)
 
-        await follow_page(env, DATABASE_GUIDE, ["Undo"])
+        await follow_page(env, DATABASE_GUIDE, ["Clean up"])
         await env.sh("kubectl wait --for=delete secret/renamed --timeout=60s")
         assert sorted(row["kind"] for row in await env.cloud_resources()) == ["Project", "Subnet", "VPC"]
         await env.sh(DISABLE_DATABASES)

@@ -175,7 +175,7 @@ async def undo_migration(baseline: Baseline, section: str) -> None:
     """Follows the undo steps, checks that no finalizer is left, and adds the Go operator's finalizers in its place."""
     env = baseline.env
     writes = await env.cloud_writes()
-    printed = await follow_page(env, PAGE, ["Undo", section])
+    printed = await follow_page(env, PAGE, ["Go back to the Go operator", section])
     assert "Not released" not in printed
     await env.sh(WAIT_FOR_DEPLOYMENTS)
     await baseline.assert_unchanged(deletions_finished=True)

@@ -5,6 +5,7 @@ Each guide is followed twice: with kubectl alone, and with its objects inside a 
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
@@ -98,6 +99,32 @@ def test_the_guides_that_change_the_server_can_be_followed(reader: GuideReader, 
 
 
 @with_kubectl_and_in_component()
+def test_a_server_is_rebooted_by_its_power_state(reader: GuideReader) -> None:
+    follow_tutorial(reader, "1.", "2.", "3.", "4.")
+    before = reader.resource_ids()
+    reader.follow_page(SERVERS, "Reboot a server")
+    actions = [call["path"].rpartition("/")[2] for call in reader.simulator("GET", "calls") if "/power" in call["path"]]
+    assert actions == ["poweroff", "poweron"]
+    assert reader.run("kubectl get cloudserver web-1 -o jsonpath='{.spec.powerState}'") == ""
+    assert "running" in reader.run("kubectl aruba tree")
+    assert reader.resource_ids() == before
+
+
+def test_one_database_of_a_protected_server_is_deleted_after_a_confirmation(reader: GuideReader) -> None:
+    follow_tutorial(reader, "1.", "2.")
+    reader.follow_page("docs/cloud/database.md", "1.", "2.")
+    reader.run("kubectl annotate dbaas shop arubacloud.com/deletion-protection=true")
+    before = reader.resource_ids()
+    spec = {"dbaasReference": {"name": "shop"}, "name": "reports"}
+    reports = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "DBaaSDatabase", "metadata": {"name": "reports"}}
+    reader.run(f"kubectl apply -f - <<<'{json.dumps(reports | {'spec': spec})}'")
+    reader.run("kubectl wait --for=condition=Ready dbaasdatabase/reports --timeout=1m")
+    reader.follow_page(DELETION, "Protect or keep everything")
+    reader.run("kubectl wait --for=delete dbaasdatabase/reports --timeout=1m")
+    assert reader.resource_ids() == before
+
+
+@with_kubectl_and_in_component()
 def test_the_guide_to_a_rebuild_can_be_followed(reader: GuideReader, checkout: Path) -> None:
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     before = reader.resource_ids()
@@ -140,7 +167,7 @@ def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: P
 
     reader.follow_page(DELETION, "Keep a resource/1.", "Keep a resource/2.")
     assert reader.resource_ids() - before == {(checkout / "archive.id").read_text()}
-    reader.follow_page(DELETION, "Keep a resource/Undo")
+    reader.follow_page(DELETION, "Keep a resource/3.", "Keep a resource/Clean up")
     assert reader.resource_ids() == before
 
     reader.follow_page(DELETION, "Protect a resource/Set")
@@ -148,7 +175,7 @@ def test_a_volume_is_deleted_kept_and_protected(reader: GuideReader, checkout: P
     is_blocked = """jsonpath='{.status.conditions[?(@.type=="Ready")].reason}'=DeletionBlocked"""
     reader.run(f"kubectl wait --for={is_blocked} -f ledger.yaml --timeout=20s")
     assert len(reader.resource_ids() - before) == 1
-    reader.follow_page(DELETION, "Protect a resource/Undo")
+    reader.follow_page(DELETION, "Protect a resource/Clean up")
     assert reader.resource_ids() == before
 
 
@@ -166,7 +193,7 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     reader.follow_page("docs/cloud/database.md", "1.", "2.")
     before = reader.resource_ids()
     printed = reader.follow_page(BACKUPS, "Back up on a schedule/1.", "Back up on a schedule/2.", "Restore after")
-    printed += reader.follow_page(BACKUPS, "Back up on a schedule/Undo")
+    printed += reader.follow_page(BACKUPS, "Back up on a schedule/Clean up")
     assert "Warning" not in printed
     assert reader.resource_ids() == before
     calls = reader.simulator("GET", "calls")
@@ -177,7 +204,7 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
 def follow_guide_to_downloads(reader: GuideReader) -> None:
     """Downloads a backup by name, then by ID without its DBaaS or a cluster. The stub `mysql` prints its input."""
     reader.follow_page("docs/cloud/database.md", "Back up")
-    reader.follow_page(BACKUPS, "Download/1.", "Download/Undo")
+    reader.follow_page(BACKUPS, "Download/1.", "Download/Clean up")
     rows = reader.simulator("GET", "state")["resources"]
     ids = {row["kind"]: row["id"] for row in rows}
     reader.simulator("DELETE", f"resources/{ids['DBaaS']}")
