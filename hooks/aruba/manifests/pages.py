@@ -235,8 +235,7 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
             f" {minutes:.0f} minutes.{exception}"
         )
     if kind.overwrites:
-        anchor = "how-restores-work" if kind.invocation else "overwrite-a-volume-with-a-backup"
-        facts.append(f"The restore [runs at most once](../../cloud/backups.md#{anchor}).")
+        facts.append("The restore [runs at most once](../backup-rules.md#allowing-a-restore).")
     elif not kind.recreate:
         facts.append(
             "If the resource disappears from the cloud, it is [not recreated by default](../annotations.md#policies)."
