@@ -13,6 +13,7 @@ from tests.bench.fairness import FAILING, fairness, noisy_neighbour
 from tests.bench.figures import Figure
 from tests.bench.groups import groups
 from tests.bench.hostile import hostile
+from tests.bench.long_run import long_run
 from tests.bench.lookups import lookups
 from tests.bench.neighbours import neighbours
 from tests.bench.plans import plan_checkout
@@ -74,6 +75,7 @@ SCENARIOS = {
     "growth": Scenario(comparisons.growth, (2_000,), needs=REAL, default=False),
     "other_secrets": Scenario(large_cluster.secrets, (4_500,), needs=REAL, default=False),
     "other_jobs": Scenario(large_cluster.jobs, (3_000,), needs=REAL, default=False),
+    "long_run": Scenario(long_run, (60,), needs=REAL, default=False),
     "replicas": Scenario(comparisons.replicas, (50,), needs=REAL),
     "go_operator": Scenario(go_operator.compare, (20,), needs=(*REAL, "GO_OPERATOR", "GO_OPERATOR_CRDS")),
 }

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
-from itertools import cycle
+from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 
 from hooks.component.model.names import API_VERSION
@@ -19,6 +17,7 @@ from tests.bench.rivals.cluster import CHART, WORKERS, BenchCluster
 from tests.bench.rivals.loads import FIRST, NAMESPACE, Chart, Load
 from tests.bench.rivals.sides import Operator, chart_arguments, cpu_of_commands, resource_manifest
 from tests.bench.rivals.watches import WatchedCollection, watching
+from tests.bench.service import service
 from tests.bench.shipped import metacontroller_flags
 from tests.e2e.controlplane.cluster import HOST, free_ports
 from tests.e2e.controlplane.processes import run_plugin
@@ -107,7 +106,7 @@ async def ours(bench: BenchCluster, replicas: int = 1, checkout: str | None = No
             )
             hooks.append(process)
             ports.append(port_of(url))
-        address = ports[0] if replicas == 1 else await stack.enter_async_context(_service(ports))
+        address = ports[0] if replicas == 1 else await stack.enter_async_context(service(ports))
         names = operator_names(f"http://{HOST}:{address}", ("gitrepositories", "helmcharts"))
         await install_controllers(bench.admin.client, all_controllers(names))
         (metrics,) = free_ports(1)
@@ -154,22 +153,3 @@ class Deploy:
 async def deploy(bench: BenchCluster) -> AsyncIterator[Deploy]:
     async with ours(bench) as operator:
         yield Deploy(operator, bench.folder, await bench.account_kubeconfig("command"))
-
-
-@asynccontextmanager
-async def _service(ports: list[int]) -> AsyncIterator[int]:
-    """Yields one port for all replicas. Like a Service, it chooses a replica for each connection, not for each call."""
-    turns = cycle(ports)
-
-    async def copy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        with closing(writer), suppress(OSError):
-            while data := await reader.read(1 << 16):
-                writer.write(data)
-                await writer.drain()
-
-    async def connect(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        from_replica, to_replica = await asyncio.open_connection(HOST, next(turns))
-        await asyncio.gather(copy(reader, to_replica), copy(from_replica, writer))
-
-    with closing(await asyncio.start_server(connect, HOST, 0)) as server:
-        yield server.sockets[0].getsockname()[1]

@@ -1,0 +1,106 @@
+"""Measures what the replicas and the cluster hold at one moment, and how it grows with the environments."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from statistics import linear_regression
+from typing import NamedTuple
+
+from tests.bench.figures import Figure
+from tests.bench.long_run.installation import Installation
+from tests.bench.long_run.previews import PREFIX
+from tests.bench.long_run.replicas import Replicas
+from tests.bench.process import Metrics, process_tree
+from tests.bench.rivals.cluster import Admin
+from tests.e2e.system import until_stable
+
+MEMORY_LIMIT = 50
+"""Kilobytes for each environment. The allocators alone move the resident size by a few megabytes in an hour."""
+COUNT_LIMIT = 0.15
+"""Less than one in each round, so that it also detects a leak in only one of the life cycles."""
+LABEL_SET_LIMIT = 0.5
+"""A rare combination of a phase and a reason can first occur at any time."""
+
+
+class Level(NamedTuple):
+    """The amount of one resource, and the highest acceptable growth for each environment."""
+
+    value: float
+    unit: str
+    limit: float | None = None
+
+
+class Sample(NamedTuple):
+    environments: int
+    """How many have passed."""
+    levels: dict[str, Level]
+
+    def __str__(self) -> str:
+        levels = (f"{name}={level.value:.0f}" for name, level in self.levels.items())
+        return " ".join((f"environments={self.environments}", *levels))
+
+
+async def take_sample(installation: Installation, environments: int) -> Sample:
+    """Waits until the garbage collector has finished, and then measures."""
+    levels = await until_stable(lambda: _cluster_levels(installation.admin), interval=3)
+    world = installation.cloud.world
+    world.settle()
+    levels["cloud_resources"] = Level(sum(resource.alive for resource in world.store), "resources", COUNT_LIMIT)
+    for operator, replicas in installation.operators.items():
+        levels |= {f"{operator}_{name}": level for name, level in (await _replica_levels(replicas)).items()}
+    metacontroller = installation.metacontroller
+    levels["metacontroller_memory"] = Level(_resident_kilobytes(metacontroller.child.pid), "kB")
+    levels["metacontroller_series"] = Level(len(await metacontroller.metrics()), "series")
+    return Sample(environments, levels)
+
+
+def growth(samples: list[Sample]) -> list[Figure]:
+    """Returns the last amount of each resource, and the slope of the line that fits its samples best."""
+    figures = []
+    environments = [sample.environments for sample in samples]
+    for name, last in samples[-1].levels.items():
+        slope = linear_regression(environments, [sample.levels[name].value for sample in samples]).slope
+        figures.append(Figure(name, last.value, last.unit))
+        figures.append(Figure(f"{name}_slope", round(slope, 3), f"{last.unit}-per-environment", last.limit))
+    return figures
+
+
+async def _cluster_levels(admin: Admin) -> dict[str, Level]:
+    kinds = {"secrets": "Secret", "leases": "Lease", "blueprint_versions": "BlueprintVersion"}
+    return {name: Level(len(await admin.every(kind)), "objects", COUNT_LIMIT) for name, kind in kinds.items()}
+
+
+async def _replica_levels(replicas: Replicas) -> dict[str, Level]:
+    """Measures the replica that is never restarted, with its render workers."""
+    server, *workers = process_tree(replicas.permanent.child.pid)
+    metrics = await replicas.permanent.metrics()
+    temporary = list(replicas.scratch.rglob("*"))
+    named = [sample for sample in metrics if PREFIX in str(sample.labels)]
+    calls = sum(sample.value for sample in metrics if sample.name.endswith("_hook_duration_seconds_count"))
+    levels = {
+        "calls": Level(calls, "calls"),  # shows that this replica gets a part of the work
+        "memory": Level(_resident_kilobytes(server), "kB", MEMORY_LIMIT),
+        "open_files": Level(sum(map(_count_open_files, (server, *workers))), "files", COUNT_LIMIT),
+        "temporary_files": Level(len(temporary), "files", COUNT_LIMIT),
+        "series": Level(len(metrics), "series"),
+        "label_sets": Level(_count_label_sets(metrics), "sets", LABEL_SET_LIMIT),
+        "series_of_previews": Level(len(named), "series", 0),
+    }
+    if workers:
+        # A sum would jump when the second worker starts, which can happen at any time.
+        levels["worker_memory"] = Level(max(map(_resident_kilobytes, workers)), "kB", MEMORY_LIMIT)
+    return levels
+
+
+def _count_label_sets(metrics: Metrics) -> int:
+    """Counts the series, but each histogram and each counter only once for each combination of its labels."""
+    return sum(not sample.name.endswith(("_bucket", "_sum", "_created")) for sample in metrics)
+
+
+def _resident_kilobytes(pid: int) -> float:
+    status = Path(f"/proc/{pid}/status").read_text()
+    return int(status.partition("VmRSS:")[2].split()[0]) * 1.024
+
+
+def _count_open_files(pid: int) -> int:
+    return len(list(Path(f"/proc/{pid}/fd").iterdir()))
