@@ -5,9 +5,9 @@ from collections.abc import MutableMapping
 from datetime import timedelta
 from typing import NamedTuple
 
-from cachetools import LRUCache
+from cachetools import TTLCache
 
-from hooks.aruba.cloud import paths
+from hooks.aruba.cloud import listing_cache, paths
 from hooks.aruba.cloud.listing_cache import ListingCache
 from hooks.aruba.cloud.monotonic import monotonic_now
 from hooks.aruba.cloud.problem import read_json
@@ -21,6 +21,8 @@ from hooks.common.clock import Clock
 from hooks.common.deadline import Deadline
 
 CACHE_SIZE = 2_000
+CACHE_TTL = listing_cache.CACHE_TTL + listing_cache.READ_TIMEOUT
+"""Seconds. A GET outlasts each listing that started before it, because such a listing may show an older state."""
 READ_TIMEOUT = 20.0
 """Time limit in seconds of a GET that several callers share."""
 
@@ -57,7 +59,7 @@ class ItemCache:
         self._listings = listings
         self._tasks = tasks
         self._clock = clock
-        self._gets: MutableMapping[str, _SharedGet] = LRUCache(CACHE_SIZE)
+        self._gets: MutableMapping[str, _SharedGet] = TTLCache(CACHE_SIZE, CACHE_TTL, clock.monotonic)
 
     async def find(self, path: str, resource_id: str, since: timedelta, deadline: Deadline) -> ItemRead | Failure:
         """Looks for a resource in any read that started at or after `since`. A miss does not prove absence."""

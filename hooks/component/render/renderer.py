@@ -9,7 +9,7 @@ from contextlib import closing
 from hashlib import sha256
 from typing import NamedTuple
 
-from cachetools import LRUCache
+from cachetools import TTLCache
 
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.render.generated.calls import plain_table
@@ -19,6 +19,8 @@ from hooks.component.render.process import RenderResult
 
 CACHE_BYTES = 64 * 2**20
 """Memory for results that are kept."""
+IDLE_TTL = 15 * 60.0
+"""Seconds after which an unused result is dropped. Only one of the replicas learns that a Component was deleted."""
 MAX_LOOKUPS = 500
 MAX_ANSWER_BYTES = 16 * 2**20
 """How much the templates of one Component may read from clusters."""
@@ -127,7 +129,9 @@ class Renderer:
     def __init__(self, pool: WorkerPool, cache_bytes: int = CACHE_BYTES) -> None:
         self.pool = pool
         self.renders = self.refusals = 0
-        self._cache: LRUCache[str, _CacheEntry] = LRUCache(cache_bytes, _entry_size)
+        self._cache: TTLCache[str, _CacheEntry] = TTLCache(
+            cache_bytes, IDLE_TTL, lambda: asyncio.get_running_loop().time(), _entry_size
+        )
 
     async def render(self, uid: str, job: RenderJob, ask: ResolveQuery) -> RenderResult | KubeFailure:
         """Returns the objects of the Component with this UID. Later passes get the same ones: do not modify them."""
@@ -136,6 +140,7 @@ class Renderer:
         with closing(_AnswerCache(ask)) as answers:
             earlier = cached.result_for(job) if cached and cached.is_valid_for(version, job.now) else None
             if cached and earlier and await answers.are_unchanged(cached):
+                self._cache[uid] = cached  # restarts its TTL
                 return earlier
             result = await self._run_until_answered(job, answers)
         if isinstance(result, RenderResult):

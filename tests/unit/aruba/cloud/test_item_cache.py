@@ -8,6 +8,7 @@ from datetime import timedelta
 
 import pytest
 
+from hooks.aruba.cloud.item_cache import CACHE_TTL
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
@@ -97,6 +98,15 @@ async def test_later_callers_reuse_a_recent_get():
     assert harness.api.count() == 1
     await asyncio.sleep(1)
     await harness.get("v1", since=harness.ago(seconds=0), proof=True)
+    assert harness.api.count() == 2
+
+
+async def test_a_get_is_not_cached_forever():
+    harness = CloudHarness(vpc_collection(["v1"]))
+    since = harness.ago(seconds=0)
+    await harness.get("v1", since, proof=True)
+    await asyncio.sleep(CACHE_TTL + 1)
+    await harness.get("v1", since, proof=True)
     assert harness.api.count() == 2
 
 

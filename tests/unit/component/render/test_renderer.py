@@ -103,6 +103,16 @@ async def test_the_cache_is_bounded():
     assert caching.renders == 6  # too large to be cached
 
 
+async def test_a_result_is_kept_only_while_it_is_used():
+    caching = Renderer(WorkerPool([InProcessWorker()]))
+    used = await caching.render("used", JOB_WITH_LOOKUP, FINDS_NOTHING)
+    unused = await caching.render("unused", JOB_WITH_LOOKUP, FINDS_NOTHING)
+    for _ in range(2):
+        await asyncio.sleep(renderer.IDLE_TTL - 1)
+        assert await caching.render("used", JOB_WITH_LOOKUP, FINDS_NOTHING) is used
+    assert await caching.render("unused", JOB_WITH_LOOKUP, FINDS_NOTHING) is not unused
+
+
 class ScriptedWorker:
     """A fake worker that takes half a second for a job, and times out for a job with the name `endless`."""
 
