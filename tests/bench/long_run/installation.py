@@ -38,6 +38,19 @@ CLOUD_TOKEN_LIFE = 120
 KUBERNETES_TOKEN_LIFE = 600
 """Seconds. The API server issues no token for a shorter time."""
 API_KEY = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
+SECRET_ACCESS = f"""
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {{name: secret-access}}
+rules: [{{apiGroups: [""], resources: [secrets], verbs: [get, create, update, patch, delete]}}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {{name: secret-access}}
+roleRef: {{kind: ClusterRole, name: secret-access}}
+subjects: [{{kind: ServiceAccount, name: {aruba_names.ACCOUNT}, namespace: {aruba_names.NAMESPACE}}}]
+"""
+"""Lets the Aruba operator read passwords and write connection Secrets in each new Namespace."""
 
 
 class Installation(NamedTuple):
@@ -58,6 +71,7 @@ async def installation() -> AsyncIterator[Installation]:
         await install(kube)
         await install_components(kube)
         admin = Admin(kube)
+        await admin.apply(SECRET_ACCESS)
         flux = await _start_flux(stack, cluster, admin)
         workloads = [report_ready(kube, plural, delay=1) for plural in ("deployments", "jobs")]
         await stack.enter_async_context(background_tasks(*workloads))
