@@ -19,7 +19,7 @@ from tests.bench.long_run.previews import LIFE_CYCLES, PREFIX, Environment
 from tests.bench.long_run.samples import Sample, growth, take_sample
 from tests.bench.process import tree_cpu_seconds
 
-ROUND_SECONDS = 140
+ROUND_SECONDS = 130
 """A round that ends earlier is followed by a pause."""
 WARM_UP_FRACTION = 1 / 3
 """In an hour, the warm-up is longer than the 15 minutes for which the caches keep unused entries."""
@@ -38,12 +38,12 @@ async def long_run(minutes: int) -> list[Figure]:
         for number in count():
             round_ends = time.monotonic() + ROUND_SECONDS
             stuck += await _run_round(installed, production, number)
-            await asyncio.sleep(max(0, round_ends - time.monotonic()))
             samples.append(await take_sample(installed, (number + 1) * len(LIFE_CYCLES)))
             seconds = time.monotonic() - began
             print(f"long_run: seconds={seconds:.0f} {samples[-1]}", file=sys.stderr, flush=True)
             if seconds >= 60 * minutes and len(samples) > 1:
                 break
+            await asyncio.sleep(max(0, round_ends - time.monotonic()))
         cores = (tree_cpu_seconds(os.getpid()) - cpu_before) / seconds
     return [
         Figure("environments", samples[-1].environments, "environments"),

@@ -13,7 +13,9 @@ import yaml
 
 from hooks.aruba import names as aruba_names
 from hooks.aruba.kinds import discover
+from hooks.aruba.manifests.secrets import secrets_role
 from hooks.aruba.model.groups import GROUPS
+from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.cli.local.stack import serve_app
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
@@ -40,14 +42,9 @@ KUBERNETES_TOKEN_LIFE = 600
 API_KEY = {"client-id": "aruba-local", "client-secret": "aruba-local-secret"}
 SECRET_ACCESS = f"""
 apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRole
-metadata: {{name: secret-access}}
-rules: [{{apiGroups: [""], resources: [secrets], verbs: [get, create, update, patch, delete]}}]
----
-apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: {{name: secret-access}}
-roleRef: {{kind: ClusterRole, name: secret-access}}
+metadata: {{name: {SECRETS_ROLE}}}
+roleRef: {{kind: ClusterRole, name: {SECRETS_ROLE}}}
 subjects: [{{kind: ServiceAccount, name: {aruba_names.ACCOUNT}, namespace: {aruba_names.NAMESPACE}}}]
 """
 """Lets the Aruba operator read passwords and write connection Secrets in each new Namespace."""
@@ -71,7 +68,7 @@ async def installation() -> AsyncIterator[Installation]:
         await install(kube)
         await install_components(kube)
         admin = Admin(kube)
-        await admin.apply(SECRET_ACCESS)
+        await admin.apply(secrets_role(), SECRET_ACCESS)
         flux = await _start_flux(stack, cluster, admin)
         workloads = [report_ready(kube, plural, delay=1) for plural in ("deployments", "jobs")]
         await stack.enter_async_context(background_tasks(*workloads))

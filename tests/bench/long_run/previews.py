@@ -43,6 +43,28 @@ metadata: {name: shop-COMMIT}
 data: {commit: COMMIT}
 """
 """Has a new name in each commit, so that each upgrade also prunes an object."""
+SMALL_NETWORK = """
+apiVersion: arubacloud.com/v1alpha1
+kind: Project
+metadata: {name: shop}
+spec: {}
+---
+apiVersion: arubacloud.com/v1alpha1
+kind: VPC
+metadata: {name: shop}
+spec: {projectReference: {name: shop}}
+---
+apiVersion: arubacloud.com/v1alpha1
+kind: Subnet
+metadata: {name: shop}
+spec: {vpcReference: {name: shop}, cidr: 10.20.1.0/24}
+"""
+ONLY_PASSWORD = """
+apiVersion: v1
+kind: Secret
+metadata: {name: shop-database}
+stringData: {password: "{{ randAlphaNum 16 }}"}
+"""
 BROKEN_TEMPLATE = '{{ fail "shop cannot be rendered at COMMIT" }}'
 REFUSED_SUBNET = """
 apiVersion: arubacloud.com/v1alpha1
@@ -54,10 +76,14 @@ spec: {vpcReference: {name: shop}, cidr: 10.20.1.0/25}
 
 
 class Environment:
-    """A Namespace with a Component and its source, which all have the same name."""
+    """A Namespace with a Component and its source, which all have the same name.
 
-    def __init__(self, installation: Installation, name: str, *, from_git: bool = True) -> None:
+    A `small` environment has no database, and three cloud objects in place of eleven, which saves CPU time.
+    """
+
+    def __init__(self, installation: Installation, name: str, *, from_git: bool = True, small: bool = False) -> None:
         self.name = name
+        self._small = small
         self._admin = installation.admin
         self._flux = installation.flux
         self._repository = Repository(name, namespace=name) if from_git else None
@@ -77,7 +103,7 @@ class Environment:
     async def commit(self, extra_template: str = "") -> None:
         self._commits += 1
         tag = f"v{self._commits}"
-        files = _chart(self.name, tag, extra_template)
+        files = _chart(self.name, tag, extra_template, small=self._small)
         if self._repository:
             await self._flux.release(self._repository, tag, pack(files))
             await self._flux.select(self._repository, tag)
@@ -142,11 +168,14 @@ class Environment:
         await until(condition, TIMEOUT, POLL_INTERVAL, describe)
 
 
-def _chart(name: str, commit: str, extra_template: str) -> dict[str, str]:
+def _chart(name: str, commit: str, extra_template: str, *, small: bool) -> dict[str, str]:
     """Returns the files of the shop's chart, with the name of the environment in place of `shop`."""
     files = {str(file.relative_to(SHOP)): file.read_text() for file in SHOP.rglob("*.*")}
     files["templates/migration.yaml"] = MIGRATION
     files["templates/settings.yaml"] = SETTINGS
+    if small:
+        files["templates/network.yaml"] = SMALL_NETWORK
+        files["templates/database.yaml"] = ONLY_PASSWORD
     if extra_template:
         files["templates/extra.yaml"] = extra_template
     return {f"chart/{path}": text.replace("shop", name).replace("COMMIT", commit) for path, text in files.items()}
@@ -162,7 +191,7 @@ async def upgraded(installation: Installation, name: str) -> None:
 
 
 async def with_blueprint_and_account(installation: Installation, name: str) -> None:
-    environment = Environment(installation, name, from_git=False)
+    environment = Environment(installation, name, from_git=False, small=True)
     await environment.create(own_account=True)
     await environment.until_ready()
     await environment.commit()
@@ -178,7 +207,7 @@ async def deleted_through_namespace(installation: Installation, name: str) -> No
 
 
 async def broken_by_commit(installation: Installation, name: str) -> None:
-    environment = Environment(installation, name)
+    environment = Environment(installation, name, small=True)
     await environment.create()
     await environment.until_ready()
     await environment.commit(BROKEN_TEMPLATE)
@@ -187,7 +216,7 @@ async def broken_by_commit(installation: Installation, name: str) -> None:
 
 
 async def never_ready(installation: Installation, name: str) -> None:
-    environment = Environment(installation, name)
+    environment = Environment(installation, name, small=True)
     await environment.create(REFUSED_SUBNET)
     await environment.until_subnet_fails()
     await environment.delete_namespace()

@@ -18,6 +18,8 @@ MEMORY_LIMIT = 50
 """Kilobytes for each environment. The allocators alone move the resident size by a few megabytes in an hour."""
 COUNT_LIMIT = 0.15
 """Less than one in each round, so that it also detects a leak in only one of the life cycles."""
+OPEN_FILE_LIMIT = 0.5
+"""The number of idle connections varies from sample to sample."""
 LABEL_SET_LIMIT = 0.5
 """A rare combination of a phase and a reason can first occur at any time."""
 
@@ -80,7 +82,7 @@ async def _replica_levels(replicas: Replicas) -> dict[str, Level]:
     levels = {
         "calls": Level(calls, "calls"),  # shows that this replica gets a part of the work
         "memory": Level(_resident_kilobytes(server), "kB", MEMORY_LIMIT),
-        "open_files": Level(sum(map(_count_open_files, (server, *workers))), "files", COUNT_LIMIT),
+        "open_files": Level(sum(map(_count_open_files, (server, *workers))), "files", OPEN_FILE_LIMIT),
         "temporary_files": Level(len(temporary), "files", COUNT_LIMIT),
         "series": Level(len(metrics), "series"),
         "label_sets": Level(_count_label_sets(metrics), "sets", LABEL_SET_LIMIT),
