@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import gc
 import os
 import sys
 from argparse import Namespace
@@ -28,6 +27,7 @@ from hooks.server import (
     stop_signal,
 )
 from hooks.server.assembly import OperatorApp, start_telemetry
+from hooks.server.garbage import tuned_collector
 
 LOOPBACK = "127.0.0.1"
 SETTINGS_INTERVAL = 1.0
@@ -74,10 +74,8 @@ async def serve(
             security.log(telemetry.log)
             servers = _create_servers(operator, security, args)
             telemetry.log.info("serving", url=servers[0].url, watch=servers[-1].url)
-            # The collector can skip what exists now; reference counting frees the objects of a pass.
-            gc.freeze()
-            gc.set_threshold(10_000)
-            await run_servers(servers, operator.limiter, clock, stop, closing=operator.closing)
+            with tuned_collector():
+                await run_servers(servers, operator.limiter, clock, stop, closing=operator.closing)
     return 0
 
 

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import gzip
 import socket
 import ssl
+import weakref
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, closing, suppress
 from math import inf
@@ -31,6 +33,7 @@ from hooks.common.http import (
 )
 from hooks.common.http.clients import ApiServerClient, outbound_client
 from hooks.common.http.pool import MAX_HEADERS, ConnectionPool, RawResponse, RequestLimits
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 
@@ -221,3 +224,16 @@ async def test_a_connection_that_was_idle_too_long_is_replaced_and_headers_are_l
             for _ in range(2):
                 assert len((await connections.exchange("GET", "/", {}, None, RequestLimits())).headers) == MAX_HEADERS
         assert await ports.get() != await ports.get()
+
+
+async def test_a_closed_connection_is_freed_without_the_garbage_collector():
+    async with answering(PLAIN) as (client, _):
+        pool = ConnectionPool(client.base_url, None, idle=30.0, connections=1)
+        await pool.exchange("GET", "/", {}, None, RequestLimits())
+        connection = weakref.ref(pool._idle[0])
+        gc.disable()
+        try:
+            pool.close()
+            await until(lambda: connection() is None, within=5)
+        finally:
+            gc.enable()

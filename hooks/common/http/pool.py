@@ -226,6 +226,7 @@ class _Connection(asyncio.Protocol):
         if exc is None and self._headers.keys().isdisjoint(("content-length", "transfer-encoding")):
             self._finish_response(complete=True)  # such a body ends with the connection
         self.close(cause=exc)
+        del self._parser  # it refers to this object, and that cycle would keep 256 KiB of TLS buffers in memory
 
     def data_received(self, data: bytes) -> None:
         self._bytes_left -= len(data)

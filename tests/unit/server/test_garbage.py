@@ -1,0 +1,35 @@
+"""The server frees reference cycles, even if it creates too few objects for Python to start a collection."""
+
+import asyncio
+import gc
+import weakref
+
+import pytest
+
+from hooks.server.garbage import FULL_INTERVAL, tuned_collector
+
+
+class Cycle:
+    def __init__(self):
+        self.itself = self
+
+
+@pytest.fixture
+def without_automatic_collections():
+    thresholds, was_enabled = gc.get_threshold(), gc.isenabled()
+    gc.disable()
+    yield
+    gc.unfreeze()
+    gc.set_threshold(*thresholds)
+    if was_enabled:
+        gc.enable()
+
+
+@pytest.mark.usefixtures("without_automatic_collections")
+async def test_reference_cycles_are_freed_in_each_interval():
+    with tuned_collector():
+        for _ in range(2):
+            garbage = weakref.ref(Cycle())
+            assert garbage() is not None
+            await asyncio.sleep(FULL_INTERVAL + 1)
+            assert garbage() is None
