@@ -5,9 +5,10 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.component.model.names import PRUNE
-from tests.support.component.app import manifest
-from tests.support.component.cloud_objects import PROJECT, disk, running_both_operators
+from hooks.cli.shared.object_client import CommandError
+from hooks.component.model.names import CONFIRM, PRUNE
+from tests.support.component.app import deployment, manifest
+from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both_operators
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, packed_manifests
 from tests.support.component.rollbacks import claim
@@ -124,3 +125,39 @@ async def test_the_cloud_operator_asks_for_a_deletion_that_nobody_has_confirmed_
         await platform.annotate("Component", "app", {"component-operator.cs.sap.com/confirm": "BlockStorage/x/y@1"})
         await platform.deploy(PROJECT, state="Processing")
         await platform.system.until_reason("BlockStorage", "data", "ConfirmationRequired")
+
+
+@pytest.mark.quick
+async def test_a_confirmation_ends_when_the_manifests_have_the_object_again():
+    async with running_components(prune="confirm-data") as cluster:
+        user = cluster.user()
+        mounting = yaml.safe_load(deployment("web", ready_after="1s"))
+        volume = {"name": "data", "persistentVolumeClaim": {"claimName": "data"}}
+        mounting["spec"]["template"]["spec"]["volumes"] = [volume]  # the deletion waits for this workload
+        await user.install(yaml.safe_dump(mounting), claim("data"))
+        await user.set_manifests(yaml.safe_dump(mounting))
+        await user.until_status("Ready", "need your confirmation")
+        await Commands(user)("component confirm app --yes")
+        await asyncio.sleep(30)
+        await user.set_manifests(yaml.safe_dump(mounting), claim("data"))
+        await asyncio.sleep(30)
+        await user.set_manifests(config_map("a"))
+        await asyncio.sleep(60)
+        assert await user.get(PVC, "data")
+        await user.until_status("Ready", "need your confirmation")
+
+
+@pytest.mark.quick
+async def test_a_pruning_that_would_be_blocked_is_not_confirmed():
+    async with running_both_operators(**ASKING) as platform:
+        await platform.deploy(PROJECT, disk())
+        await platform.annotate("BlockStorage", "data", PROTECTED)
+        await platform.deploy(PROJECT)
+        await platform.user.until_status("Ready", "need your confirmation")
+        kubectl = Commands(platform.user)
+        printed = " ".join((await kubectl("component confirm app --dry-run")).split())
+        assert "destroys this data: BlockStorage default/data" in printed
+        assert "cannot confirm this yet, because BlockStorage default/data is protected" in printed
+        with pytest.raises(CommandError, match="nothing was confirmed, because BlockStorage default/data is protected"):
+            await kubectl("component confirm app --yes")
+        assert CONFIRM not in await platform.annotations("Component", "app")

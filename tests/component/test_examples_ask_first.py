@@ -2,12 +2,14 @@
 
 import asyncio
 import re
+from contextlib import asynccontextmanager
 
 import pytest
 import yaml
 
 from tests.support import kinds, shop
 from tests.support.component.cloud_objects import running_both_operators
+from tests.support.component.commands import Commands
 from tests.support.component.user import blueprint, secret
 from tests.support.pages import REPO_ROOT
 
@@ -54,28 +56,45 @@ async def test_the_tutorial(deleted):
         await assert_data_is_kept(system, before)
 
 
-@pytest.mark.parametrize("deleted", [*CHART, "Component", "Namespace"])
-async def test_the_shop(deleted):
+def shop_source(without=""):
+    files = {path: text for path, text in CHART.items() if path != without}
+    return in_namespace(blueprint("shop")) | {"spec": {"files": files}}
+
+
+@asynccontextmanager
+async def running_shop():
     component = yaml.safe_load((SHOP / "environments/dev.yaml").read_text())
     component["spec"] |= {"sourceRef": {"blueprint": {"name": "shop"}}, "path": ""}
-
-    def source(files):
-        return in_namespace(blueprint("shop")) | {"spec": {"files": files}}
-
     async with running_both_operators(**ASKING) as platform:
-        user, system = platform.user, platform.system
-        await system.ensure_namespace(NAMESPACE)
-        await user.apply(source(CHART), component)
+        await platform.system.ensure_namespace(NAMESPACE)
+        await platform.user.apply(shop_source(), component)
 
         async def is_ready():
-            return (await user.live("Component", "shop", NAMESPACE)).get("status", {}).get("state") == "Ready"
+            return (await platform.user.live("Component", "shop", NAMESPACE)).get("status", {}).get("state") == "Ready"
 
-        await user.until(is_ready, within=600)
+        await platform.user.until(is_ready, within=600)
+        yield platform
+
+
+@pytest.mark.parametrize("deleted", [*CHART, "Component", "Namespace"])
+async def test_the_shop(deleted):
+    async with running_shop() as platform:
+        user, system = platform.user, platform.system
         before = await shop.resource_ids(system, *DATA)
         if deleted in CHART:
-            await user.apply(source({path: text for path, text in CHART.items() if path != deleted}))
+            await user.apply(shop_source(without=deleted))
         elif deleted == "Component":
             await user.delete("Component", "shop", NAMESPACE)
         else:
             await user.delete("Namespace", NAMESPACE, "")
         await assert_data_is_kept(system, before)
+
+
+async def test_confirm_shows_the_data_of_the_shops_database():
+    async with running_shop() as platform:
+        await platform.user.apply(shop_source(without="templates/database.yaml"))
+        await asyncio.sleep(120)
+        printed = await Commands(platform.user)(f"component confirm shop -n {NAMESPACE} --yes")
+        assert f"destroys this data:\n    DBaaS {NAMESPACE}/shop" in printed
+        await asyncio.sleep(600)
+        assert await platform.system.resources("DBaaS") == []

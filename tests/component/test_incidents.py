@@ -59,7 +59,9 @@ async def test_the_history_names_the_chart_and_the_changed_keys_but_not_their_va
         assert content.keys() - {"secrets"} == {"objects", "crds", "namespace"}
 
 
-async def test_a_rollback_first_says_what_it_will_do(user) -> None:
+async def test_a_rollback_first_says_what_it_will_do(user, monkeypatch) -> None:
+    monkeypatch.setenv("COMPONENT_PRUNE", "automatic")  # this cluster has no Deployment that shows the setting
+
     def files(text: str, **more: str) -> Object:
         login = yaml.safe_dump(secret("login", password=f"{text}-password", user="same"))
         migration = job("migrate", f"example.org/job:{text}", ready_after="1s")

@@ -20,6 +20,7 @@ from hooks.cli.shared.views import ObjectView, format_state
 from hooks.common.advice import Message
 from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.objects import Raw
+from hooks.component.model.remedies import KEEP_NEEDED
 
 
 def run(args: Namespace) -> int:
@@ -69,7 +70,8 @@ async def _list_waiting(objects: ObjectClient, namespace: str, args: Namespace) 
         message = Message(obj.message.cause, (obj.key.advise(CONFIRM),))
         print(format_state(obj), *wrap_message(for_cluster(message, args)), sep="\n")
     if listing.incomplete:
-        raise CommandError(f"the list may be incomplete: {listing.problems[0]}")
+        hint = "" if namespace else ". To list one Namespace, pass -n instead of -A"
+        raise CommandError(f"the list may be incomplete: {listing.problems[0]}{hint}")
     if not waiting:
         print_message(f"Nothing waits for a confirmation {describe_scope(namespace)}.")
     return 0
@@ -99,6 +101,9 @@ async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: boo
         key = review.waiting.key
         if keep and not review.keeping:
             raise CommandError(f"nothing was changed, because {key} waits for no deletion whose data can be kept")
+        if review.obstacles and not keep:
+            steps = (advice for advice in review.obstacles.advice if advice.name != KEEP_NEEDED.name)
+            raise CommandError(f"nothing was confirmed, because {review.obstacles.cause}", *steps)
         live = await objects.get(key)
         if live is None or not review.is_same(await review_object(reader, live)):
             raise CommandError(f"nothing was changed, because {key} has changed meanwhile. Run the command again")

@@ -9,6 +9,7 @@ from hooks.cli.shared.deletion_preview import DeletionRequest, preview_deletions
 from hooks.cli.shared.facts import read_facts
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.common.advice import Message
 from hooks.component.engine.decide.protection import delete_policies, token_subject
 from hooks.component.engine.read.component import Component, read_component
 
@@ -18,6 +19,8 @@ class Losses(NamedTuple):
     """Each names an object whose data is destroyed, or says what could not be checked."""
     copies: tuple[ObjectKey, ...] = ()
     """The backups and snapshots that were deleted together with the data, and would otherwise ask again."""
+    obstacles: Message = Message()
+    """Why the pruning would not start despite a confirmation."""
 
 
 async def find_cloud_losses(reader: CachedReader, target: ObjectKey) -> Losses:
@@ -60,10 +63,15 @@ async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: C
     if not isinstance(component, Component):
         raise CommandError(f"{obj.key}: {component.text}")
     subjects = {token.rpartition("@")[0] for token in tokens}
-    items = [item for item in component.status.inventory if obj.deleting or token_subject(item.key) in subjects]
-    if not items:
+    inventory = component.status.inventory
+    confirmed = [item for item in inventory if obj.deleting or token_subject(item.key) in subjects]
+    if not confirmed:
         return Losses()
-    request = DeletionRequest(component, items, delete_policies(component), obj.deleting)
-    deletions = (await preview_deletions(reader.objects.cluster, request)).forecast.deletions
-    found = {**deletions.objects, **deletions.parts}
-    return Losses(tuple(f"{key} ({found[key].loss.describe()})" for key in deletions.with_loss))
+    is_pruning = not obj.deleting and not any(item.is_needed for item in confirmed)
+    items = [item for item in inventory if not item.is_needed] if is_pruning else confirmed
+    policies = delete_policies(component)
+    request = DeletionRequest(component, items, policies._replace(tokens=policies.tokens | {*tokens}), obj.deleting)
+    forecast = (await preview_deletions(reader.objects.cluster, request)).forecast
+    found = {**forecast.deletions.objects, **forecast.deletions.parts}
+    lines = tuple(f"{key} ({found[key].loss.describe()})" for key in forecast.deletions.with_loss)
+    return Losses(lines, obstacles=forecast.obstacles if is_pruning else Message())

@@ -43,6 +43,8 @@ class Review(NamedTuple):
     keeping: Sequence[Change]
     """The changes that keep the data instead. There are none if no deletion is waiting."""
     losses: Sequence[str]
+    obstacles: Message
+    """Why the deletion would not start despite a confirmation."""
 
     def is_same(self, other: "Review") -> bool:
         """Whether an answer to the other review has the same effect."""
@@ -65,9 +67,11 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
         raise CommandError(f"{obj.key} does not wait for a confirmation", obj.key.advise(EXPLAIN))
     consents = await _as_changes(reader, annotations)
     lines: list[str] = []
+    obstacles = Message()
     for change in tuple(consents):
         losses = await _find_losses(reader, change)
         lines += losses.lines
+        obstacles = obstacles or losses.obstacles
         consents += await _as_changes(reader, map(_allow_deletion, losses.copies))
     keeping = await _as_changes(reader, keeping_annotations(obj.message.advice))
     if keeping:  # the copies were deleted together with the data, and would go on waiting
@@ -75,7 +79,7 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
         keeping += (Change(copy, _annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
     if any(advice.name == KEEP_OBJECTS.name for advice in obj.message.advice):
         keeping.append(Change(obj, {"metadata": {}, "spec": {"deletePolicy": DeletePolicy.ORPHAN}}))
-    return Review(obj, consents, keeping, list(dict.fromkeys(lines)))
+    return Review(obj, consents, keeping, list(dict.fromkeys(lines)), obstacles)
 
 
 async def _find_losses(reader: CachedReader, change: Change) -> Losses:
@@ -133,6 +137,8 @@ def print_review(review: Review, args: Namespace) -> None:
     lines = [format_state(obj), *wrap_message(obj.message.cause)]
     if review.losses:
         lines += ["  A confirmation destroys this data:", *(f"    {line}" for line in review.losses)]
+    if review.obstacles:
+        lines += wrap_message(f"You cannot confirm this yet, because {review.obstacles.cause}")
     for advice in obj.message.advice:
         if consent_annotations(advice):
             lines += wrap_message(f"{advice.action.removesuffix('run')}confirm.")

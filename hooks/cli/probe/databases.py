@@ -197,6 +197,7 @@ async def _try_edit(session: ProbeSession, key: str, dbaas: CreatedResource, nam
     body["properties"] = without_none(body["properties"])
     result = await session.send_put(dbaas, body, {})
     if isinstance(result, Failure):
+        session.findings.record(key, f"{label} is refused with HTTP {result.status}")
         return False
     wanted = as_text(last_segment(value) if field.to else value)
 

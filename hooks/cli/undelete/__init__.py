@@ -25,8 +25,10 @@ async def undelete_objects(objects: ObjectClient, namespace: str, args: Namespac
     journal = UndeleteJournal(objects.cluster.server, os.environ)
     results = []
     for key in await _select(objects, journal, namespace, args):
-        undelete = undelete_component if key.is_component else undelete_cloud_object
-        results.append(await undelete(objects, journal, key))
+        if key.is_component:
+            results.append(await undelete_component(objects, journal, key))
+        else:
+            results.append(await undelete_cloud_object(objects, journal, key, impersonates=bool(args.as_user)))
     return 0 if all(results) else 1
 
 

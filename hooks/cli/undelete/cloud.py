@@ -14,6 +14,7 @@ from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.deleters import advise_cancellation, is_namespace_deleting
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
+from hooks.cli.shared.permissions import Write, read_team_permissions
 from hooks.cli.shared.views import ObjectKey, ObjectView, format_state
 from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.cli.undelete.pause_deletion import (
@@ -30,8 +31,10 @@ from hooks.common.advice import Message
 from hooks.common.text import capitalize
 
 
-async def undelete_cloud_object(objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey) -> bool:
-    """Finishes an interrupted run, and takes back a deletion that is left."""
+async def undelete_cloud_object(
+    objects: ObjectClient, journal: UndeleteJournal, key: ObjectKey, *, impersonates: bool = False
+) -> bool:
+    """Finishes an interrupted run, and takes back a deletion that is left. `impersonates` is true with `--as`."""
     interrupted = journal.find(objects.catalog, key).items()
     results = [await _resume_interrupted(objects, journal, file, on_hold) for file, on_hold in interrupted]
     target = await objects.get(key)
@@ -47,6 +50,8 @@ async def undelete_cloud_object(objects: ObjectClient, journal: UndeleteJournal,
         on_hold, too_late = await hold_deletions(objects, target)
         for obj in on_hold:
             await check_replaceable(objects, obj)
+        if impersonates:
+            await _check_team_can_keep_resources(objects, on_hold)
         file = journal.save(on_hold)
     except CommandError as error:
         advice = "Run the command again, or remove that annotation to delete them"
@@ -56,6 +61,18 @@ async def undelete_cloud_object(objects: ObjectClient, journal: UndeleteJournal,
     if target.reason == "ChildrenExist":
         print_message("The deletion of its dependents had already begun. Apply your manifests again to recreate them.")
     return await _replace_held(objects, file, on_hold) and not too_late
+
+
+async def _check_team_can_keep_resources(objects: ObjectClient, on_hold: list[ObjectView]) -> None:
+    """Refuses the ServiceAccount of a team. Without a status, the new object would need a grant for an adoption."""
+    for obj in (obj for obj in on_hold if obj.resource_id):
+        permissions = await read_team_permissions(objects.cluster, obj.key.namespace)
+        write = Write("patch", f"{obj.key.kind.lower()}.{obj.key.group}", obj.key.namespace, "status")
+        if permissions and permissions.forbids(write):
+            raise CommandError(
+                f"the deletion of {obj.key} is paused, but only a cluster administrator can finish cancelling it, "
+                "because you may not write the object's status"
+            )
 
 
 async def _resume_interrupted(

@@ -19,6 +19,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers import operations
+from hooks.component.controllers.consents import withdraw_consents
 from hooks.component.controllers.deletion.finalize import delete_component
 from hooks.component.controllers.dependencies import LiveDependencies, Subscribe, check_dependencies
 from hooks.component.controllers.desired.inputs import Inputs, fetch_inputs
@@ -51,6 +52,7 @@ async def reconcile_component(
     if deletes:
         return await delete_component(_with_settings(component, ports), ports, deadline)
     outcome = await apply_component(component, ports, deadline, subscribe)
+    await withdraw_consents(component, outcome, ports, deadline)
     return await trim_history(component, outcome, ports, deadline)
 
 
