@@ -158,3 +158,14 @@ def test_advice_is_not_cut_off_before_its_command(run_check):
     hook = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, annotations: {argocd.argoproj.io/hook: PreSync}}}"
     [error], _ = run_check(APP | {"app/hook.yaml": hook})
     assert "with spec.argoOrder, run `kubectl patch" in error
+
+
+@pytest.mark.quick
+def test_the_files_that_a_sparse_checkout_omits_are_named(tmp_path):
+    write(tmp_path, {"dev.yaml": "{}", "prod.yaml": "{}"})
+    git(tmp_path, "init")
+    git(tmp_path, "add", ".")
+    assert open_commit(tmp_path).describe_doubt() == ""
+    git(tmp_path, "update-index", "--skip-worktree", "dev.yaml")
+    (tmp_path / "dev.yaml").unlink()
+    assert "--skip-worktree: dev.yaml. " in open_commit(tmp_path).describe_doubt()

@@ -76,6 +76,12 @@ def ask_git(folder: Path, prefix: str) -> IgnoreRules:
     return IgnoredByGit(frozenset(prefix + name for name in names if name))
 
 
+def list_skipped_by_git(folder: Path) -> list[str]:
+    """Returns the tracked files for which Git disregards the working tree, as a sparse checkout makes it do."""
+    entries = _run_git(folder, "ls-files", "-t", "-z").split("\0")
+    return [entry.removeprefix("S ") for entry in entries if entry.startswith("S ")]
+
+
 def _run_git(folder: Path, *arguments: str) -> str:
     """Returns the output of a command that only reads. The exit code 1 means that it has found nothing."""
     # In a Git hook, these variables would select the hook's repository and top folder, whatever the folder is.

@@ -3,7 +3,16 @@
 from collections.abc import Iterator
 from pathlib import Path
 
-from hooks.cli.shared.ignore_rules import GIT_IGNORE, NOTHING_IGNORED, GitError, IgnorePatterns, IgnoreRules, ask_git
+from hooks.cli.shared.ignore_rules import (
+    GIT_IGNORE,
+    NOTHING_IGNORED,
+    GitError,
+    IgnoredByGit,
+    IgnorePatterns,
+    IgnoreRules,
+    ask_git,
+    list_skipped_by_git,
+)
 from hooks.common.text import list_first
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import MAX_FOLDER_BYTES, LazyFiles
@@ -20,6 +29,7 @@ class SourceFolder(LazyFiles):
         self.skipped: list[str] = []
         """Links and other entries that are no regular files."""
         self._maybe_tracked: list[str] = []
+        self._skipped_by_git: list[str] = []
         self._as_commit = as_commit
         self._git_failure = ""
         self._paths = dict(self._walk(root, "", NOTHING_IGNORED, IgnorePatterns(ignore_file)))
@@ -52,13 +62,21 @@ class SourceFolder(LazyFiles):
 
     def _ask_git(self, folder: Path, prefix: str) -> IgnoreRules:
         try:
-            return ask_git(folder, prefix)
+            rules = ask_git(folder, prefix)
+            if isinstance(rules, IgnoredByGit):
+                self._skipped_by_git += (prefix + name for name in list_skipped_by_git(folder))
         except GitError as error:
             self._git_failure = str(error)
             return IgnorePatterns(GIT_IGNORE)
+        return rules
 
     def describe_doubt(self) -> str:
-        """Names the paths that are left out although Git may track them. It is empty if Git has answered."""
+        """Names the paths for which a commit may have something else than this folder, or returns an empty text."""
+        if self._skipped_by_git:
+            return (
+                "a commit would not change these files, but they count as deleted or edited here, because of a sparse "
+                f"checkout or --skip-worktree: {list_first(self._skipped_by_git)}. If they matter, use a full checkout"
+            )
         if not self._maybe_tracked:
             return ""
         cause = f"Git does not say which files it tracks ({self._git_failure})"
