@@ -6,7 +6,6 @@ import pytest
 import yaml
 
 from hooks.cli.deploy.bundle import PackedFiles
-from hooks.component.model.names import ROLLBACK
 from tests.component.test_deploy_git import GIT_SOURCE, URL, running_source_controller
 from tests.support.artifacts import pack
 from tests.support.component.deploying import deploy, deploy_git  # `deploy` returns the exit code
@@ -80,16 +79,6 @@ async def test_reused_values_are_merged_and_a_new_default_deletes_no_data(user, 
     assert await deploy(user, chart(enabled="true"), *flags) == 0
     assert (await user.live("Component", "app"))["spec"]["values"] == merged
     assert (await deploy(user, chart(enabled="false"), "--reuse-values"), await has_claim(user)) == (1, True)
-
-
-async def test_reusing_the_values_of_an_upgrade_that_was_rolled_back_gives_a_warning(user, capsys):
-    files = chart(other=config_map("a", text="{{ .Values.text }}"))
-    assert [await deploy(user, files, "--reuse-values", "--set", f"text={text}") for text in ("good", "bad")] == [0, 0]
-    assert "rolled back" not in capsys.readouterr().err
-    await user.annotate("Component", "app", {ROLLBACK: "1"})  # requests a rollback to revision 1
-    await user.until_status("Pending", "as requested")
-    assert await deploy(user, files, "--reuse-values", "--set", "other=1") == 0
-    assert "keeps the values of the upgrade that was rolled back" in capsys.readouterr().err
 
 
 @pytest.mark.quick

@@ -89,6 +89,20 @@ async def test_every_command_shows_the_edited_fields_but_not_their_values(user) 
 
 
 @pytest.mark.quick
+async def test_an_event_explains_why_a_rollout_undo_has_not_lasted(user) -> None:
+    await user.install(deployment("web", ready_after="1s"), **HISTORY)
+    earlier = (await user.live("Deployment", "web"))["metadata"]["annotations"]
+    await user.set_manifests(deployment("web", ready_after="2s"))
+    await user.until_ready(revision=2)
+    assert await repair_events(user) == []
+    # kubectl copies the annotations of the earlier ReplicaSet, which include the operator's digest.
+    await as_manager(user, "kubectl").patch("Deployment", "web", {"metadata": {"annotations": earlier}})
+    await asyncio.sleep(15)
+    [event] = await repair_events(user)
+    assert "Deployment default/web over an earlier version" in event
+
+
+@pytest.mark.quick
 async def test_why_does_not_advise_a_reconcile_that_a_template_error_prevents(user) -> None:
     await user.install(deployment("web", ready_after="1s"), **HISTORY)
     await user.set_manifests("{{ broken")

@@ -154,6 +154,7 @@ async def test_a_mounted_claim_is_not_deleted_so_that_a_revert_keeps_it(user):
     before = (await user.live(PVC, "data"))["metadata"]["uid"]
     await user.set_manifests(database)
     await user.until_status("Processing", "is deleted when Deployment default/db no longer mounts it")
+    assert list(advised_commands(await user.status())) == ["restore-claim"]
     await user.install(database, claim("data"), as_revision=3)
     metadata = (await user.live(PVC, "data"))["metadata"]
     assert (metadata["uid"], "deletionTimestamp" in metadata) == (before, False)

@@ -1,7 +1,7 @@
 """`deploy`: turns a chart, a kustomization or plain files into a source and a Component, and applies them.
 
 The steps are `remote` (download a chart), `packing` (select the files), `bundle` or `git` (build the objects),
-`earlier_values` and `data_guard` (compare with the last run), `apply`, and the wait for the result.
+`earlier_values`, `rejected_values` and `data_guard` (compare with the last run), `apply`, and the wait for the result.
 """
 
 import json
@@ -26,6 +26,7 @@ from hooks.cli.deploy.bundle import Bundle, PackedFiles, build_bundle
 from hooks.cli.deploy.charts import describe_chart, has_tests
 from hooks.cli.deploy.earlier_values import find_dropped, reuses_values, with_earlier_values
 from hooks.cli.deploy.git import build_git_bundle, is_git, read_fetched
+from hooks.cli.deploy.rejected_values import ask_about_rejected_values, can_ask, describe_rejected_values
 from hooks.cli.deploy.remote import find_remote_chart
 from hooks.cli.deploy.secret_scan import find_secrets, has_private_key, without_examples
 from hooks.cli.deploy.values import merge_values, note_large_numbers
@@ -47,13 +48,11 @@ from hooks.cli.shared.remedies import EXPLAIN, RUN_TESTS
 from hooks.cli.shared.views import component_key
 from hooks.cli.shared.yaml_output import as_yaml
 from hooks.common.advice import Message
-from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.common.times import format_duration
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Reason
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker
 from hooks.component.render.process import WorkerProcess
@@ -91,6 +90,8 @@ def run(args: Namespace) -> int:
         _print_manifests(inputs, args.namespace)
         return 0
     try:
+        if reuses_values(args) and can_ask(args) and (code := ask_about_rejected_values(inputs.bundle, args)):
+            return code
         return with_cluster("deploy", args, partial(deploy_inputs, inputs, args))
     except KeyboardInterrupt:
         return report_failure(
@@ -172,28 +173,26 @@ async def deploy_inputs(
             bundle = inputs.with_secret_files()
         _report_secrets(inputs.secrets, bundle)
         live = await read_live(bundle, namespace, cluster, args.templates is not None, _print_stderr)
+        may_warn = reuses_values(args) and not can_ask(args)
+        if may_warn and (warning := await describe_rejected_values(bundle, live.component, cluster)):
+            _print_stderr(f"warning: {warning}")
         bundle = _choose_values(bundle, live.component, args)
         if live.component is None and (note := describe_unsubstituted(bundle.files, bundle.component)):
             _print_stderr(f"note: {note}")
         if args.diff:
             return await _print_plan(preview_bundle(bundle, live), args)
         component = await _apply(bundle, live, args, cluster, new_worker)
+        if args.timeout == timedelta(0):
+            return 0
+        return await _follow(bundle, component, args, cluster, is_new=live.component is None)
     except DeployError as error:
         return report_failure("deploy", for_cluster(error.message, args), code=1)
     except BadInput as error:
         return report_failure("deploy", *error.args)
-    if args.timeout == timedelta(0):
-        return 0
-    return await _follow(bundle, component, args, cluster, is_new=live.component is None)
 
 
 def _choose_values(bundle: Bundle, live: Raw | None, args: Namespace) -> Bundle:
     if reuses_values(args):
-        if live and ready_condition(live).get("reason") == Reason.ROLLED_BACK:
-            _print_stderr(
-                "warning: unlike Helm, --reuse-values keeps the values of the upgrade that was rolled back. If one of "
-                "them was wrong, set it again"
-            )
         return with_earlier_values(bundle, live)
     if dropped := find_dropped(bundle, live):
         _print_stderr(f"note: these values were set in the last run, but not in this run: {list_first(dropped)}")

@@ -11,7 +11,7 @@ from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.health_checks import kinds_that_can_fail
 from hooks.component.model.kinds import JOB
-from hooks.component.model.status import Phase, Readiness, Reason, State
+from hooks.component.model.status import OperationStage, Phase, Readiness, Reason, State
 
 DEFAULT_WAIT = timedelta(minutes=5)
 _SHORTEST_WAIT = timedelta(seconds=15)
@@ -46,6 +46,26 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
     # An object that still starts may be the webhook that refuses another one.
     starting = any(item.status is Readiness.IN_PROGRESS for item in component.status.inventory)
     return reason == Reason.TIMEOUT or (unchanged_for >= FAILURE_GRACE and not starting)
+
+
+def repeats_failed_attempt(applied: Raw, live: Raw) -> bool:
+    """Whether the run has changed nothing, and the same files and values had already failed before it.
+
+    `applied` is the Component as the run has stored it. A rollback that a person has requested is no failure, and
+    neither is a workload that broke after its upgrade had finished.
+    """
+    component = read_component(applied)
+    if not isinstance(component, Component) or dig(applied, "status", "state") != State.ERROR:
+        return False
+    is_same = dig(applied, "status", "observedGeneration") == dig(live, "metadata", "generation") and all(
+        dig(applied, "status", field) == dig(live, "status", field) for field in ("state", "lastAttemptedDigest")
+    )
+    operation = component.status.operation
+    if operation and operation.rollback:
+        is_unfinished = operation.rollback.is_automatic and ready_condition(applied).get("reason") == Reason.ROLLED_BACK
+    else:
+        is_unfinished = operation is None or operation.stage is not OperationStage.DONE or _was_rejected(component)
+    return is_same and is_unfinished and has_failed(applied, unchanged_for=timedelta.max)
 
 
 def rollback_is_next(live: Raw) -> bool:

@@ -1,14 +1,19 @@
-"""Prints the objects of a Component as they change, until it is Ready or has failed."""
+"""Prints the objects of a Component as they change, until it is Ready or has failed.
+
+A failure from before the run is no result: its cause may be gone, so the operator is asked to try again.
+"""
 
 from collections.abc import Awaitable, Callable, Iterator
 from datetime import timedelta
 
-from hooks.cli.deploy.verdict import has_failed, rollback_is_next
+from hooks.cli.deploy.verdict import has_failed, repeats_failed_attempt, rollback_is_next
+from hooks.cli.deploy.writes import request_retry
 from hooks.cli.shared import remedies
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.fetching import SourceState
 from hooks.cli.shared.formatting import print_line, print_message
+from hooks.cli.shared.object_client import is_request_handled
 from hooks.cli.shared.views import message_of, parse_component
 from hooks.common.advice import Message
 from hooks.common.kube_types.conditions import ready_condition
@@ -84,12 +89,13 @@ async def wait_for_component(
     """Polls the Component until it is Ready or has failed. Returns the exit code and a final message.
 
     `read_source` is needed if `spec.digest` does not pin the files, because the status may then be about older files.
+    Raises `DeployError` if a new attempt cannot be requested.
     """
     meta, clock = applied["metadata"], cluster.clock
     path = component_path(meta["namespace"], meta["name"])
     started = clock.monotonic()
     deadline = started + timeout.total_seconds()
-    progress = _ProgressPrinter(applied, started)
+    progress, has_retried = _ProgressPrinter(applied, started), False
     while True:
         source = await read_source() if read_source else None
         live, state = await cluster.get(path), None
@@ -102,12 +108,13 @@ async def wait_for_component(
             return EXIT_FAILED, Message("someone else changed the files or values of the Component")
         elif source and source.failed:
             return EXIT_FAILED, source.message
-        elif source and not _has_attempted(live, source):
-            shown = message_of(live).cause or "it has no status"
-            message = source.message or Message(f"the Component does not have the new files yet: {shown}")
-        elif not _is_current(live):
-            check = remedies.CHECK_OPERATOR.advise(plugin="component")
-            message = Message("the operator has not processed this change yet", (check,))
+        elif outdated := _explain_outdated(live, source, awaits_retry=has_retried):
+            message = outdated
+        elif not has_retried and repeats_failed_attempt(applied, live):
+            print_line("  the last attempt with these files and values has failed: trying again")
+            await request_retry(cluster, path)
+            has_retried = True
+            continue
         else:
             obj = parse_component(live)
             state, message = obj.phase, obj.message.with_advice(*(obj.advise_resume() if obj.suspended else ()))
@@ -119,6 +126,17 @@ async def wait_for_component(
             return EXIT_FAILED if state == State.ERROR else EXIT_TIMED_OUT, message.with_cause(cause)
         progress.print_waiting(Message(message.cause) if state else message, now)  # the result has the advice
         await clock.sleep(FIRST_POLL_INTERVAL if now - started < QUICK_POLLING else POLL_INTERVAL)
+
+
+def _explain_outdated(live: Raw, source: SourceState | None, *, awaits_retry: bool) -> Message | None:
+    """Says why the status is not yet about this run."""
+    if source and not _has_attempted(live, source):
+        shown = message_of(live).cause or "it has no status"
+        return source.message or Message(f"the Component does not have the new files yet: {shown}")
+    if not _is_current(live) or (awaits_retry and not is_request_handled(parse_component(live))):
+        check = remedies.CHECK_OPERATOR.advise(plugin="component")
+        return Message("the operator has not processed this change yet", (check,))
+    return None
 
 
 def _has_attempted(live: Raw, source: SourceState) -> bool:

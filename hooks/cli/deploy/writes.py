@@ -14,6 +14,8 @@ from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.times import format_precise
+from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.remedies import CREATE_NAMESPACE
 from hooks.component.sources import flux
 from hooks.kube.responses import PATCH_MISMATCH, is_not_found, json_body, to_failure
@@ -76,6 +78,14 @@ def build_release(update: WriteRequest, live: Raw) -> WriteRequest:
         {"op": "test", "path": f"/metadata/{name}", "value": live["metadata"][name]} for name in ("uid", "finalizers")
     )
     return update._replace(content=[*unchanged, {"op": "remove", "path": "/metadata/finalizers"}])
+
+
+async def request_retry(cluster: ApiClient, path: str) -> None:
+    """Sets the annotation of the command `reconcile` on a Component. Raises `DeployError`."""
+    patch = {"metadata": {"annotations": {RECONCILE_AT: format_precise(cluster.now())}}}
+    response = await cluster.patch(path, patch, FIELD_MANAGER)
+    if isinstance(response, KubeFailure):
+        raise DeployError(f"cannot ask the operator to try again: {response.text}")
 
 
 async def get_object(cluster: ApiClient, path: str) -> Raw | None:

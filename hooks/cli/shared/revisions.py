@@ -1,4 +1,4 @@
-"""The history of a Component, for the commands `history` and `rollback`."""
+"""The history of a Component, for the commands `history`, `rollback` and `deploy`."""
 
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError
@@ -8,7 +8,7 @@ from hooks.component.engine.decide.history import find_revision, valid_entries
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.status import Revision
-from hooks.component.stored import StoredManifests, unpack_manifests, verified_content
+from hooks.component.stored import StoredManifests, read_value_digests, unpack_manifests, verified_content
 from hooks.kube.transport import path_of
 
 
@@ -48,3 +48,12 @@ async def read_revision(
     found = await cluster.get(path_of("/api/v1", "secrets", component.namespace, entry.secret))
     packed = found if isinstance(found, KubeFailure) else verified_content(found, entry)
     return unpack_manifests(packed, component.redactor) if isinstance(packed, bytes) else packed
+
+
+async def read_revision_values(cluster: ApiClient, component: Component, entry: Revision) -> dict[str, str] | None:
+    """Returns the digests of a revision's values, or None if they are not stored or cannot be read."""
+    path = entry.secret and path_of("/api/v1", "secrets", component.namespace, entry.secret)
+    found = await cluster.get(path) if path else None
+    if not isinstance(found, dict) or not isinstance(verified_content(found, entry), bytes):
+        return None
+    return read_value_digests(found)

@@ -108,6 +108,11 @@ RESTORE_FILES = Remedy(
     "The source has no manifests any more, so the operator would delete all objects of the Component.",
     "To keep the objects, restore the files or correct spec.path",
 )
+RESTORE_CLAIM = Remedy(
+    "restore-claim",
+    "The source no longer has a PersistentVolumeClaim, but a workload still uses it.",
+    "To keep its data, restore its manifest in the source",
+)
 MATCH_RELEASE = Remedy(
     "match-release",
     "A Component is about to take over from another tool, but its manifests differ from the installed objects.",
@@ -395,5 +400,6 @@ SHARE_SOURCE = Remedy(
 MANIFEST_EDITS = (
     *(ANNOTATE_MANIFEST, SET_UPDATE_POLICY, SET_ORDER, ADOPT, TAKE_OWNERSHIP, KEEP_OWN_NAMESPACE, CHANGE_WAVE),
     *(KEEP_LIVE_VALUE, RENAME, KEEP_STORED_VERSION, SKIP_CRDS, NAME_PREDECESSOR, KEEP_RELEASE_NAME, REPEAT_RENAME),
+    RESTORE_CLAIM,
 )
 """The advice that a rollback omits: a stored revision cannot be edited, and a patch would end the rollback instead."""

@@ -39,6 +39,7 @@ from tests.support.component.upgrades import (
     changed_database,
     claim_spec,
     database_stateful_set,
+    pod_mounting,
     scale,
     size_of,
     workload,
@@ -385,6 +386,11 @@ def excludes_from_substitution(text: str):
 async def empty_source(problem: Problem) -> None:
     await problem.install(VOLUME)
     await problem.set_manifests()
+
+
+async def dropped_claim(problem: Problem) -> None:
+    await problem.install(VOLUME, workload("db", pod_mounting("files")))
+    await problem.set_manifests(workload("db", pod_mounting("files")))
 
 
 # Waits
@@ -777,6 +783,7 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(KEEP_DOLLARS, changed_text("a$$b"), excludes_from_substitution("a$$b"), has_text("a$$b")),
         Row(KEEP_DOLLARS, changed_text("a$$b"), publishes(config_map("a", text="a$b")), has_text("a$b")),
         Row(remedies.RESTORE_FILES, empty_source, publishes(VOLUME)),
+        Row(remedies.RESTORE_CLAIM, dropped_claim, publishes(VOLUME, workload("db", pod_mounting("files")))),
         Row(remedies.RETRY, failed_hook, lambda problem: problem.user.apply(config_map("fixed"))),
         Row(
             remedies.MOVE,

@@ -1,20 +1,18 @@
 """Describes a revision for the history: its chart, and the names of the values and objects that have changed."""
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Container, Mapping
 from contextlib import suppress
-from typing import Any
 
 from hooks.common.parsing.documents import read_map
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.inputs import Inputs
-from hooks.component.engine.read.digest import digest
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.render.files import entry_folder, files_below
 from hooks.component.stored.manifests import StoredManifests
+from hooks.component.stored.value_digests import digest_value, flatten_values
 
 _MAX_CHART_FILE_BYTES = 64 * 2**10
-_MAX_VALUE_DEPTH = 10
 
 
 def describe_chart(spec: ComponentSpec, inputs: Inputs) -> str | None:
@@ -33,14 +31,14 @@ def digest_values(spec: ComponentSpec, inputs: Inputs) -> dict[str, str]:
     """Returns a digest for each value and variable, by its name. An entry of `spec.valuesFrom` counts as one value."""
     variables = inputs.secrets.variables | ((spec.postBuild and spec.postBuild.substitute) or {})
     values = {
-        **dict(_flatten(spec.values if isinstance(spec.values, dict) else {})),
+        **dict(flatten_values(spec.values if isinstance(spec.values, dict) else {})),
         **{
             ref.targetPath or f"from {origin.partition(',')[0]}": content.hex()
             for ref, (origin, content) in zip(spec.valuesFrom or (), inputs.secrets.values, strict=True)
         },
         **{f"${{{name}}}": value for name, value in variables.items()},
     }
-    return {name: digest(value)[:16] for name, value in values.items()}
+    return {name: digest_value(value) for name, value in values.items()}
 
 
 def describe_changes(
@@ -60,11 +58,3 @@ def describe_changes(
     names = {"values": [name for name in {**old_values, **new_values} if old_values.get(name) != new_values.get(name)]}
     names |= {verb: [f"{key.kind}/{key.name}" for key in keys] for verb, keys in objects.items()}
     return "; ".join(f"{label}: {list_first(sorted(found))}" for label, found in names.items() if found) or "none"
-
-
-def _flatten(values: Mapping[str, Any], path: tuple[str, ...] = ()) -> Iterator[tuple[str, Any]]:
-    for name, value in values.items():
-        if value and isinstance(value, dict) and len(path) < _MAX_VALUE_DEPTH:
-            yield from _flatten(value, (*path, name))
-        else:
-            yield ".".join((*path, name)), value

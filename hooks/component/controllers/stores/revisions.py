@@ -11,9 +11,8 @@ one would make Kubernetes delete them.
 import asyncio
 import json
 import zlib
-from base64 import b64decode, b64encode
+from base64 import b64encode
 from collections.abc import Iterable, Sequence
-from contextlib import suppress
 from hashlib import sha256
 from itertools import count, islice
 
@@ -37,13 +36,12 @@ from hooks.component.stored.manifests import (
 )
 from hooks.component.stored.release import pack_json, read_part
 from hooks.component.stored.sealing import seal, unseal
+from hooks.component.stored.value_digests import VALUE_DIGESTS_KEY, pack_value_digests, read_value_digests
 from hooks.kube.dynamic import ClusterClient
 
 SECRET_TYPE = f"{SAP_OPERATOR_NAME}/revision"
 _NUMBERS = range(1, 21)
 """A history has at most ten Secrets and a few surplus ones, each with the first number that was free."""
-_VALUES_KEY = "value-digests"
-"""Tells which values the next revision changes. It is a separate key, which older operators ignore."""
 _INDEX_KEY = "sealed-index"
 
 
@@ -63,7 +61,7 @@ class HistoryStore:
         found = await self._client.get(SECRET, component.namespace, entry.secret, deadline) if entry.secret else None
         if not isinstance(found, dict) or not isinstance(packed := verified_content(found, entry), bytes):
             return None
-        return await asyncio.to_thread(unpack_manifests, packed, component.redactor), _unpack_values(found)
+        return await asyncio.to_thread(unpack_manifests, packed, component.redactor), read_value_digests(found)
 
     async def read_packed(self, component: Component, entry: Revision, deadline: Deadline) -> bytes | Fault:
         """Returns the compressed manifests, if the Secret still matches the digest in the status."""
@@ -88,9 +86,9 @@ class HistoryStore:
                 f"{MAX_PACKED_BYTES >> 10} KiB: divide them among several Components"
             )
         name, data = next_secret_name(component), {DATA_KEY: b64encode(packed).decode()}
-        packed_values = zlib.compress(json.dumps(values).encode())
+        packed_values = pack_value_digests(values)
         if len(packed) + len(packed_values) <= MAX_PACKED_BYTES:
-            data[_VALUES_KEY] = b64encode(packed_values).decode()
+            data[VALUE_DIGESTS_KEY] = b64encode(packed_values).decode()
         digest = sha256(packed).hexdigest()
         entries = (*component.status.history, entry.model_copy(update={"secret": name, "digest": digest}))
         if index := await self._seal_index(component, entries, deadline):
@@ -148,15 +146,6 @@ class HistoryStore:
             return
         names = sorted({*(entry.secret for entry in history if entry.secret), *_possible_names(component.uid)})
         await gather_or_fail(self.remove(component, name, deadline) for name in names)
-
-
-def _unpack_values(secret: Raw) -> dict[str, str] | None:
-    """Reads the digests of the values with a size limit, because the digest in the status does not cover them."""
-    with suppress(ValueError, zlib.error, RecursionError):
-        packed = b64decode(secret["data"].get(_VALUES_KEY, ""))
-        values = json.loads(zlib.decompressobj().decompress(packed, 4 * MAX_PACKED_BYTES))
-        return values if isinstance(values, dict) else None
-    return None
 
 
 def _index_owner(component: Component) -> str:

@@ -40,6 +40,7 @@ from hooks.component.model.kinds import (
     COMPONENT_KIND,
     CRD,
     NAMESPACE,
+    PVC,
     SECRET,
     is_custom,
 )
@@ -258,13 +259,18 @@ class PrunePlanner(PlanBuilder):
         elif deletion.wait is Wait.OFFER and item.since:
             self._offered[item.key] = item.since + OFFER_TIME
         elif deletion.wait is Wait.OTHER_OBJECT:
-            self._waits.append(about(item.key, f"{item.key} is deleted {deletion.remark}"))
+            self._waits.append(about(item.key, f"{item.key} is deleted {deletion.remark}", self._advise_restore(item)))
         elif deletion.wait is None:
             self._delete(item, Phase.DELETING, live)
             # A CRD with objects must not stop a rollback, or an upgrade in which Helm would leave it too.
             is_rolled_back_crd = item.key[:2] == CRD and self._snapshot.policies.rolls_back
             if (item.chartCrd or is_rolled_back_crd) and not self._snapshot.deleting:
                 self._steps[-1] = self._steps[-1]._replace(may_keep=True)
+
+    def _advise_restore(self, item: Item) -> Message:
+        """A PVC that is removed while it is in use was probably dropped by mistake."""
+        is_pruned_claim = item.key[:2] == PVC and not self._snapshot.deleting
+        return self._snapshot.advisor.for_component(remedies.RESTORE_CLAIM) if is_pruned_claim else Message()
 
     def _unshare_patch(self, item: Item, live: Raw) -> Raw | None:
         """Returns the metadata patch that leaves a shared CRD to the other Components that use it."""
