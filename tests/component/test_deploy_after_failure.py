@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import io
-from argparse import Namespace
 
 import pytest
 
-from hooks.cli.deploy import rejected_values
-from hooks.cli.deploy.bundle import PackedFiles, build_bundle
+from hooks.cli import deploy as command
+from hooks.cli.deploy import rejected_values, waiting
+from hooks.cli.deploy.bundle import PackedFiles
+from hooks.cli.deploy.verdict import repeats_failed_attempt
+from hooks.common.parsing.documents import merge_values
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from tests.component.test_deploy_git import GIT_SOURCE, URL, running_source_controller
 from tests.support.artifacts import pack
 from tests.support.component.app import deployment
-from tests.support.component.deploying import deploy, deploy_git
+from tests.support.component.deploying import deploy, deploy_git, parse_arguments
 from tests.support.component.rollbacks import config_map_text
 from tests.support.component.runs import hook_job
 from tests.support.component.user import config_map
@@ -54,6 +56,31 @@ async def test_the_same_command_tries_a_failed_upgrade_again(user, rollback, cap
     assert capsys.readouterr().out.count(RETRY) == 1
     await user.delete("ConfigMap", "outage")
     assert (await deploy(user, files, "--set", "text=2"), await config_map_text(user)) == (0, "2")
+
+
+async def test_only_an_unchanged_failure_is_retried_and_the_old_status_is_then_no_result(user):
+    files = chart(TEXT, SMOKE_TEST)
+    assert await deploy(user, files, "--set", "text=1", "--auto-rollback") == 0
+    await user.apply(config_map("outage"))
+    assert await deploy(user, files, "--set", "text=2") == 1
+    failed = await user.live("Component", "app")
+    assert repeats_failed_attempt(failed, failed)
+    for change in (
+        {"metadata": {"generation": 99}},
+        {"status": {"lastAttemptedDigest": "other"}},
+        {"status": {"state": "Processing"}},
+    ):
+        assert not repeats_failed_attempt(failed, merge_values(failed, change))
+    for status in (
+        {"state": "Pending"},
+        {"operation": {"rollback": {"failure": None}}},  # a person has requested the rollback
+        {"conditions": [failed["status"]["conditions"][0] | {"reason": "Timeout"}]},  # the rollback is not finished
+    ):
+        other = merge_values(failed, {"status": status})
+        assert not repeats_failed_attempt(other, other)
+    requested = merge_values(failed, {"metadata": {"annotations": {RECONCILE_AT: "now"}}})
+    assert waiting._explain_outdated(requested, None, awaits_retry=True)
+    assert not waiting._explain_outdated(requested, None, awaits_retry=False)
 
 
 async def test_a_new_commit_is_deployed_without_a_retry_of_the_failed_one(capsys):
@@ -108,17 +135,19 @@ async def test_reusing_values_after_a_rollback_names_those_that_come_back(user, 
         await deploy(user, chart(TEXT), "--set", "text=good,image.tag=1,same=1,removed=1", "--substitute", "A=b") == 0
     )
     assert await deploy(user, chart(TEXT), "--reuse-values", "--set", "text=bad,image.tag=2,added=1,removed=null") == 0
-    assert "rolled back" not in capsys.readouterr().err
+    assert "warning" not in capsys.readouterr().err
     await roll_back(user)
     await deploy(user, chart(TEXT), "--reuse-values", "--set", given, "--timeout", "0s")
     printed = " ".join(capsys.readouterr().err.split())
-    assert f"These differ from revision 1: {named}." in printed if named else "rolled back" not in printed
+    assert f"These differ from revision 1: {named}." in printed if named else "warning" not in printed
 
 
-async def test_the_warning_remains_if_the_values_of_the_revision_cannot_be_read(user, capsys):
+@pytest.mark.parametrize("change", [{"value-digests": None}, {"manifests": "YQ=="}, None])
+async def test_the_warning_remains_if_the_values_of_the_revision_cannot_be_read(user, change, capsys):
     assert [await deploy(user, chart(TEXT), "--set", f"text={text}") for text in ("good", "bad")] == [0, 0]
     await roll_back(user)
-    await user.patch("Secret", (await user.status())["history"][-1]["secret"], {"data": {"value-digests": None}})
+    name = (await user.status())["history"][-1]["secret"]
+    await (user.patch("Secret", name, {"data": change}) if change else user.delete("Secret", name))
     await deploy(user, chart(TEXT), "--reuse-values", "--set", "text=fixed", "--timeout", "0s")
     assert "upgrade that was rolled back. If one of them" in " ".join(capsys.readouterr().err.split())
 
@@ -129,19 +158,29 @@ class Terminal(io.StringIO):
 
 
 @pytest.mark.parametrize(
-    ("warning", "typed", "code"), [("rejected", "y\n", 0), ("rejected", "\n", 1), ("rejected", "", 1), (None, "", 0)]
+    ("flags", "typed", "is_asked", "code"),
+    [
+        ("--reuse-values", Terminal("y\n"), True, 0),
+        ("--reuse-values", Terminal("\n"), True, 1),
+        ("--reuse-values", Terminal(""), True, 1),
+        ("--reuse-values", io.StringIO(""), False, 0),
+        ("--reuse-values --diff", Terminal(""), False, 0),
+        ("--reuse-values -o yaml", Terminal(""), False, 0),
+        ("", Terminal(""), False, 0),
+    ],
 )
-def test_a_person_is_asked_before_rejected_values_are_applied(warning, typed, code, monkeypatch):
+def test_only_a_person_is_asked_before_rejected_values_are_applied(flags, typed, is_asked, code, monkeypatch, tmp_path):
     async def returns_warning(*_):
-        return warning
+        return "these were rejected"
 
-    args = Namespace(diff=False, output=None, namespace="default")
-    assert not rejected_values.can_ask(args)
-    monkeypatch.setattr("sys.stdin", Terminal(typed))
+    runs = []
+    monkeypatch.setattr("sys.stdin", typed)
     monkeypatch.setattr("sys.stderr", errors := Terminal())
     monkeypatch.setattr(rejected_values, "get_named", returns_warning)
     monkeypatch.setattr(rejected_values, "describe_rejected_values", returns_warning)
     monkeypatch.setattr(rejected_values, "with_cluster", lambda name, args, action: asyncio.run(action(None)))
-    assert rejected_values.can_ask(args)
-    assert rejected_values.ask_about_rejected_values(build_bundle("app", chart(TEXT), {}, {}, ()), args) == code
-    assert ("Deploy with these values?" in errors.getvalue()) == bool(warning)
+    monkeypatch.setattr(command, "with_cluster", lambda name, args, action: runs.append(name) or 0)
+    (tmp_path / "a.yaml").write_text(config_map("a"))
+    assert command.run(parse_arguments(str(tmp_path), *flags.split())) == code
+    assert ("these were rejected\nDeploy with these values?" in errors.getvalue()) == is_asked
+    assert runs == ([] if code else ["deploy"])

@@ -90,9 +90,12 @@ async def test_every_command_shows_the_edited_fields_but_not_their_values(user) 
 
 @pytest.mark.quick
 async def test_an_event_explains_why_a_rollout_undo_has_not_lasted(user) -> None:
-    await user.install(deployment("web", ready_after="1s"), **HISTORY)
+    def version(takes: str) -> tuple[str, str]:  # in an upgrade, `web` has to wait for its wave
+        return deployment("db", ready_after=takes), deployment("web", ready_after=takes, apply_order=1)
+
+    await user.install(*version("1s"), **HISTORY)
     earlier = (await user.live("Deployment", "web"))["metadata"]["annotations"]
-    await user.set_manifests(deployment("web", ready_after="2s"))
+    await user.set_manifests(*version("2s"))
     await user.until_ready(revision=2)
     assert await repair_events(user) == []
     # kubectl copies the annotations of the earlier ReplicaSet, which include the operator's digest.

@@ -11,8 +11,9 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import PassClock
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.engine.decide.edits import describe_edits, find_overwritten, was_set_back
+from hooks.component.engine.decide.edits import describe_edits, find_overwritten
 from hooks.component.engine.decide.steps import Step, WriteAction
+from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.component import Component
 from hooks.component.model.names import DISABLE_EVENTS, SAP_OPERATOR_NAME
 from hooks.component.model.status import Item, Key, Phase
@@ -138,7 +139,8 @@ class PassListener(NamedTuple):
         is_same_manifest = last.digest == step.dependent.digest and last.phase is not Phase.SCHEDULED_FOR_APPLICATION
         if step.live is None and last.phase is Phase.READY and is_same_manifest:
             content = EventContent(True, "Recreated", f"{key} had been deleted, and was created again")
-        elif step.live and is_same_manifest and was_set_back(step.live, step.dependent):
+        elif step.live and is_same_manifest and applied_digest(step.live) not in (None, applied_digest(written)):
+            # `kubectl rollout undo` restores the annotations of the earlier version too, including its digest.
             message = f"Applied the manifest of {key} over an earlier version, which a rollout undo or a restore wrote"
             content = EventContent(True, "EditReverted", message)
         elif step.live and (edits := find_overwritten(step.live, written, step.dependent, last.lastAppliedAt)):

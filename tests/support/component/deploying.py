@@ -21,7 +21,7 @@ def packed_manifests(*texts: str) -> PackedFiles:
 
 async def deploy(user: User, packed: PackedFiles, *words: str) -> int:
     """Runs `deploy app` with these files and further command-line words, and returns the exit code."""
-    args = _parse(".", *words)
+    args = parse_arguments(".", *words)
     found = find_secrets(packed.files, templates=True)
     build = partial(build_bundle, "app", packed, merge_values([], args.set, [], []), command._spec_fields(args))
     inputs = command.DeployInputs(build(found if args.secret_files else ()), found, partial(build, found))
@@ -29,11 +29,11 @@ async def deploy(user: User, packed: PackedFiles, *words: str) -> int:
 
 
 async def deploy_git(user: User, url: str, *words: str) -> int:
-    args = _parse(url, *words)
+    args = parse_arguments(url, *words)
     return await command.deploy_inputs(command._read_inputs(args), args, ApiClient(user.client, user.clock))
 
 
-def _parse(*words: str) -> Namespace:
+def parse_arguments(*words: str) -> Namespace:
     parser = ArgumentParser()
     usage_of("deploy").add_arguments(parser)
     parser.set_defaults(program="kubectl component")

@@ -118,13 +118,6 @@ def find_overwritten(before: Raw, after: Raw, dependent: Dependent, applied_at: 
     return [edit for edit in ended if may_differ(before, after, edit)]
 
 
-def was_set_back(before: Raw, dependent: Dependent) -> bool:
-    """Says whether somebody has restored another version of the whole object, as `kubectl rollout undo` does."""
-    entries = before["metadata"].get("managedFields") or ()
-    is_restored = any(_is_restore(entry) and entry.get("manager") != SAP_OPERATOR_NAME for entry in entries)
-    return is_restored and applied_digest(before) != dependent.digest
-
-
 def may_differ(before: Raw, after: Raw, edit: FieldEdit) -> bool:
     """An apply that keeps the value of a field also ends its edit, because the operator then manages the field."""
     was_not_read = edit.change is not FieldChange.REMOVED and edit.path[0][2:] not in before
