@@ -52,6 +52,46 @@ async def test_a_failed_create_recovers(kind: str, edited: bool) -> None:
         assert len(await kinds.resources_ever_created(system, kind)) == 1  # includes deleted resources
 
 
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", ["ElasticIP"])
+@pytest.mark.parametrize("is_ready", [False, True], ids=["in-creation", "ready"])
+async def test_a_late_create_ends_the_failure_although_its_status_was_overwritten(kind: str, is_ready: bool) -> None:
+    """With two replicas, a call that still has the status from before the create can overwrite the create's status."""
+    async with running_system() as system:
+        await fail_creates_until_timeout(system, kind, FORBIDDEN)
+        failed = (await live_subject(system, kind))["status"]
+        await system.set_quirks(neverSettle=None if is_ready else kind)
+        await system.admin("DELETE", "faults")
+        await system.until(lambda: kinds.resources_ever_created(system, kind), within=370)
+        await asyncio.sleep(10)
+
+        item = await live_subject(system, kind)
+        url = f"{system.path(item)}/{kinds.name(kind)}/status"
+        assert (await system.kube.put(url, json={**item, "status": failed})).status_code == 200
+        await asyncio.sleep(10)
+
+        status = (await live_subject(system, kind))["status"]
+        assert status["phase"] == ("Active" if is_ready else "Provisioning")
+        assert "lastError" not in status
+
+
+@pytest.mark.quick
+async def test_the_revert_of_an_edit_that_timed_out_removes_its_error() -> None:
+    kind = "ElasticIP"
+    async with running_system() as system:
+        await kinds.create_subject(system, kind)
+        tags = (await live_subject(system, kind))["spec"].get("tags")
+        await system.inject_faults({"match": {"method": "PUT"}, "then": FORBIDDEN})
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": ["edited"]}})
+        await asyncio.sleep(SECONDS_UNTIL_FAILED)
+        assert await phase_reason_and_stalled(system, kind) == ("Failed", "Timeout", "False")
+        assert "Forbidden" in (await live_subject(system, kind))["status"]["lastError"]
+
+        await system.patch(kind, kinds.name(kind), {"spec": {"tags": tags}})
+        await system.until(system.all_active, within=30)
+        assert "lastError" not in (await live_subject(system, kind))["status"]
+
+
 @pytest.mark.parametrize("kind", kinds.WITH_STATE)  # the kinds whose resources report a state
 @pytest.mark.needs_tags_or_region
 async def test_an_object_with_a_failed_resource_is_deleted(kind: str) -> None:

@@ -10,6 +10,7 @@ from typing import NamedTuple, Self
 
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.freshness import poll_times
+from hooks.aruba.engine.observe.observation import FOREIGN_STATES
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
@@ -155,13 +156,24 @@ def with_wait_limit(assessment: Assessment, report: PassReport) -> PassReport:
 
 
 def has_progressed(assessment: Assessment) -> bool:
-    """Whether the cloud's state changed since the last pass, or it works on a slow resource: the timeout restarts.
+    """Whether the resource is new, its state has changed, or the cloud works on a slow resource: the timeout restarts.
 
     Leaving the ready state is no progress, nor is a change of state that does not apply an accepted change.
     """
     live, before = assessment.observation.live, assessment.previous.cloud_state
-    if _is_heartbeat_due(assessment):
+    if _is_heartbeat_due(assessment) or has_found_resource(assessment):
         return True
     if assessment.is_resend or live is None or not before or live.state == before:
         return False
     return classify_state(assessment.kind.states, before) is not StateClass.READY
+
+
+def has_found_resource(assessment: Assessment) -> bool:
+    """Whether this pass sees the object's resource while the status has no ID.
+
+    The response to the create may have been lost, or the status that reported it. The new status has the ID.
+    """
+    live = assessment.observation.live
+    if live is None or assessment.situation.resource in FOREIGN_STATES:
+        return False
+    return bool(live.id) and not assessment.previous.text_of("resourceID")

@@ -33,7 +33,14 @@ from hooks.aruba.engine.read.status import ACCEPTED, ADOPTED, CREATED, REJECTED,
 from hooks.aruba.engine.report.conditions import build_conditions
 from hooks.aruba.engine.report.hand_over import inherited_status
 from hooks.aruba.engine.report.messages import failure_digest
-from hooks.aruba.engine.report.progress import CHANGING_PHASES, PassReport, has_progressed, next_attempt, report_text
+from hooks.aruba.engine.report.progress import (
+    CHANGING_PHASES,
+    PassReport,
+    has_found_resource,
+    has_progressed,
+    next_attempt,
+    report_text,
+)
 from hooks.aruba.engine.report.resizing import built_from_field, resize_fields
 from hooks.aruba.model.annotations import NOTHING_PENDING, RESOURCE_TENANT, recorded_value
 from hooks.aruba.model.by_name import strip_id_suffix
@@ -118,6 +125,8 @@ def _cause_fields(step: Step, assessment: Assessment, outcome: Outcome, report: 
     previous, live, facts = assessment.previous, assessment.observation.live, assessment.deletion_facts
     reasons = {report.ready_reason, previous.condition("Ready").get("reason")} - {"Timeout"}
     error = previous.text_of("lastError") if len(reasons) < 2 or reasons <= set(UNKNOWN_OUTCOME_REASONS) else ""
+    if step is Step.DONE or has_found_resource(assessment):
+        error = ""
     if step in (Step.CREATE, Step.UPDATE):
         error = one_line(outcome.text) if isinstance(outcome, Failure) else ""
     owner = outcome.rival if isinstance(outcome, Done) and outcome.rival else assessment.conflict_owner
