@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+
 from hooks.fakes.aruba_cloud import token_path
 from tests.support import kinds
 from tests.support.checks import condition
@@ -52,6 +54,7 @@ async def create_in_nonempty_project(system: System, kind: str, *more: Object) -
     item = await kinds.create_prerequisites(system, kind)
     vpc = [kinds.subject("VPC")] if kind == "Project" else []
     await system.apply_until_active(item, *vpc, *more)
+    await asyncio.sleep(1)  # a second replica may report Creating once more, for a call that is already outdated
     return await system.get(kind, kinds.name(kind)) or {}
 
 

@@ -86,7 +86,7 @@ async def test_a_deletion_waits_while_the_project_responds_with_403_and_the_reso
         assert item["status"]["resourceID"]
         assert ORPHAN_ADVICE in whole_message(item["status"])
         reads = [row for row in await system.calls(since) if kinds.KINDS[kind].collection.name in row["path"]]
-        assert 3 <= len(reads) <= 65  # it keeps trying, with pauses
+        assert 3 <= len(reads) <= 75  # 60 polls in 15 minutes, and a few listings and resyncs
         assert await system.writes(since) == []
         await system.admin("DELETE", "faults")
         await system.until(lambda: is_subject_gone(system, kind), within=400, every=5)
