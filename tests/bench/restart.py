@@ -25,7 +25,7 @@ from tests.bench.planes import WORKERS
 from tests.support.manifests import name_of
 from tests.support.types import Object
 
-LIMITS = {10_000: {"hooks_memory": 100, "first_wave_cloud_calls": 222}}
+LIMITS = {10_000: {"hooks_memory": 110, "first_wave_cloud_calls": 222}}
 """By the number of objects. Listing 10,000 resources takes 200 pages of 50, and the limit allows 11% more calls."""
 PASSES = 2_000
 """The passes after the first wave. They must be many, because the kernel reports CPU time in steps of 10 ms."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import time
 from collections import Counter
 from collections.abc import AsyncIterator
@@ -9,6 +10,7 @@ from contextlib import asynccontextmanager, nullcontext
 
 import yaml
 
+from hooks.component.engine.decide.settling import SETTLE_TIME
 from tests.bench.figures import Figure
 from tests.bench.rivals.cluster import BenchCluster
 from tests.bench.rivals.loads import FIRST, SECOND, Chart, Load, warm_up
@@ -58,6 +60,8 @@ class Measurement:
         return figures
 
     async def delete(self, side: Side) -> list[Figure]:
+        """Begins after a pause. Without it, the result would depend on how fast the machine ran the earlier phases."""
+        await asyncio.sleep(SETTLE_TIME.total_seconds())
         async with self._cost(side, "delete") as figures:
             began = time.monotonic()
             await side.delete(self._load)
