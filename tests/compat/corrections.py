@@ -17,13 +17,7 @@ from collections.abc import Iterable, Mapping
 
 from tests.support.releases import LATEST_RELEASE
 
-CORRECTIONS: dict[str, list[str]] = {
-    "145470f": [
-        # A server-side apply could not return to `spec: {}`. A missing spec has always meant the same as an empty one.
-        "projects.arubacloud.com > v1alpha1 > spec > default: was None, is {}",
-        "blueprints.core.cs.sap.com > v1alpha1 > spec > default: was None, is {}",
-    ],
-}
+CORRECTIONS: dict[str, list[str]] = {}
 
 
 def assert_no_breaks(breaks: Iterable[str], corrections: Mapping[str, list[str]] = CORRECTIONS) -> None:

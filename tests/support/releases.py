@@ -20,6 +20,7 @@ RELEASES = (
     "1a334da",  # adds schedules, renames, resizing and watch Leases
     "caff5dd",  # adds facts as conditions, and advice in the status
     "145470f",  # adds rebuilds and release Secrets
+    "0aaf1e3a",  # adds the command confirm, and the confirmation of deletions
 )
 """The commits of all releases, oldest first. After a release, append its commit. No test needs another change."""
 LATEST_RELEASE = RELEASES[-1]
