@@ -1,6 +1,5 @@
 """The part of `plan` for Components: finds out what the operator would do (hooks.component.planning)."""
 
-import os
 from argparse import Namespace
 from collections.abc import AsyncIterator, Sequence
 from contextlib import aclosing, asynccontextmanager
@@ -25,7 +24,6 @@ from hooks.cli.shared.permissions import read_team_permissions
 from hooks.cli.shared.progress import ProgressLine
 from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.clock import SystemClock
-from hooks.common.http import clients
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
@@ -148,9 +146,9 @@ async def open_planner(
     download: DownloadChart | None = None,
 ) -> AsyncIterator[ComponentPlanner]:
     """Yields a planner with the settings of the installed operator. Turns its errors into `CannotPlan`."""
-    async with clients.outbound_client() as http, aclosing(WorkerPool([worker])) as workers:
+    async with cluster.host.open_http() as http, aclosing(WorkerPool([worker])) as workers:
         variables, notes = await read_installed_settings(cluster)
-        settings = SettingsWatcher(Settings, config_dir, secret_dir, {**variables, **os.environ})
+        settings = SettingsWatcher(Settings, config_dir, secret_dir, {**variables, **cluster.host.environ})
         if settings.current is None:
             raise CannotPlan(*settings.faults)
         connect = partial(untrusted_client, user_agent=SAP_OPERATOR_NAME)

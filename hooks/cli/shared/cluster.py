@@ -20,6 +20,7 @@ from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.names import NAME
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.shared.formatting import report_failure
+from hooks.cli.shared.host import Host, this_host
 from hooks.cli.shared.kubeconfigs import AccessError, ClusterAccess, resolve_access
 from hooks.cli.shared.progress import ProgressLine
 from hooks.common.clock import Clock, SystemClock
@@ -43,9 +44,13 @@ PROGRESS_LABEL = "Objects read"
 
 
 class ApiClient:
-    """Sends requests to any path. `namespace` is that of the kubeconfig's context. `progress` counts what it reads."""
+    """Sends requests to any path. `namespace` is that of the kubeconfig's context. `progress` counts what it reads.
 
-    def __init__(self, client: AsyncClient, clock: Clock, namespace: str = "default") -> None:
+    `host` has what a preview needs besides the cluster.
+    """
+
+    def __init__(self, client: AsyncClient, clock: Clock, namespace: str = "default", host: Host | None = None) -> None:
+        self.host = host or this_host()
         self.progress = ProgressLine()
         self.namespace = namespace
         self._transport = KubeTransport(client, clock, None)
