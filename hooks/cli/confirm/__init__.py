@@ -9,16 +9,14 @@ from argparse import Namespace
 from collections.abc import Sequence
 from functools import partial
 
-from hooks.cli.confirm.review import Review, is_waiting, print_review, review_object
+from hooks.cli.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
+from hooks.cli.confirm.review import Review, is_waiting, review_object
 from hooks.cli.shared.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.formatting import print_message, wrap_message
+from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.lookup import find_named_objects, list_installed
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
-from hooks.cli.shared.views import ObjectView, format_state
-from hooks.common.advice import Message
-from hooks.common.advice.remedies import CONFIRM
+from hooks.cli.shared.views import ObjectView
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.remedies import KEEP_NEEDED
 
@@ -27,7 +25,8 @@ def run(args: Namespace) -> int:
     """Returns 0 after a list, a dry run or an answer, and 1 if nothing was confirmed or kept."""
     has_answer = args.yes or args.keep or args.dry_run
     has_terminal = bool(sys.stdin and sys.stdin.isatty())
-    if has_terminal and (args.names or args.all) and not has_answer:
+    can_ask = has_terminal and args.output == "text"
+    if can_ask and (args.names or args.all) and not has_answer:
         return report_errors("confirm", partial(_run_with_question, args))
     return run_with_objects("confirm", args, confirm_objects)
 
@@ -37,11 +36,20 @@ async def confirm_objects(objects: ObjectClient, namespace: str, args: Namespace
     if not (args.names or args.all):
         return await _list_waiting(objects, namespace, args)
     reviews = await _review_and_print(objects, namespace, args)
-    if args.dry_run:
-        return 0
-    if not (args.yes or args.keep):
-        raise CommandError("nothing was confirmed, because there is no terminal to ask on. To confirm, add --yes")
-    return await _answer(objects, reviews, keep=args.keep)
+    answer = None
+    try:
+        if args.yes or args.keep:
+            await _answer(objects, reviews, keep=args.keep)
+            answer = "kept" if args.keep else "confirmed"
+        elif not args.dry_run:
+            cause = "-o json asks no question" if args.output == "json" else "there is no terminal to ask on"
+            raise CommandError(f"nothing was confirmed, because {cause}. To confirm, add --yes")
+    finally:  # a script gets the list also if the answer is refused
+        if args.output == "json":
+            print_reviews_as_json(reviews, answer)
+    if answer and args.output == "text":
+        print_answer(reviews, keep=args.keep)
+    return 0
 
 
 def _run_with_question(args: Namespace) -> int:
@@ -60,19 +68,23 @@ def _run_with_question(args: Namespace) -> int:
     answer = sys.stdin.readline().strip().lower()
     if answer not in ("yes", "keep"):
         raise CommandError("nothing was confirmed")
-    return run_with_objects("confirm", args, lambda objects, *_: _answer(objects, reviews, keep=answer == "keep"))
+
+    async def record(objects: ObjectClient, *_: object) -> int:
+        await _answer(objects, reviews, keep=answer == "keep")
+        print_answer(reviews, keep=answer == "keep")
+        return 0
+
+    return run_with_objects("confirm", args, record)
 
 
 async def _list_waiting(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     listing = await list_installed(CachedReader(objects), namespace)
     waiting = [obj for obj in listing.by_key.values() if is_waiting(obj)]
-    for obj in waiting:
-        message = Message(obj.message.cause, (obj.key.advise(CONFIRM),))
-        print(format_state(obj), *wrap_message(for_cluster(message, args)), sep="\n")
+    print_waiting(waiting, args)
     if listing.incomplete:
         hint = "" if namespace else ". To list one Namespace, pass -n instead of -A"
         raise CommandError(f"the list may be incomplete: {listing.problems[0]}{hint}")
-    if not waiting:
+    if not waiting and args.output == "text":
         print_message(f"Nothing waits for a confirmation {describe_scope(namespace)}.")
     return 0
 
@@ -89,12 +101,13 @@ async def _review_and_print(objects: ObjectClient, namespace: str, args: Namespa
     if not selected:
         raise CommandError(f"nothing waits for a confirmation {describe_scope(namespace)}")
     reviews = [await review_object(reader, obj) for obj in selected]
-    for review in reviews:
-        print_review(review, args)
+    if args.output == "text":
+        for review in reviews:
+            print_review(review, args)
     return reviews
 
 
-async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: bool) -> int:
+async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: bool) -> None:
     """Writes the annotations of all objects, after it has checked that each still waits for the same thing."""
     reader = CachedReader(objects)
     for review in reviews:
@@ -110,8 +123,6 @@ async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: boo
     for review in reviews:
         for change in review.keeping if keep else review.consents:
             await objects.patch(change.target, partial(_constant, change.patch), FIELD_MANAGER)
-        print_message(f"{'The data is kept' if keep else 'Confirmed'}: {review.waiting.key}")
-    return 0
 
 
 def _constant(patch: Raw, _live: ObjectView) -> Raw:

@@ -12,11 +12,23 @@ from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Message
 from hooks.component.engine.decide.protection import delete_policies, token_subject
 from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.status import Key
+
+
+class Loss(NamedTuple):
+    """An object whose data is destroyed."""
+
+    key: Key
+    uid: str
+    is_certain: bool
+    detail: str
+
+    def __str__(self) -> str:
+        return f"{self.key} ({self.detail})" if self.detail else str(self.key)
 
 
 class Losses(NamedTuple):
-    lines: tuple[str, ...] = ()
-    """Each names an object whose data is destroyed, or says what could not be checked."""
+    lines: tuple[Loss, ...] = ()
     copies: tuple[ObjectKey, ...] = ()
     """The backups and snapshots that were deleted together with the data, and would otherwise ask again."""
     obstacles: Message = Message()
@@ -29,7 +41,8 @@ async def find_cloud_losses(reader: CachedReader, target: ObjectKey) -> Losses:
     listing = await reader.list_all("")
     if listing.incomplete:
         listing = await reader.list_all(target.namespace)
-        unchecked.append("any data of other Namespaces inside it, which you cannot list")
+        detail = "with any data of other Namespaces inside it, which you cannot list"
+        unchecked.append(Loss(Key(target.group, target.kind, target.namespace, target.name), "", False, detail))
     if listing.incomplete:
         raise CommandError(f"cannot check what {target} contains, so nothing was confirmed: {listing.problems[0]}")
     objects = {key: obj for key, obj in listing.by_key.items() if catalog.get(key.kind)}
@@ -52,9 +65,8 @@ def _is_deleted_copy(obj: ObjectView, sources: Collection[ObjectKey], catalog: C
     return obj.deleting and any(field in source_fields and key in sources for field, key in obj.references)
 
 
-def _describe(obj: ObjectView) -> str:
-    facts = ", ".join(read_facts(obj).texts)
-    return f"{obj.key} ({facts})" if facts else str(obj.key)
+def _describe(obj: ObjectView) -> Loss:
+    return Loss(Key.of(obj.raw), obj.uid, True, ", ".join(read_facts(obj).texts))
 
 
 async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: Collection[str]) -> Losses:
@@ -73,5 +85,10 @@ async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: C
     request = DeletionRequest(component, items, policies._replace(tokens=policies.tokens | {*tokens}), obj.deleting)
     forecast = (await preview_deletions(reader.objects.cluster, request)).forecast
     found = {**forecast.deletions.objects, **forecast.deletions.parts}
-    lines = tuple(f"{key} ({found[key].loss.describe()})" for key in forecast.deletions.with_loss)
-    return Losses(lines, obstacles=forecast.obstacles if is_pruning else Message())
+    lines = []
+    for key in forecast.deletions.with_loss:
+        loss = found[key].loss
+        lines.append(Loss(key, "", bool(loss.objects), loss.describe()))
+        inner = (other for other in (*loss.objects, *loss.named) if other != key)
+        lines += (Loss(other, "", bool(loss.objects), f"with {key}") for other in inner)
+    return Losses(tuple(lines), obstacles=forecast.obstacles if is_pruning else Message())

@@ -1,22 +1,18 @@
 """Works out what an object waits for, which annotations answer that, and what a confirmation would destroy."""
 
-from argparse import Namespace
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
 from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, INSTALLATION
-from hooks.cli.confirm.losses import Losses, find_cloud_losses, find_component_losses
+from hooks.cli.confirm.losses import Loss, Losses, find_cloud_losses, find_component_losses
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.consents import Annotation, consent_annotations, keeping_annotations
-from hooks.cli.shared.formatting import wrap_message
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.remedies import EXPLAIN
-from hooks.cli.shared.views import ObjectKey, ObjectView, component_key, format_state
+from hooks.cli.shared.views import ObjectKey, ObjectView, component_key
 from hooks.common.advice import Message
-from hooks.common.advice.remedies import CONFIRM as CONFIRM_ADVICE
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.names import CONFIRM
@@ -42,7 +38,7 @@ class Review(NamedTuple):
     consents: Sequence[Change]
     keeping: Sequence[Change]
     """The changes that keep the data instead. There are none if no deletion is waiting."""
-    losses: Sequence[str]
+    losses: Sequence[Loss]
     obstacles: Message
     """Why the deletion would not start despite a confirmation."""
 
@@ -66,7 +62,7 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     if not annotations:
         raise CommandError(f"{obj.key} does not wait for a confirmation", obj.key.advise(EXPLAIN))
     consents = await _as_changes(reader, annotations)
-    lines: list[str] = []
+    lines: list[Loss] = []
     obstacles = Message()
     for change in tuple(consents):
         losses = await _find_losses(reader, change)
@@ -130,22 +126,3 @@ def _object_key(reader: CachedReader, annotation: Annotation) -> ObjectKey:
         if annotation.resource == f"{key.kind.lower()}.{key.group}":
             return key
     raise CommandError(f"this command cannot annotate {annotation.resource}/{name}: run the command that `why` prints")
-
-
-def print_review(review: Review, args: Namespace) -> None:
-    obj = review.waiting
-    lines = [format_state(obj), *wrap_message(obj.message.cause)]
-    if review.losses:
-        lines += ["  A confirmation destroys this data:", *(f"    {line}" for line in review.losses)]
-    if review.obstacles:
-        lines += wrap_message(f"You cannot confirm this yet, because {review.obstacles.cause}")
-    for advice in obj.message.advice:
-        if consent_annotations(advice):
-            lines += () if review.obstacles else wrap_message(f"{advice.action.removesuffix('run')}confirm.")
-        elif advice.name not in (CONFIRM_ADVICE.name, KEEP_OBJECTS.name) and not keeping_annotations([advice]):
-            lines += wrap_message(for_cluster(Message("", (advice,)), args))
-    if review.keeping and not obj.deleting:
-        lines += wrap_message("If the manifests were removed by mistake, do not answer, but restore them.")
-    if review.keeping:
-        lines += wrap_message("To keep the data and stop managing it, answer keep, or pass --keep.")
-    print(*lines, sep="\n", flush=True)

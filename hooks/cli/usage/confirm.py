@@ -9,6 +9,7 @@ EXAMPLES = """
 %(prog)s project/website              # show what would be lost, and ask
 %(prog)s component/shop --keep
 %(prog)s --all -n shop --yes
+%(prog)s shop --dry-run -o json       # one entry for each object whose data would be lost
 """
 
 
@@ -23,4 +24,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "keep the data instead of deleting it. The operators stop managing it, and it may still be billed"
     answer.add_argument("--keep", action="store_true", help=help_text)
     answer.add_argument("--dry-run", action="store_true", help="only show what is waiting and what would be lost")
+    parser.add_argument(
+        "-o", "--output", choices=("text", "json"), default="text", help="output format (default: text)"
+    )
     add_scope(parser)

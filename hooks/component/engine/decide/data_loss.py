@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.common.text import list_first
+from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.described import find_switch, has_handed_over
 from hooks.component.engine.read.handover import has_handed_over_data
@@ -23,6 +23,8 @@ class DataLoss(NamedTuple):
     """Data may be lost, but that could not be checked."""
     detail: str = ""
     """Says where the data is, or why it is not lost."""
+    named: tuple[Key, ...] = ()
+    """The objects of a child Component that `detail` names."""
 
     def __bool__(self) -> bool:
         return bool(self.objects) or self.unknown
@@ -90,7 +92,8 @@ def _find_loss_of_child(child: Raw, kinds: Kinds) -> DataLoss:
         return NO_LOSS
     certain = [key for key in possible if kinds[key[:2]].data and key[:2] != COMPONENT_KIND]
     detail = f"it has {list_first(list(map(str, certain or possible)))}"
-    return DataLoss((Key.of(child),), detail=detail) if certain else DataLoss(unknown=True, detail=detail)
+    loss = DataLoss((Key.of(child),), detail=detail) if certain else DataLoss(unknown=True, detail=detail)
+    return loss._replace(named=tuple((certain or possible)[:MAX_LISTED]))
 
 
 def describe_pvcs(live: Raw, pvcs: OwnedPvcs) -> str:
