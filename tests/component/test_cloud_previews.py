@@ -15,7 +15,7 @@ from hooks.cli.plan.output import as_text
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.live_edits import find_live_edits
 from hooks.cli.shared.object_client import CommandError
-from hooks.common.http import AsyncClient
+from hooks.common.http import AsyncClient, clients
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.plan import ComponentPlan
@@ -50,7 +50,7 @@ async def running_with_cloud(monkeypatch: pytest.MonkeyPatch, can_log_in: bool =
         for name, value in platform.system.environ.items():
             if can_log_in or "CLIENT" not in name:
                 monkeypatch.setenv(name, value)
-        monkeypatch.setattr(cloud_plan.clients, "outbound_client", lambda: AsyncClient(transport=platform.system.net))
+        monkeypatch.setattr(clients, "outbound_client", lambda: AsyncClient(transport=platform.system.net))
         yield platform
 
 

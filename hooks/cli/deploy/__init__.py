@@ -180,7 +180,7 @@ async def deploy_inputs(
         if live.component is None and (note := describe_unsubstituted(bundle.files, bundle.component)):
             _print_stderr(f"note: {note}")
         if args.diff:
-            return await _print_plan(preview_bundle(bundle, live), args)
+            return await _print_plan(preview_bundle(bundle, live), args, cluster)
         component = await _apply(bundle, live, args, cluster, new_worker)
         if args.timeout == timedelta(0):
             return 0
@@ -222,16 +222,17 @@ async def _apply(
     return component
 
 
-async def _print_plan(objects: list[Raw], args: Namespace) -> int:
+async def _print_plan(objects: list[Raw], args: Namespace, cluster: ApiClient) -> int:
     """Returns 0 if the Component would become Ready, else 1."""
     from hooks.cli.plan import cloud, components, manifests, output  # noqa: PLC0415 - slow to import
 
     options = Namespace(**vars(args), files=None, config_dir=None, secret_dir=None, download_charts=False)
+    documents = [(args.name, item) for item in objects]
     try:
-        report, rendered, _ = await components.plan_components([(args.name, item) for item in objects], [], options)
+        report, rendered, _ = await components.plan_components(cluster, documents, [], options)
     except manifests.CannotPlan as error:
         return report_failure("deploy", *error.args, code=1)
-    reports = {"aruba": await cloud.check_rendered(rendered, options)} if rendered else {}
+    reports = {"aruba": await cloud.check_rendered(rendered, options, cluster)} if rendered else {}
     reports["component"] = report
     print(output.render(reports, args))
     print_message("Nothing was applied. To apply it, run the command without --diff")

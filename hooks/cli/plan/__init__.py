@@ -7,29 +7,35 @@ Because a plan runs the real engines, it cannot disagree with the operators. Peo
 plan cannot predict counts as a change.
 """
 
-import asyncio
 import re
 from argparse import Namespace
+from collections.abc import AsyncIterator, Callable
+from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from functools import partial
 
 import uvloop
 
 from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.names import NAME
 from hooks.cli.plan import components
 from hooks.cli.plan.checkout import CheckoutRoots, Documents, read_checkout
-from hooks.cli.plan.cloud import check_rendered, log, plan_files
+from hooks.cli.plan.cloud import check_rendered, log, plan_files, read_settings
 from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport, exit_code, render
 from hooks.cli.plan.rendered import NOTHING_RENDERED, is_cloud_object
 from hooks.cli.plan.secrets import is_password_secret
-from hooks.cli.shared.cluster import cluster_access
+from hooks.cli.shared.cluster import ApiClient, open_client
+from hooks.cli.shared.host import Host, this_host
 from hooks.cli.shared.inputs import read_named_files, run_kustomize
+from hooks.cli.shared.interrupts import interruptible
 from hooks.cli.shared.operators import check_installed
 from hooks.cli.shared.progress import ProgressLine
+from hooks.common.clock import SystemClock
 from hooks.common.http import InvalidURL
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
+from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.planning.offline import intended_kind
-from hooks.component.render.process import WorkerProcess
 from hooks.kube import KubeconfigError
 
 _ADD_PRUNE = (
@@ -37,14 +43,28 @@ _ADD_PRUNE = (
 )
 _NAME_COMPONENT = "if the Component is defined elsewhere, pass its manifest with `-f FILE --files FOLDER`"
 
+Connect = Callable[[str], AbstractAsyncContextManager[ApiClient]]
+"""Opens the cluster with a user agent. It is called late, so that a mistake in the files needs no kubeconfig."""
+
 
 def run(args: Namespace) -> int:
+    return uvloop.run(print_plan(args, partial(_connect, args), this_host()))
+
+
+@asynccontextmanager
+async def _connect(args: Namespace, user_agent: str) -> AsyncIterator[ApiClient]:
+    client, namespace = open_client(args, user_agent, lean=True)
+    async with client:
+        yield ApiClient(client, SystemClock(), args.namespace or namespace)
+
+
+async def print_plan(args: Namespace, connect: Connect, host: Host) -> int:
     """Returns 0; 1 for an error or an object that would not reach its goal; with --detailed-exitcode, 2 for changes."""
     notes: list[str] = []
     try:
         _check_options(args)
-        inputs = _read_checkout(args, notes) if args.folder else _read_files(args, notes)
-        reports = _build_reports(inputs, notes, args)
+        inputs = await _read_checkout(args, notes, connect, host) if args.folder else _read_files(args, notes)
+        reports = await _build_reports(inputs, notes, args, connect, host)
         print(render(reports, args, args.output))
     except (CannotPlan, InvalidFileError, KubeconfigError, InvalidURL, OSError) as error:
         for note in notes:
@@ -67,15 +87,19 @@ def _check_options(args: Namespace) -> None:
         raise CannotPlan("--selector needs --prune, and one label as KEY=VALUE")
 
 
-def _read_checkout(args: Namespace, notes: list[str]) -> CheckoutRoots:
+async def _read_checkout(args: Namespace, notes: list[str], connect: Connect, host: Host) -> CheckoutRoots:
     if problem := check_installed("component"):
         raise CannotPlan(problem)
-    namespace = args.namespace or cluster_access(args).namespace
-    roots = asyncio.run(read_checkout(args.folder, args.files, namespace, WorkerProcess()))
+    namespace = args.namespace
+    if not namespace:
+        async with connect(SAP_OPERATOR_NAME) as cluster:
+            namespace = cluster.namespace
+    roots = await read_checkout(args.folder, args.files, namespace, host.new_worker())
     notes += roots.notes
     return roots
 
 
+@interruptible()
 def _read_files(args: Namespace, notes: list[str]) -> Documents:
     files = read_named_files(args.filename, notes.append, recursive=args.recursive)
     if args.kustomize:
@@ -89,11 +113,14 @@ def _read_files(args: Namespace, notes: list[str]) -> Documents:
     return documents
 
 
-def _build_reports(inputs: Documents | CheckoutRoots, notes: list[str], args: Namespace) -> dict[str, PlanReport]:
+async def _build_reports(
+    inputs: Documents | CheckoutRoots, notes: list[str], args: Namespace, connect: Connect, host: Host
+) -> dict[str, PlanReport]:
     documents = inputs.documents() if isinstance(inputs, CheckoutRoots) else inputs
     has_components = _has_components(documents) or bool(args.files and not args.folder)
     if isinstance(inputs, CheckoutRoots) and not (has_components or args.delete):
-        has_components = asyncio.run(components.is_applied_by_component(inputs, args, notes))
+        async with connect(SAP_OPERATOR_NAME) as cluster:
+            has_components = await components.is_applied_by_component(cluster, inputs, notes)
     if has_components and args.delete:
         raise CannotPlan("--delete does not support Components or Blueprints: remove them from the files")
     if has_components and (problem := check_installed("component")):
@@ -103,14 +130,19 @@ def _build_reports(inputs: Documents | CheckoutRoots, notes: list[str], args: Na
         raise CannotPlan(f"the files have no object of {API_VERSION} and no Component: {step}")
     reports, rendered = {}, NOTHING_RENDERED
     if has_components:
-        planning = components.plan_components(inputs, notes, args)
-        reports["component"], rendered, documents = asyncio.run(planning)
+        async with connect(SAP_OPERATOR_NAME) as cluster:
+            reports["component"], rendered, documents = await components.plan_components(cluster, inputs, notes, args)
     if _has_cloud_objects(documents) or not has_components:
         cloud_notes = [] if has_components else notes
         if args.folder and not (args.prune or args.delete):
             cloud_notes.append(_ADD_PRUNE)
-        return {"aruba": uvloop.run(plan_files(documents, cloud_notes, rendered, args))} | reports
-    return ({"aruba": uvloop.run(check_rendered(rendered, args))} if rendered else {}) | reports
+        settings = read_settings(args, host.environ)
+        async with connect(NAME) as cluster:
+            return {"aruba": await plan_files(cluster, settings, documents, cloud_notes, rendered, args)} | reports
+    if rendered:
+        async with connect(NAME) as cluster:
+            return {"aruba": await check_rendered(rendered, args, cluster)} | reports
+    return reports
 
 
 def _has_components(documents: Documents) -> bool:

@@ -1,9 +1,8 @@
 """The part of `plan` for Aruba Cloud: runs the engine on copies of the cluster and the cloud (hooks.aruba.planning)."""
 
-import os
 import sys
 from argparse import Namespace
-from collections.abc import AsyncIterator, Callable, Container, Iterable, Iterator, Sequence
+from collections.abc import AsyncIterator, Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import asynccontextmanager
 from functools import partial
 from typing import NamedTuple, Protocol, Self
@@ -33,11 +32,9 @@ from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
 from hooks.cli.plan.secrets import load_secrets, secrets_in_manifests
 from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.shared.cloud import RetryingCloud, with_key_hints
-from hooks.cli.shared.cluster import ApiClient, open_client, path_name
+from hooks.cli.shared.cluster import ApiClient, path_name
 from hooks.cli.shared.formatting import terminal_width
 from hooks.common.advice import Message
-from hooks.common.clock import SystemClock
-from hooks.common.http import clients
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
@@ -82,23 +79,22 @@ class _NoCloud(NamedTuple):
 
 
 async def plan_files(
-    documents: list[tuple[str, Raw]], notes: list[str], rendered: RenderedObjects, args: Namespace
+    cluster: ApiClient,
+    settings: Settings,
+    documents: list[tuple[str, Raw]],
+    notes: list[str],
+    rendered: RenderedObjects,
+    args: Namespace,
 ) -> PlanReport:
-    settings, prune = read_settings(args), args.selector if args.prune else None
-    client, namespace = open_client(args, lean=True)
-    cluster = ApiClient(client, SystemClock(), args.namespace or namespace)
-    async with client, _open_cloud(cluster, settings) as cloud:
+    prune = args.selector if args.prune else None
+    async with _open_cloud(cluster, settings) as cloud:
         return await plan_aruba(
             documents, cluster, cloud, settings, notes, delete=args.delete, prune=prune, rendered=rendered
         )
 
 
-async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient | None = None) -> PlanReport:
+async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
     """Returns the plan for the cloud objects of Components. What cannot be checked is a note, not an error."""
-    if cluster is None:
-        client, namespace = open_client(args, lean=True)
-        async with client:
-            return await check_rendered(rendered, args, ApiClient(client, SystemClock(), namespace))
     try:
         return await _plan_rendered(rendered, args, cluster)
     except CannotPlan as error:
@@ -111,7 +107,7 @@ async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
 
 async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
     try:
-        settings = read_settings(args)
+        settings = read_settings(args, cluster.host.environ)
     except CannotPlan as error:
         return await plan_aruba([], cluster, _NoCloud(error.args[0]), Settings(), delete=False, rendered=rendered)
     async with _open_cloud(cluster, settings) as cloud:
@@ -131,11 +127,9 @@ def print_cloud_plan(report: PlanReport | None, args: Namespace) -> None:
         print("In Aruba Cloud:", as_text(with_cluster_flags(report, args)), sep="\n")
 
 
-def read_settings(args: Namespace) -> Settings:
+def read_settings(args: Namespace, environ: Mapping[str, str]) -> Settings:
     """Only `plan` has options for the folders."""
-    settings = SettingsWatcher(
-        Settings, getattr(args, "config_dir", None), getattr(args, "secret_dir", None), os.environ
-    )
+    settings = SettingsWatcher(Settings, getattr(args, "config_dir", None), getattr(args, "secret_dir", None), environ)
     if settings.current is None or settings.faults:
         raise CannotPlan(*with_key_hints(settings.faults))
     return settings.current
@@ -143,7 +137,7 @@ def read_settings(args: Namespace) -> Settings:
 
 @asynccontextmanager
 async def _open_cloud(cluster: ApiClient, settings: Settings) -> AsyncIterator[RetryingCloud]:
-    async with clients.outbound_client() as http, RetryingCloud(settings, http, cluster.clock, "", log) as cloud:
+    async with cluster.host.open_http() as http, RetryingCloud(settings, http, cluster.clock, "", log) as cloud:
         with cluster.progress.display():
             yield cloud
 

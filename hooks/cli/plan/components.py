@@ -16,14 +16,13 @@ from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.rendered import RenderedObjects
 from hooks.cli.plan.root_pruning import RootPruning, find_root_pruning
 from hooks.cli.shared.charts.downloads import ChartDownloads
-from hooks.cli.shared.cluster import ApiClient, open_client
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.components import component_path
 from hooks.cli.shared.deletion_preview import UNDESCRIBED, PreviewAccess, find_undescribed
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.shared.permissions import read_team_permissions
 from hooks.cli.shared.progress import ProgressLine
 from hooks.cli.shared.source_folder import SourceFolder
-from hooks.common.clock import SystemClock
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
@@ -40,7 +39,6 @@ from hooks.component.planning.schedule import ProgressCallback
 from hooks.component.planning.sources import LocalFiles
 from hooks.component.render.fault import BadInput
 from hooks.component.render.pool import Worker, WorkerPool
-from hooks.component.render.process import WorkerProcess
 from hooks.component.settings import Settings
 from hooks.kube.config import untrusted_client
 
@@ -52,41 +50,35 @@ _IGNORES_CLOUD = (
 
 
 async def plan_components(
-    inputs: Documents | CheckoutRoots, warnings: Sequence[str], args: Namespace
+    cluster: ApiClient, inputs: Documents | CheckoutRoots, warnings: Sequence[str], args: Namespace
 ) -> tuple[PlanReport, RenderedObjects, Documents]:
     """Returns the plan, the cloud objects that Components would write, and the objects that the user applies.
 
     Raises `CannotPlan`.
     """
-    kube, context_namespace = open_client(args, SAP_OPERATOR_NAME, lean=True)
-    cluster, progress = ApiClient(kube, SystemClock()), ProgressLine()
+    namespace = args.namespace or cluster.namespace
+    progress = ProgressLine()
     download = ChartDownloads().download if args.download_charts else None
-    async with kube, open_planner(cluster, WorkerProcess(), args.config_dir, args.secret_dir, download) as planner:
+    async with open_planner(cluster, cluster.host.new_worker(), args.config_dir, args.secret_dir, download) as planner:
         planner.notes[:0] = warnings
-        args.permissions = await read_team_permissions(cluster, args.namespace or context_namespace)
+        args.permissions = await read_team_permissions(cluster, namespace)
         with progress.display():
-            planned = await plan_inputs(
-                planner, inputs, args.files, args.namespace or context_namespace, progress.count
-            )
+            planned = await plan_inputs(planner, inputs, args.files, namespace, progress.count)
             edits = await find_planned_edits(cluster, planned.plans)
     report = build_report(planned.plans, planner.notes, planner.redactor, edits, planner.direct_changes)
     return report, find_rendered(planned.plans), planned.documents
 
 
-async def is_applied_by_component(checkout: CheckoutRoots, args: Namespace, notes: list[str]) -> bool:
+async def is_applied_by_component(cluster: ApiClient, checkout: CheckoutRoots, notes: list[str]) -> bool:
     """Says whether a Component in the cluster is known to apply the checkout.
 
     A failed list only adds a note, because a user with only cloud objects need not have access to Components.
     """
-    kube, _ = open_client(args, SAP_OPERATOR_NAME, lean=True)
-    async with kube:
-        cluster = ApiClient(kube, SystemClock())
-        found = await cluster.list_items(component_path(""))
-        if isinstance(found, KubeFailure):
-            own = await cluster.list_items(component_path(checkout.namespace))
-            if isinstance(own, list) and checkout.find_appliers(own):
-                return True
+    found = await cluster.list_items(component_path(""))
     if isinstance(found, KubeFailure):
+        own = await cluster.list_items(component_path(checkout.namespace))
+        if isinstance(own, list) and checkout.find_appliers(own):
+            return True
         notes.append(f"if a Component applies this checkout, the plan does not show what it would prune: {found.text}")
         return False
     return bool(checkout.find_appliers(found or ()))

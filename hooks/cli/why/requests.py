@@ -26,7 +26,7 @@ from hooks.cli.plan.secrets import load_secrets
 from hooks.cli.shared.cloud import RetryingCloud
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectView
-from hooks.common.http import AsyncClient, clients
+from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
 from hooks.common.times import format_time
 
@@ -48,8 +48,8 @@ async def print_requests(objects: ObjectClient, selected: list[ObjectView], args
     if not with_resource:
         raise CommandError("--show-requests needs an object that has a cloud resource, such as cloudserver/NAME")
     try:
-        settings = read_settings(args)
-        async with clients.outbound_client() as http:
+        settings = read_settings(args, objects.cluster.host.environ)
+        async with objects.cluster.host.open_http() as http:
             for obj in with_resource:
                 print(*await describe_requests(objects, obj, settings, http), sep="\n")
     except CannotPlan as error:

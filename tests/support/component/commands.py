@@ -5,23 +5,40 @@ from __future__ import annotations
 import io
 import json
 from argparse import ArgumentParser
-from contextlib import redirect_stderr, redirect_stdout
-from typing import Any
+from collections.abc import Mapping
+from contextlib import nullcontext, redirect_stderr, redirect_stdout
+from typing import Any, NamedTuple
 
 from hooks.aruba.kinds import discover
+from hooks.cli.plan import print_plan
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.host import Host, this_host
 from hooks.cli.shared.object_client import ObjectClient
 from hooks.cli.usage import usage_of
-from hooks.common.http import Response
+from hooks.common.http import AsyncClient, Response
+from hooks.fakes.loopback import Loopback
 from tests.support.cloud_commands import BeforeWrite, entry_point
 from tests.support.component.user import User
+from tests.support.rendering import InProcessWorker
+
+
+class Output(NamedTuple):
+    code: int
+    stdout: str
+    stderr: str
+
+
+def fake_host(net: Any = None, environ: Mapping[str, str] | None = None) -> Host:
+    """Returns a host that reaches only the fake network, and renders in this process."""
+    return Host(environ or {}, lambda: AsyncClient(transport=net or Loopback({})), InProcessWorker)
 
 
 class Commands:
     """Runs command lines as a user. A request gets a 403 if its path contains one of the texts in `forbidden`."""
 
-    def __init__(self, user: User) -> None:
+    def __init__(self, user: User, host: Host | None = None) -> None:
         self._user = user
+        self._host = host or this_host()
         self.forbidden: tuple[str, ...] = ()
         self.requests: list[str] = []
         """The paths that the last command has asked for."""
@@ -30,6 +47,18 @@ class Commands:
 
     async def __call__(self, line: str, code: int = 0) -> str:
         """Runs a line such as `component why app`, checks its exit code, and returns all that it prints."""
+        with redirect_stdout(io.StringIO()) as output, redirect_stderr(output):
+            exit_code = await self._execute(line)
+        assert exit_code == code, output.getvalue()
+        return output.getvalue()
+
+    async def run(self, line: str) -> Output:
+        """Runs a line whose exit code is not known in advance."""
+        with redirect_stdout(io.StringIO()) as stdout, redirect_stderr(io.StringIO()) as stderr:
+            exit_code = await self._execute(line)
+        return Output(exit_code, stdout.getvalue(), stderr.getvalue())
+
+    async def _execute(self, line: str) -> int:
         outer = self
 
         class InterceptingClient(ApiClient):
@@ -47,15 +76,12 @@ class Commands:
         parser.set_defaults(program=f"kubectl {plugin}")
         args, self.requests = parser.parse_args(words), []
         await self._user.clock.sleep(0.01)
-        objects = ObjectClient(
-            InterceptingClient(self._user.client, self._user.clock), discover(), getattr(args, "timeout", None) or 0.0
-        )
-        with redirect_stdout(io.StringIO()) as output, redirect_stderr(output):
-            exit_code = await entry_point(name)(
-                objects, "" if args.all_namespaces else args.namespace or "default", args
-            )
-        assert exit_code == code, output.getvalue()
-        return output.getvalue()
+        cluster = InterceptingClient(self._user.client, self._user.clock, host=self._host)
+        if name == "plan":
+            cluster.namespace = args.namespace or cluster.namespace
+            return await print_plan(args, lambda _user_agent: nullcontext(cluster), self._host)
+        objects = ObjectClient(cluster, discover(), getattr(args, "timeout", None) or 0.0)
+        return await entry_point(name)(objects, "" if args.all_namespaces else args.namespace or "default", args)
 
     async def root_causes(self, line: str) -> dict[str, Any]:
         """Returns what `why -o json` says about each root cause, by `Kind/name`."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
@@ -11,7 +12,9 @@ from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects
 from hooks.cli.plan.manifests import CannotPlan, validate_manifests
+from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.inputs import read_named_files
+from hooks.common.clock import SystemClock
 from hooks.common.parsing.documents import read_objects
 from tests.unit.cli.stored_cluster import StoredCluster, record
 
@@ -116,7 +119,7 @@ def test_a_checkout_without_components_is_planned_if_a_component_in_the_cluster_
     cluster.add("Component", "app", {"generation": 1}, spec=spec, status={"inventory": [record("ConfigMap", applied)]})
     if list_code:
         cluster.respond("components", list_code)
-    monkeypatch.setattr("hooks.cli.plan.components.open_client", lambda *_, **__: (cluster.http, "default"))
+    monkeypatch.setattr("hooks.cli.plan._connect", lambda *_: nullcontext(ApiClient(cluster.http, SystemClock())))
     monkeypatch.setattr("hooks.cli.plan.components.plan_components", plan_components)
     (tmp_path / "app").mkdir()
     write_file(tmp_path / "app", "settings.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n")
