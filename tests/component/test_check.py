@@ -207,7 +207,7 @@ spec: {projectReference: {name: shop}}
 
 
 def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run_check):
-    lookup = '{{ (mustLookup "v1" "Secret" "default" "a").data }}'
+    lookup = '{{ $_ := lookup "example.com/v1" "Menu" "default" "a" }}'
     adopted = PROJECT.replace(
         "name: shop", "name: shop, annotations: {arubacloud.com/resource-id: 66a10244f62b99c686572a9f}"
     )
@@ -223,7 +223,7 @@ def test_what_cannot_be_checked_offline_is_listed_and_hides_no_other_file(run_ch
     }
     errors, not_checked = run_check(files)
     assert errors == []
-    reasons = ("Secret default/values", "lookups find nothing", "not this repository", "no usable schema for Widget")
+    reasons = ("Secret default/values", "an unknown kind", "not this repository", "no usable schema for Widget")
     for reason in (*reasons, "need what exists already", "uses this chart", "remote address"):
         assert any(reason in item for item in not_checked), reason
 

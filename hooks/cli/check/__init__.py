@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from hooks.cli.check import relations
 from hooks.cli.check.absent import postpone_absences
-from hooks.cli.check.encrypted import PLACEHOLDER
+from hooks.cli.check.encrypted import excuse_placeholders
 from hooks.cli.check.locations import Locator, Place
 from hooks.cli.check.output import FORMATS, CheckReport, LocatedFinding
 from hooks.cli.check.rendering import RepositoryReader
@@ -124,7 +124,7 @@ async def _check_folder(
     await reader.read()
     between_objects = await _check_objects(reader, given, schemas, checkout.folder, args)
     findings = [*reader.findings, *(between_objects if reader.is_complete else postpone_absences(between_objects))]
-    findings = [item._replace(severity=Severity.UNCHECKED) if PLACEHOLDER in item.text else item for item in findings]
+    findings = list(excuse_placeholders(findings))
     has_errors = any(finding.severity is Severity.ERROR for finding in findings)
     if not (has_errors or any(is_component(obj.raw) or is_cloud_object(obj.raw) for obj in reader.objects)):
         raise InvalidFileError(f"{path} has no Component and no cloud object: pass the folder with their manifests")

@@ -2,9 +2,10 @@
 
 import json
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
+from hooks.cli.shared.checkout.findings import CheckFinding, Severity
 from hooks.common.parsing.text import normalize_text
 from hooks.component.render.files import LazyFiles, size_of
 
@@ -15,6 +16,27 @@ _CIPHERTEXT = re.compile(r"""(["']?)ENC\[AES256_GCM,[^\]]*type:(\w+)\]\1""")
 _ENCRYPTED_KIND = re.compile(r"""(?m)^\s*["']?kind["']?:\s*["']?ENC\[""")
 _METADATA = re.compile(r"(?m)^sops:.*\n(?:[ \t-].*\n?|\n)*?(?=^---|^\S|\Z)|^sops_\w+=.*\n?")
 """What SOPS appends to a YAML document or a dotenv file."""
+_VIOLATION = re.compile(r"(?= - at ')")
+"""Where each item begins in Helm's list of the values that `values.schema.json` refuses."""
+_ALTERNATIVES = re.compile(r"'(anyOf|oneOf|allOf)' failed|validation failed")
+"""The items that follow explain this one, so a placeholder may have caused all of them."""
+
+
+def excuse_placeholders(findings: Iterable[CheckFinding]) -> Iterator[CheckFinding]:
+    """Turns the findings about placeholders into notes, because the real values may be valid.
+
+    Helm reports all violations of a schema in one message. Those about other values remain an error.
+    """
+    for finding in findings:
+        if PLACEHOLDER not in finding.text:
+            yield finding
+            continue
+        heading, *violations = _VIOLATION.split(finding.text)
+        excused = [text for text in violations if PLACEHOLDER in text]
+        certain = [text for text in violations if PLACEHOLDER not in text]
+        yield finding._replace(severity=Severity.UNCHECKED, text="".join((heading, *excused)))
+        if certain and not _ALTERNATIVES.search(finding.text):
+            yield finding._replace(text="".join((heading, *certain)))
 
 
 class MaskedFiles(LazyFiles):

@@ -27,7 +27,8 @@ class LocatedFinding(NamedTuple):
         prefix = f"{subject.key}: " if isinstance(subject, CheckedObject) else ""
         text = self.finding.text if self.finding.text.startswith(prefix) else prefix + self.finding.text
         others = "".join(f" (see also {file}:{line})" for file, line in self.places[1:])
-        return one_line(text, MAX_MESSAGE_LENGTH) + others
+        message = one_line(text, MAX_MESSAGE_LENGTH) + others
+        return f"{message.removesuffix('.')}. {self.finding.hint}" if self.finding.hint else message
 
 
 class CheckReport(NamedTuple):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from hooks.cli.check.absent import report_absent
@@ -76,11 +76,11 @@ class RepositoryReader:
         self._files = checkout.files
         self._folders = folders_of(checkout.files)
         self._namespace = namespace
-        self._facts = facts
+        self._facts = facts._replace(objects=as_manifests(obj.raw for obj in given), may_have_other_apis=True)
         self._pool = pool
         self._schemas = schemas
         self._known = {obj.key: obj.raw for obj in given}
-        self._crds = [obj.raw for obj in given if obj.key[:2] == CRD]
+        self._crds: list[Raw] = []
         self.objects: list[CheckedObject] = []
         self.unmanaged: list[CheckedObject] = []
         """The manifests that no Component applies, such as the placeholders of moved objects."""
@@ -241,17 +241,18 @@ class RepositoryReader:
             offline = await load_offline(as_manifests(inputs), files, self._facts)
         except BadInput as fault:
             return [], [error(str(fault).removeprefix(f"{component.key}: "), component)]
-        renderer = Renderer(self._pool)
-        result = await offline.preview(renderer)
+        result = await offline.preview(Renderer(self._pool))
         if isinstance(result, Fault):
-            # A template may fail on purpose until its lookup finds something.
-            looks_up = any(query[0] in ("object", "list") for query in (await offline.render(renderer)).queries)
-            report, cause = (unchecked, "its lookups find nothing here, and ") if looks_up else (error, "")
-            return [], [report(f"{cause}{text}", component) for text in _describe(result)]
+            hint = _suggest_stand_ins(offline.cluster.not_found)
+            return [], [error(text, component)._replace(hint=hint) for text in _describe(result)]
         origin = FileOrigin(path_of_component(component.raw), component)
         objects = [CheckedObject(raw, origin, Key.of(raw) in result.shared) for raw in result.objects]
         warnings = (str(describe_warnings([warning])) for warning in result.warnings)
-        return objects, [CheckFinding(Severity.WARNING, text, component) for text in warnings]
+        findings = [CheckFinding(Severity.WARNING, text, component) for text in warnings]
+        for kind in sorted(offline.cluster.assumed_kinds):
+            text = f"it looks up an unknown kind, which fails in a cluster without that API: add --api-versions {kind}"
+            findings.append(unchecked(text, component))
+        return objects, findings
 
 
 def inputs_of(component: CheckedObject) -> Iterator[Key]:
@@ -269,6 +270,13 @@ def _describe(fault: Fault) -> Sequence[str]:
     if len(fault.details) > 1:
         return fault.details
     return [". ".join((fault.text.removesuffix("."), *map(_shorten, fault.advice)))]
+
+
+def _suggest_stand_ins(not_found: Collection[str]) -> str:
+    """A template may fail on purpose until its lookup finds something. Only the user knows whether it does."""
+    if not not_found:
+        return ""
+    return f"If the templates need {list_first(sorted(not_found))} from the cluster, pass a stand-in with -f"
 
 
 def _shorten(advice: Advice) -> str:

@@ -21,8 +21,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     help_text = "top folder of the repository (default: the nearest folder in which the paths of the Components exist)"
     parser.add_argument("--files", type=Path, metavar="DIR", help=help_text)
     help_text = (
-        "file with objects that the manifests need but the repository does not contain, such as CRDs, Secrets or a "
-        "Project; repeatable"
+        "file with objects that the manifests need but the repository does not contain, such as CRDs, Secrets, a "
+        "Project, or what `lookup` should find; repeatable"
     )
     parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)
     help_text = "namespace for objects that have none (default: %(default)s)"

@@ -73,6 +73,10 @@ class ClusterFacts(NamedTuple):
     revision: int
     seed: bytes
     now: datetime
+    objects: Sequence[Manifest] = ()
+    """Objects that exist already, and that `lookup` finds."""
+    may_have_other_apis: bool = False
+    """A lookup in an unknown API group finds nothing, as with `helm template`, and does not fail."""
 
 
 class Preview(NamedTuple):
@@ -215,7 +219,7 @@ async def load_offline(manifests: Sequence[Manifest], files: Files | None, facts
     """Finds the Component and its references among the objects. Without `files`, its Blueprint must be there."""
     raw, spec = _find_component(manifests, facts.now)
     namespace = raw["metadata"]["namespace"]
-    cluster = OfflineCluster(manifests, facts.api_versions, namespace)
+    cluster = OfflineCluster([*facts.objects, *manifests], facts.api_versions, namespace, facts.may_have_other_apis)
     try:
         secrets = await read_secrets(namespace, spec, cluster, Deadline(0))
     except ValueError:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import posixpath
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -41,6 +42,7 @@ _BUILT_IN = {
     "*VolumeAttributesClass",
 }
 """What Kubernetes 1.36 stores by default, and the kinds of the operator. Those with a star are in no Namespace."""
+_BUILT_IN_GROUPS = frozenset(version.rpartition("/")[0] for version in _BUILT_IN)
 VERBS = frozenset({"create", "delete", "get", "list", "patch", "update", "watch"})
 _REQUIREMENT = re.compile(r"!\s*([\w./-]+)|([\w./-]+)(?:\s*(==?|!=)\s*([\w.-]*)|\s+(in|notin)\s*\(([^()]*)\))?")
 
@@ -51,7 +53,18 @@ class OfflineCluster:
     An entry of `api_versions` is `group/version` or `group/version/Kind`. Objects default to `default_namespace`.
     """
 
-    def __init__(self, manifests: Sequence[Manifest], api_versions: Sequence[str], default_namespace: str) -> None:
+    def __init__(
+        self,
+        manifests: Sequence[Manifest],
+        api_versions: Sequence[str],
+        default_namespace: str,
+        may_have_other_apis: bool = False,
+    ) -> None:
+        self.not_found: set[str] = set()
+        """What the lookups have asked for in vain, such as `Secret shop/db`."""
+        self.assumed_kinds: set[str] = set()
+        """The unknown kinds that were looked up, in the form `group/version/Kind`."""
+        self._may_have_other_apis = may_have_other_apis
         self._versions = {name for name in api_versions if name.islower()}
         built_in = [_guess_resource(version, kind) for version, kinds in _BUILT_IN.items() for kind in kinds.split()]
         from_flags = [_guess_resource(*name.rsplit("/", 1)) for name in api_versions if name not in self._versions]
@@ -71,10 +84,9 @@ class OfflineCluster:
 
     def resources_for(self, rendered: Sequence[Manifest]) -> tuple[ApiResources, list[ApiResource]]:
         """Returns the kinds to validate with, and those among them that only a real cluster can confirm."""
-        built_in_groups = {version.rpartition("/")[0] for version in _BUILT_IN}
         defined = {*self._kinds, *((obj.api_version, obj.kind) for obj in _defined_kinds(rendered))}
         used = {_guess_resource(obj.raw["apiVersion"], obj.kind) for obj in rendered}
-        possible = (obj for obj in used if obj.group not in built_in_groups or obj.api_version in self._versions)
+        possible = (obj for obj in used if obj.group not in _BUILT_IN_GROUPS or obj.api_version in self._versions)
         assumed = sorted(obj for obj in possible if (obj.api_version, obj.kind) not in defined)
         return ApiResources([*self._kinds.values(), *assumed]), assumed
 
@@ -87,15 +99,26 @@ class OfflineCluster:
         self, query_type: str, api_version: str, kind: str, namespace: str, selector: str
     ) -> Raw | list[Raw] | None:
         """Reads an `object` or a `list`. `selector` is the object's name, or the label selector of the list."""
-        resource = self._kinds.get((api_version, kind))
-        if resource is None:
-            raise BadInput(f"the kind {kind} in {api_version} is not known: add --api-versions {api_version}/{kind}")
+        resource = self._kinds.get((api_version, kind)) or self._assume_kind(api_version, kind)
         namespace = namespace if resource.namespaced else ""
         if query_type == "object":
-            return self._objects.get((resource.group, kind, namespace, selector))
+            found = self._objects.get((resource.group, kind, namespace, selector))
+            if found is None:
+                self.not_found.add(f"{kind} {posixpath.join(namespace, selector)}")
+            return found
         keys = sorted(key for key in self._objects if key[:2] == (resource.group, kind) and namespace in ("", key[2]))
         candidates = (self._objects[key] for key in keys)
-        return [obj for obj in candidates if matches_selector(selector, obj["metadata"]["labels"])]
+        items = [obj for obj in candidates if matches_selector(selector, obj["metadata"]["labels"])]
+        if not items:
+            self.not_found.add(f"any {kind} in {namespace}" if namespace else f"any {kind}")
+        return items
+
+    def _assume_kind(self, api_version: str, kind: str) -> ApiResource:
+        resource = _guess_resource(api_version, kind)
+        if not self._may_have_other_apis or resource.group in _BUILT_IN_GROUPS:
+            raise BadInput(f"the kind {kind} in {api_version} is not known: add --api-versions {api_version}/{kind}")
+        self.assumed_kinds.add(f"{api_version}/{kind}")
+        return resource
 
 
 def _guess_resource(api_version: str, marked_kind: str) -> ApiResource:

@@ -47,6 +47,8 @@ class CheckFinding(NamedTuple):
     """A second object that is part of the mistake."""
     is_about_absence: bool = False
     """The subject needs an object that was not found, which another error may explain."""
+    hint: str = ""
+    """A sentence that follows the text. The objects that it names do not decide which line is shown."""
 
 
 def error(text: str, subject: CheckedObject | FileOrigin, field: str = "") -> CheckFinding:
