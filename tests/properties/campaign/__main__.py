@@ -11,6 +11,7 @@ import os
 import shlex
 import sys
 import time
+from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 from functools import partial
 from hashlib import sha256
@@ -24,17 +25,21 @@ def run_many(args: argparse.Namespace) -> int:
     """Runs seeds in parallel, and returns how many failed. The digest of the summary covers all their requests."""
     flags = ["--nonsense"] * args.nonsense + (["--plant", shlex.quote(args.plant)] if args.plant else [])
     count, failed, traces, began = args.seeds, 0, sha256(), time.monotonic()
+    sums: Counter[str] = Counter()
     # Helm's library, which reads the YAML, hangs in forked processes.
     with ProcessPoolExecutor(args.jobs, mp_context=get_context("spawn")) as pool:
         for done, result in enumerate(
             pool.map(partial(run_from_flags, args), range(args.first, args.first + count)), 1
         ):
             traces.update(result.digest.encode())
+            sums += result.counts
             if result.problems:
                 failed += 1
                 print(f"{result}\n  again: {command_line(args.operator, *flags)} --seed {result.seed}", flush=True)
             if done % max(100, count // 20) == 0 and done < count:
                 print(f"{done} of {count} seeds, {failed} failed, {time.monotonic() - began:.0f} s", flush=True)
+    for name, total in sorted(sums.items()):
+        print(f"{total:6} {name}")
     print(
         f"campaign: {count} seeds of the {args.operator} operator from {args.first}, {failed} failed, "
         # User and system time, with that of the workers.

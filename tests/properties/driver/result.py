@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import inspect
 import json
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from io import StringIO
@@ -32,6 +33,8 @@ class Result:
     timeline: list[str] = field(default_factory=list)
     """The user's actions and the faults, with their virtual times."""
     statistics: str = ""
+    counts: Counter[str] = field(default_factory=Counter)
+    """What the seed has covered. The command prints the sums of all seeds."""
     digest: str = ""
     """A hash of all requests, printed as `trace`. The same seed has the same digest in every process."""
 

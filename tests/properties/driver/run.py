@@ -48,6 +48,7 @@ VARIANTS = {
     "transitions": Variant("component_campaign.transitions.seeds", "component_campaign.planted:TRANSITION_FAULTS"),
     "releases": Variant("component_campaign.releases.seeds", "component_campaign.planted:RELEASE_FAULTS"),
     "incidents": Variant("component_campaign.incidents.seeds", "component_campaign.planted:INCIDENT_FAULTS"),
+    "previews": Variant("preview_campaign.seeds"),
 }
 
 

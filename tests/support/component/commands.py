@@ -12,8 +12,9 @@ from typing import Any, NamedTuple
 from hooks.aruba.kinds import discover
 from hooks.cli.plan import print_plan
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.host import Host, this_host
-from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient, Response
 from hooks.fakes.loopback import Loopback
@@ -53,9 +54,12 @@ class Commands:
         return output.getvalue()
 
     async def run(self, line: str) -> Output:
-        """Runs a line whose exit code is not known in advance."""
+        """Runs a line whose exit code is not known in advance. A `CommandError` is printed, as in a terminal."""
         with redirect_stdout(io.StringIO()) as stdout, redirect_stderr(io.StringIO()) as stderr:
-            exit_code = await self._execute(line)
+            try:
+                exit_code = await self._execute(line)
+            except CommandError as error:
+                exit_code = report_failure(line.split()[1], error.message, code=1)
         return Output(exit_code, stdout.getvalue(), stderr.getvalue())
 
     async def _execute(self, line: str) -> int:

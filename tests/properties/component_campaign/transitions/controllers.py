@@ -15,7 +15,8 @@ PVC_PLURAL = "persistentvolumeclaims"
 class VolumeControllers:
     """Reacts during each write, as the garbage collector of local mode does."""
 
-    def __init__(self, api: KubernetesApi) -> None:
+    def __init__(self, api: KubernetesApi, namespace: str = NAMESPACE) -> None:
+        self._namespace = namespace
         self._store = api._store
         self._lifecycle = api._workload_controller._lifecycle
         self._claims = api._workload_controller._catalog.require("", "v1", PVC_PLURAL)
@@ -43,7 +44,9 @@ class VolumeControllers:
             return
         manifest = Volume(name, "StatefulSet", when_deleted="Delete").manifest()
         manifest["metadata"]["ownerReferences"] = [_reference(database)]
-        self._lifecycle.create(self._stateful_sets, NAMESPACE, manifest, WriteOptions(manager="database-operator"))
+        self._lifecycle.create(
+            self._stateful_sets, self._namespace, manifest, WriteOptions(manager="database-operator")
+        )
 
     def _scale(self, live: Object, before: int) -> None:
         name, replicas = live["metadata"]["name"], live["spec"]["replicas"]
@@ -52,13 +55,15 @@ class VolumeControllers:
         for ordinal in range(replicas):
             self._create_claim(f"data-{name}-{ordinal}", owner, live["spec"]["volumeClaimTemplates"][0]["spec"])
         for ordinal in range(replicas, before) if policy.get("whenScaled") == "Delete" else ():
-            self._lifecycle.delete(self._claims, (NAMESPACE, f"data-{name}-{ordinal}"), WriteOptions(), {})
+            self._lifecycle.delete(self._claims, (self._namespace, f"data-{name}-{ordinal}"), WriteOptions(), {})
 
     def _create_claim(self, name: str, owner: Object | None, spec: Object) -> None:
-        if self._store.get(PVC_PLURAL, (NAMESPACE, name)) is None:
+        if self._store.get(PVC_PLURAL, (self._namespace, name)) is None:
             meta = {"name": name} | ({"ownerReferences": [_reference(owner)]} if owner else {})
             manifest = {"apiVersion": "v1", "kind": PVC, "metadata": meta, "spec": spec}
-            self._lifecycle.create(self._claims, NAMESPACE, manifest, WriteOptions(manager="kube-controller-manager"))
+            self._lifecycle.create(
+                self._claims, self._namespace, manifest, WriteOptions(manager="kube-controller-manager")
+            )
 
 
 def _reference(owner: Object) -> Object:

@@ -1,0 +1,107 @@
+"""Compares what the previews have said with what has happened."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from enum import StrEnum
+from typing import NamedTuple
+
+from tests.properties.preview_campaign.observer import Effects, Observer
+from tests.properties.preview_campaign.predictions import Prediction
+from tests.properties.preview_campaign.repository import ROOT, Repository, kind_of, name_of
+
+
+class Kind(StrEnum):
+    """The classes of differences."""
+
+    UNNAMED_LOSS = "destroyed but not named"
+    SURVIVAL = "named but not destroyed"
+    UNANNOUNCED_QUESTION = "asked about but not announced"
+    NO_EFFECT = "answered without effect"
+    UNEXPECTED_CHANGE = "changed despite no changes"
+    UNPLANNED_OBJECT = "created or deleted but not planned"
+    NOT_READY = "not Ready as predicted"
+    FALSE_ALARM = "Ready against the prediction"
+
+
+class Difference(NamedTuple):
+    kind: Kind
+    subject: str
+    prediction: Prediction
+
+    def __str__(self) -> str:
+        return f"{self.prediction.command}: {self.kind}: {self.subject}"
+
+
+class Comparison:
+    """Tell it each prediction that the user acts on. It keeps those that can still come true."""
+
+    def __init__(self, observer: Observer) -> None:
+        self.unfinished: list[Prediction] = []
+        """The predictions of the current step, and of the earlier ones since the system was last at rest."""
+        self._observer = observer
+        self._consents: list[Prediction] = []
+        """The lists that the user has agreed to, until nothing waits any more."""
+        self._promised: dict[str, Prediction] = {}
+        """The existing data that the current step has named as certain to be destroyed."""
+
+    def expect(self, prediction: Prediction) -> None:
+        """Begins a step. It may take back what an earlier step has promised."""
+        self.unfinished.append(prediction)
+        self._promised = {}
+        self._promise(prediction)
+
+    def expect_answer(self, prediction: Prediction) -> None:
+        if prediction.command == "keep":
+            self._promised = {}
+        self._consents.append(prediction)
+        self._promise(prediction)
+
+    def compare_losses(self, prediction: Prediction, effects: Effects) -> Iterator[Difference]:
+        named = set().union(*(other.losses for other in (*self.unfinished, *self._consents)))
+        for key in sorted(effects.destroyed):
+            names = self._observer.other_names(key)
+            if names.isdisjoint(named) or not names.isdisjoint(prediction.kept):
+                yield Difference(Kind.UNNAMED_LOSS, key, prediction)
+            for name in names:
+                self._promised.pop(name, None)
+
+    def compare_changes(self, prediction: Prediction, effects: Effects) -> Iterator[Difference]:
+        """What an unfinished earlier step has announced needs no second announcement."""
+        announced = set().union(*(other.subjects or () for other in self.unfinished))
+        announced |= set().union(*(other.losses for other in (*self.unfinished, *self._consents)))
+        if prediction.says_no_changes:
+            for key in sorted(effects.subjects - announced):
+                yield Difference(Kind.UNEXPECTED_CHANGE, key, prediction)
+        elif prediction.subjects is not None and prediction.says_ready:
+            for key in sorted((effects.created | effects.deleted) - announced):
+                yield Difference(Kind.UNPLANNED_OBJECT, key, prediction)
+
+    def compare_readiness(self, prediction: Prediction, repository: Repository) -> Iterator[Difference]:
+        """A plan speaks for the objects of the repository, and for the cloud objects that it deletes."""
+        if prediction.says_ready:
+            for key in self._observer.unready():
+                is_deleted = kind_of(key) != "Component" and key in (prediction.subjects or ())
+                if is_deleted or name_of(key) in (ROOT, *repository):
+                    yield Difference(Kind.NOT_READY, key, prediction)
+        elif prediction.says_ready is False and not self._observer.is_waiting():
+            yield Difference(Kind.FALSE_ALARM, "everything", prediction)
+
+    def compare_question(self, plan: Prediction, question: Prediction) -> Iterator[Difference]:
+        """A plan that succeeds must name all data that a confirmation then destroys."""
+        listed = question.certain & self._observer.existing_data()
+        for key in sorted(listed - plan.losses - plan.held) if plan.says_ready else ():
+            yield Difference(Kind.UNANNOUNCED_QUESTION, key, plan)
+
+    def finish_step(self) -> Iterator[Difference]:
+        """Call it when the system is at rest, and the user has answered."""
+        if not self._observer.is_waiting():
+            for key, prediction in sorted(self._promised.items()):
+                yield Difference(Kind.SURVIVAL, key, prediction)
+            self._consents = []
+        self.unfinished = []
+        self._promised = {}
+
+    def _promise(self, prediction: Prediction) -> None:
+        for key in prediction.certain & self._observer.existing_data():
+            self._promised[key] = prediction

@@ -1,0 +1,113 @@
+"""Turns the entries of a repository into manifests and files."""
+
+from __future__ import annotations
+
+import json
+from typing import NamedTuple
+
+from hooks.component.model.names import API_VERSION, DELETE_POLICY, PREFIX
+from tests.properties.preview_campaign.repository import CLOUD_KINDS, PVC, ROOT, Entry, Option, Policy, Repository
+from tests.support.artifacts import Repository as FluxRepository
+from tests.support.types import Object
+
+SOURCE = FluxRepository(ROOT)
+LABEL = ("applied-from", "repository")
+"""The label by which `kubectl apply --prune` finds its objects."""
+CLAIM_SPEC = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+_ANNOTATIONS = {
+    Policy.NONE: {},
+    Policy.ORPHAN: {DELETE_POLICY: "orphan"},
+    Policy.CLOUD_ORPHAN: {"arubacloud.com/delete-policy": "orphan"},
+    Policy.PROTECTED: {"arubacloud.com/deletion-protection": "true"},
+    Policy.AUTOMATIC: {f"{PREFIX}prune": "automatic"},
+    Policy.CONFIRM_DATA: {f"{PREFIX}prune": "confirm-data"},
+    Policy.CONFIRM_DELETION: {f"{PREFIX}prune": "confirm-deletion"},
+}
+
+
+class Manifests(NamedTuple):
+    """Has what the manifests of one seed need besides their entries."""
+
+    adopted_project: str = ""
+    """The ID of the project that was made in the console."""
+    keeps_revisions: bool = False
+
+    def files(self, repository: Repository) -> dict[str, str]:
+        """Returns a folder for each Component. Each also has a constant ConfigMap, so that no source is empty."""
+        components = [ROOT, *(name for name, entry in repository.items() if entry.kind == "Component")]
+        entries = repository | {f"base-{name}": Entry("ConfigMap", name) for name in components}
+        return {f"{entry.owner}/{name}.yaml": json.dumps(self.build(name, entry)) for name, entry in entries.items()}
+
+    def build(self, name: str, entry: Entry) -> Object:
+        annotations = dict(_ANNOTATIONS[entry.policy])
+        metadata = {"name": name, "namespace": "default", "labels": dict([LABEL]), "annotations": annotations}
+        head = {"kind": entry.kind, "metadata": metadata}
+        if entry.moved_from:
+            annotations["arubacloud.com/moved-from"] = entry.moved_from
+        if entry.option is Option.ADOPTED:
+            annotations["arubacloud.com/resource-id"] = self.adopted_project
+        if entry.kind in CLOUD_KINDS:
+            return head | {"apiVersion": "arubacloud.com/v1alpha1", "spec": _cloud_spec(name, entry)}
+        if entry.kind == "Component":
+            return head | {"apiVersion": API_VERSION, "spec": self._component_spec(name)}
+        if entry.kind == "ConfigMap":
+            return head | {"apiVersion": "v1", "data": {"version": str(entry.version)}}
+        if entry.kind == PVC:
+            return head | {"apiVersion": "v1", "spec": CLAIM_SPEC}
+        annotations["simulated/ready-after"] = "never" if entry.option is Option.BROKEN else "1s"
+        return head | {"apiVersion": "apps/v1", "spec": _workload_spec(name, entry)}
+
+    def _component_spec(self, name: str) -> Object:
+        spec = {"sourceRef": SOURCE.ref, "path": name}
+        if self.keeps_revisions:
+            spec["rollback"] = {"history": 5, "automatic": False}
+        return spec
+
+
+def _workload_spec(name: str, entry: Entry) -> Object:
+    pod: Object = {"containers": [{"name": "main", "image": f"example.org/app:{entry.version}"}]}
+    if entry.needs:
+        pod["volumes"] = [{"name": "data", "persistentVolumeClaim": {"claimName": entry.needs[0]}}]
+    template = {"metadata": {"labels": {"app": name}}, "spec": pod}
+    spec = {"replicas": 1, "selector": {"matchLabels": {"app": name}}, "template": template}
+    if entry.kind == "StatefulSet":
+        when_deleted = "Delete" if entry.option is Option.DELETES_CLAIMS else "Retain"
+        spec["persistentVolumeClaimRetentionPolicy"] = {"whenDeleted": when_deleted}
+        spec["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": CLAIM_SPEC}]
+    return spec
+
+
+def _cloud_spec(name: str, entry: Entry) -> Object:  # noqa: C901, PLR0911 - one case for each kind
+    references = [{"name": need} for need in entry.needs]
+    match entry.kind, references:
+        case "Project", []:
+            return {}
+        case "VPC", [project]:
+            return {"projectReference": project}
+        case "Subnet", [vpc]:
+            return {"vpcReference": vpc, "cidr": "10.20.1.0/24"}
+        case "SecurityGroup", [vpc]:
+            return {"vpcReference": vpc}
+        case "SecurityRule", [group]:
+            port = 1000 + int(name.removeprefix("securityrule"))
+            rule = {"direction": "Ingress", "protocol": "TCP", "port": port}
+            return rule | {"securityGroupReference": group, "target": {"type": "Ip", "value": "10.20.1.0/24"}}
+        case "BlockStorage", [project]:
+            image = {"bootable": True, "image": "LU22-001"} if entry.option is Option.BOOTABLE else {}
+            return {"projectReference": project, "sizeGB": 20 + 10 * entry.version, **image}
+        case "Backup", [volume]:
+            return {"volumeReference": volume}
+        case "BackupSchedule", [volume]:
+            template = {"kind": "Backup", "spec": {"volumeReference": volume}}
+            return {"schedule": "0 3 1 1 *", "keep": 5, "template": template}
+        case "DBaaS", [vpc, subnet, group]:
+            network = {"vpcReference": vpc, "subnetReference": subnet, "securityGroupReference": group}
+            return network | {"engine": "mysql-8.0", "flavorName": "DBO1A2", "sizeGB": 20}
+        case "DBaaSDatabase", [dbaas]:
+            return {"dbaasReference": dbaas, "name": name}
+        case "DBaaSBackup", [database]:
+            return {"databaseReference": database}
+        case "CloudServer", [vpc, subnet, group, boot, *volumes]:
+            network = {"vpcReference": vpc, "subnetReferences": [subnet], "securityGroupReferences": [group]}
+            return network | {"flavorName": "CSO2A4", "bootVolumeReference": boot, "dataVolumeReferences": volumes}
+    raise ValueError(f"no spec for {entry}")

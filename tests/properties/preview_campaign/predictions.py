@@ -1,0 +1,119 @@
+"""Reads what the previews print."""
+
+from __future__ import annotations
+
+import json
+import re
+from dataclasses import dataclass, field
+
+from tests.properties.preview_campaign.repository import key_of
+from tests.support.component.commands import Output
+from tests.support.types import Object
+
+_KEYS = re.compile(r"\b([A-Z]\w+) (default/[\w-]+(?:, default/[\w-]+)*)")
+
+
+@dataclass
+class Prediction:
+    """What one command has said, by the keys of the objects."""
+
+    command: str
+    text: str = ""
+    certain: set[str] = field(default_factory=set)
+    """The data that is destroyed without a further question."""
+    possible: set[str] = field(default_factory=set)
+    """The data that may be destroyed without a further question, now or when an obstacle has ended."""
+    held: set[str] = field(default_factory=set)
+    """The data that is destroyed after a confirmation."""
+    kept: set[str] = field(default_factory=set)
+    subjects: set[str] | None = None
+    """All objects that change, if the command lists them."""
+    says_no_changes: bool = False
+    says_ready: bool | None = None
+    """None if the command does not say, or says that it cannot know."""
+
+    @property
+    def losses(self) -> set[str]:
+        return self.certain | self.possible
+
+    def __str__(self) -> str:
+        groups = {"destroys": self.certain, "may destroy": self.possible, "holds": self.held, "keeps": self.kept}
+        parts = [f"{name} {', '.join(sorted(keys))}" for name, keys in groups.items() if keys]
+        if self.subjects:
+            parts.append(f"changes {', '.join(sorted(self.subjects))}")
+        if self.says_no_changes:
+            parts.append("no changes")
+        if self.says_ready is not None:
+            parts.append("would be Ready" if self.says_ready else "would not be Ready")
+        return f"{self.command}: {'; '.join(parts) or 'nothing is lost'}"
+
+
+def read_plan(output: Output) -> Prediction:
+    """Reads `plan -o json --detailed-exitcode`."""
+    if not output.stdout:
+        return Prediction("plan", output.stderr)
+    plan = json.loads(output.stdout)
+    risks = {name: find_keys("; ".join(subjects)) for name, subjects in plan["risks"].items()}
+    components = plan.get("component", {}).get("components", ())
+    changes = [change for component in components for change in component["changes"]]
+    changes += plan.get("aruba", {}).get("changes", ())
+    parts = [*components, plan.get("component", {}), plan.get("aruba", {})]
+    remarks = [str(remark) for part in parts for remark in (*part.get("problems", ()), *part.get("notes", ()))]
+    return Prediction(
+        "plan",
+        "\n".join(remarks),
+        certain=risks.get("deletesData", set()),
+        possible=risks.get("mayDeleteData", set()) | risks.get("deletesDataLater", set()),
+        held=risks.get("holdsData", set()),
+        subjects=_keys_of(changes),
+        says_no_changes=output.code == 0,
+        says_ready=None if "unknown" in risks else output.code != 1,
+    )
+
+
+def read_confirmation(review: Object) -> Prediction:
+    """Reads one entry of `confirm -o json`, for the answer yes."""
+    certain = _keys_of([loss for loss in review["losses"] if loss["certain"]])
+    possible = _keys_of(review["losses"]) - certain
+    return Prediction("confirm", review["message"], certain, possible)
+
+
+def read_keeping(review: Object) -> Prediction:
+    """Reads one entry of `confirm -o json`, for the answer keep."""
+    return Prediction("keep", review["message"], kept=_keys_of(review["keeps"]))
+
+
+def read_dry_run(command: str, text: str) -> Prediction:
+    """Reads the text of `remove` or `rollback`, which have no other format. A remark applies to its whole entry."""
+    prediction = Prediction(command, text)
+    for entry in _split_entries(text):
+        keys = find_keys(entry)
+        if "DATA" in entry and "confirm" in entry:
+            prediction.held |= keys
+        elif "POSSIBLY WITH DATA" in entry:
+            prediction.possible |= keys
+        elif re.search(r"WITH (ITS|THEIR) DATA|^- .* this cannot be undone", entry):
+            prediction.certain |= keys
+    prediction.says_no_changes = "changes no object" in text
+    return prediction
+
+
+def find_keys(text: str) -> set[str]:
+    """Finds the objects in a text. Several names may follow one kind."""
+    return {f"{kind} {name}" for kind, names in _KEYS.findall(text) for name in names.split(", ")}
+
+
+def _keys_of(items: list[Object]) -> set[str]:
+    return {key_of(item["kind"], item["name"]) for item in items}
+
+
+def _split_entries(text: str) -> list[str]:
+    """Joins each line that begins with an object, or with an action and an object, and the lines that continue it."""
+    entries = [""]
+    for line in text.splitlines():
+        is_first = re.match(r" {0,4}([-+~=!] |[a-z-]+ {2,})?[A-Z]\w+ default/", line)
+        if is_first or not line.startswith("    "):
+            entries.append(line.strip())
+        else:
+            entries[-1] += f" {line.strip()}"
+    return entries

@@ -1,0 +1,25 @@
+"""Runs one seed in virtual time."""
+
+from __future__ import annotations
+
+import io
+from contextlib import redirect_stdout
+
+from tests.properties.driver.result import Result, ViolationError
+from tests.properties.preview_campaign.environment import simulated_environment
+from tests.properties.preview_campaign.generator import draw_history
+from tests.properties.preview_campaign.history import History
+from tests.properties.preview_campaign.user import run_history
+
+
+async def run_seed(seed: int, history: History | None = None) -> Result:
+    history = history or draw_history(seed)
+    result = Result(seed, history.summary, timeline=[str(history)])
+    async with simulated_environment(history, result) as env:
+        try:
+            with redirect_stdout(io.StringIO()):  # for `deploy`
+                await run_history(env, history, result)
+        except ViolationError as error:
+            result.problems.append(str(error))
+    result.statistics = f"{len(history.steps)} steps"
+    return result
