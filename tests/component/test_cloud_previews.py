@@ -161,10 +161,11 @@ async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.
         await platform.deploy(PROJECT, renamed, disk("data", PROTECTED), schedule(keep=14), added, **history)
         text = " ".join((await Commands(platform.user)("component rollback app --dry-run")).split())
         for line in (
-            "keep VPC default/shop: it is deleted only after your confirmation",
-            "BackupSchedule default/nightly: it keeps spec.keep (14)",
-            "BlockStorage default/data: it keeps arubacloud.com/deletion-protection=true",
-            "BlockStorage default/newer: it keeps its name instead of older",
+            "hold VPC default/shop (is kept until",
+            "BackupSchedule default/nightly keeps spec.keep (14)",
+            "BlockStorage default/data keeps arubacloud.com/deletion-protection=true",
+            "BlockStorage default/newer keeps its name instead of older",
+            "In Aruba Cloud: ~ BlockStorage default/newer",
             "Plan: 0 to add, 1 to change, 0 to destroy",
         ):
             assert line in text
@@ -179,9 +180,9 @@ async def test_the_preview_of_a_rollback_lists_what_is_kept(monkeypatch: pytest.
 @pytest.mark.parametrize(
     ("policy", "has_credentials", "remark"),
     [
-        ("orphan", True, "it adopts its kept resource In Aruba"),
-        ("delete", True, "it comes back EMPTY, without its earlier data"),
-        ("orphan", False, "it comes back EMPTY unless its resource was kept, which could not be checked"),
+        ("orphan", True, "adopts its kept resource"),
+        ("delete", True, "comes back EMPTY, without its earlier data"),
+        ("orphan", False, "comes back EMPTY unless its resource was kept, which could not be checked"),
     ],
 )
 async def test_the_preview_of_a_rollback_says_whether_data_comes_back(
@@ -192,7 +193,8 @@ async def test_the_preview_of_a_rollback_says_whether_data_comes_back(
         await platform.annotate("BlockStorage", "data", {"arubacloud.com/delete-policy": policy})
         await platform.deploy(PROJECT, rollback={"history": 5})
         text = " ".join((await Commands(platform.user)("component rollback app --dry-run")).split())
-        assert f"BlockStorage default/data: {remark}" in text
+        assert f"create BlockStorage default/data ({remark})" in text
+        assert ("Comes back without its data: BlockStorage default/data" in text) == ("EMPTY" in remark)
 
 
 async def test_previews_include_the_objects_of_a_child_component(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import zlib
 from base64 import b64decode
 
@@ -59,6 +60,7 @@ async def test_the_history_names_the_chart_and_the_changed_keys_but_not_their_va
         assert content.keys() - {"secrets"} == {"objects", "crds", "namespace"}
 
 
+@pytest.mark.quick
 async def test_a_rollback_first_says_what_it_will_do(user, monkeypatch) -> None:
     monkeypatch.setenv("COMPONENT_PRUNE", "automatic")  # this cluster has no Deployment that shows the setting
 
@@ -74,16 +76,21 @@ async def test_a_rollback_first_says_what_it_will_do(user, monkeypatch) -> None:
     await user.install_files(files("old"), **HISTORY)
     await user.install_files(files("new", b=config_map("b"), c=kept), as_revision=2, **HISTORY)
     preview = (await kubectl("component rollback app --dry-run")).splitlines()
-    assert preview[1:-1] == [  # without the heading and the note about --dry-run
-        "  delete   ConfigMap default/b",
-        "  keep     ConfigMap default/c: it is protected, shared or adopted",
-        "  keep     PersistentVolumeClaim default/new: it is deleted only after your confirmation, WITH ITS DATA",
-        "  create   PersistentVolumeClaim default/old: it comes back EMPTY, without its earlier data",
-        "  restore  ConfigMap default/a",
-        "  restore  Secret default/login: these keys return to older values: password",
-        "  run      Job default/migrate: it runs again, with its older manifest",
-        "  run      Job undo: pre-rollback hook",
+    assert preview[2:4] == ["Comes back without its data:", "  PersistentVolumeClaim default/old"]
+    assert [line.strip() for line in preview if re.match(r" {4}[a-z-]+ {2}| {8}~ data", line)] == [
+        "create     Job default/undo  (runs as a pre-rollback hook)",
+        "change     ConfigMap default/a",
+        "~ data.text: new → old",
+        "re-create  Job default/migrate  (runs again)",
+        "create     PersistentVolumeClaim default/old  (comes back EMPTY, without its earlier data)",
+        "change     Secret default/login",
+        "~ data.password: (hidden)",
+        "delete     ConfigMap default/b",
+        "orphan     ConfigMap default/c",
+        "hold       PersistentVolumeClaim default/new  (is kept until you confirm its deletion WITH ITS DATA)",
     ]
+    assert preview[-3].endswith("; the rollback would finish")
+    assert not [line for line in preview if "kubectl" in line or "pruning comes last" in line]
     kubectl.forbidden = ("/secrets",)  # the command gets a 403 for the stored revisions
     assert "cannot be shown" in await kubectl("component rollback app --dry-run", code=1)
     assert ROLLBACK not in (await user.live("Component", "app"))["metadata"].get("annotations", {})

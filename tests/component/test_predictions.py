@@ -160,11 +160,13 @@ class Trial:
         """A rollback deletes data only after a confirmation, so this gives the confirmation."""
         assert await deploy(self.user, packed_manifests(BASE)) == 0
         await self.install(packed_manifests(BASE, self.case.manifest))
-        line = self.find_line(await self.kubectl("component rollback app --no-wait"))
+        printed = await self.kubectl("component rollback app --no-wait")
+        line = self.find_line(printed.partition("Component default/app, ")[2].replace("\n        ", " "))
+        assert line.split()[0] in ("delete", "hold", "orphan"), line
         await asyncio.sleep(60)
         is_deleted_at_once = await self.user.get(self.case.kind, self.case.name) is None
         assert is_deleted_at_once == (line.split()[0] == "delete"), line
-        asks = "only after your confirmation" in line
+        asks = line.split()[0] == "hold"
         if asks:
             await self.user.annotate("Component", "app", {CONFIRM: advised_confirmation(await self.user.status())})
         return Result(is_deleted_at_once or asks, "WITH ITS DATA" in line)

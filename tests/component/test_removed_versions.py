@@ -31,6 +31,7 @@ async def test_a_takeover_is_checked_without_a_write(user, manager) -> None:
     await check_takeover(Gadgets(user, "app"), install)
 
 
+@pytest.mark.quick
 async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
     gadgets = Gadgets(user, "app")  # manages the Component and its custom kind `App`
     await gadgets.install()  # installs the CRD
@@ -39,6 +40,7 @@ async def test_a_rollback_to_a_kind_that_is_gone_asks_for_its_crd(user) -> None:
     await user.delete("CustomResourceDefinition", "apps.app.example")
     with pytest.raises(CommandError, match=r"would fail: .*install its CRD again"):
         await Commands(user)("component rollback app")
+    assert ROLLBACK not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
     await user.annotate("Component", "app", {ROLLBACK: "1"})  # asks for a rollback to revision 1
     assert "apiVersion" not in await user.until_status("Error", "install its CRD again")
     await gadgets.install()

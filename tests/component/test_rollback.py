@@ -621,4 +621,7 @@ async def test_the_preview_of_a_rollback_names_an_immutable_field(user, kind) ->
     await user.until_live(kind, "web", lambda live: "other" in json.dumps(live))
     await user.until_status("Ready")
     preview = await Commands(user)("component rollback app --dry-run")
-    assert "STOPS here until you replace it, because spec.selector cannot change" in " ".join(preview.split())
+    stop = f"Would stop in the state Error: Cannot update {kind} default/web: a field cannot be changed: spec.selector"
+    assert stop in " ".join(preview.split())
+    assert "The current version" not in " ".join(preview.split())
+    assert "--undo" not in preview

@@ -13,7 +13,7 @@ from hooks.component.model.names import (
 )
 from tests.component.test_stateful_sets import db, spec_of  # both are about the StatefulSet `db`
 from tests.support.component.app import AppUser, confirm_as_advised, manifest
-from tests.support.component.commands import Commands
+from tests.support.component.commands import Commands, fake_host
 from tests.support.component.rollbacks import (
     ROLLBACK_TIMEOUT,
     WITH_QUICK_ROLLBACK,
@@ -66,8 +66,13 @@ async def test_the_rollback_of_a_parent_keeps_the_pvcs_and_replicas_of_its_child
         await user.until_ready(version + 1)
     assert await user.get(PVC, "old") is None
     added = (await user.live(PVC, "new"))["metadata"]["uid"]
-    preview = await Commands(user)("component rollback app --no-wait")
-    assert ("its data is kept" if as_child is in_spec else "keep their data") in preview
+    preview = " ".join((await Commands(user, fake_host())("component rollback app --no-wait")).split())
+    for line in (
+        "hold PersistentVolumeClaim default/new (is kept until you confirm its deletion WITH ITS DATA)",
+        "create PersistentVolumeClaim default/old (comes back EMPTY, without its earlier data)",
+        "StatefulSet default/db keeps its 4 replicas",
+    ):
+        assert line in preview.partition("Component default/db, ")[2]
     await until_applied(user, version=0)
     await until_rolled_back(user, state="Pending")  # a requested rollback is Pending, an automatic one is an Error
     assert ((await spec_of(user))["replicas"], size_of(await user.live(PVC, "grown"))) == (4, "2Gi")
@@ -118,7 +123,7 @@ async def test_a_rollback_keeps_the_secret_of_the_data_that_it_keeps(user) -> No
     await user.install(config_map("a"), rollback={"history": 3})
     await user.set_manifests(config_map("a"), config_map("db"), claim("db"), manifest("Secret", "db"))
     await user.until_ready(revision=2)
-    assert "keep     Secret default/db: " in await Commands(user)("component rollback app --no-wait")
+    assert "hold       Secret default/db " in await Commands(user)("component rollback app --no-wait")
     await until_rolled_back(user, state="Pending")
     assert await user.get("ConfigMap", "db") is None
     assert "kubectl component why app -n default" in await Commands(user)("component why pvc db")

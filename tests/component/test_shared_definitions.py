@@ -255,7 +255,8 @@ async def test_a_rollback_deletes_a_new_crd_unless_it_has_objects(user, folder, 
         await user.install_files(files, as_revision=revision, rollback={"history": 3})
     if is_used:
         await user.apply(widget("other"))
-    assert "unless objects of its kind remain" in await Commands(user)("component rollback app --no-wait")
+    preview = " ".join((await Commands(user)("component rollback app --no-wait")).split())
+    assert f"{'orphan' if is_used else 'delete'} CustomResourceDefinition widgets." in preview
     await until_rolled_back(user, state="Pending")
     assert not (await user.status()).get("unconfirmed")
     assert bool(await live_uid(user, *CRD)) == is_used

@@ -208,7 +208,7 @@ async def test_removing_an_autoscaler_or_upgrading_after_a_rollback_does_not_sca
 async def test_a_rollback_keeps_the_first_ordinal(user) -> None:
     await deploy(user, "app", db(replicas=2, start=2), **WITH_QUICK_ROLLBACK)
     await change_manifests(user, "app", db(replicas=2))
-    assert "it keeps its first ordinal 0" in await Commands(user)("component rollback app --dry-run")
+    assert "keeps 0 in spec.ordinals.start" in await Commands(user)("component rollback app --dry-run")
     assert "keeps 0 in spec.ordinals.start" in await roll_back(user)  # to revision 1
     assert await ordinals(user) == range(2)
     await user.patch("StatefulSet", "db", {"spec": {"ordinals": {"start": 1}}})
@@ -226,7 +226,8 @@ async def test_a_rollback_during_a_re_creation_for_larger_volumes_keeps_replicas
     await user.restart_hooks(mode="observe")  # the operator must not create the successor yet
     await user.patch("StatefulSet", "db", {"metadata": {"finalizers": None}})
     printed = await Commands(user)("component rollback app --to-revision 1 --dry-run")
-    assert "create   StatefulSet default/db: it keeps its 4 replicas and the size 2Gi of data" in printed
+    for text in ("create StatefulSet default/db", "keeps its 4 replicas", "keeps the size 2Gi of data"):
+        assert text in " ".join(printed.split())
     await user.annotate("Component", "app", {ROLLBACK: "1"})  # requests a rollback to revision 1
     await user.restart_hooks()
     await user.until_status("Pending/RolledBack", "keeps its 4 replicas")

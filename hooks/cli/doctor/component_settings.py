@@ -1,7 +1,5 @@
 """Reads the settings with which the Component operator is installed, for `doctor` and the previews."""
 
-import os
-
 from hooks.cli.doctor.finding import Finding, fail, ok, skip, warn
 from hooks.cli.doctor.settings_sources import read_sources
 from hooks.cli.shared.cluster import ApiClient
@@ -11,7 +9,6 @@ from hooks.cli.shared.setup.detection import runs_local_mode
 from hooks.cli.shared.workloads import Workload, list_workloads
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
-from hooks.component.engine.read.component import Component
 from hooks.component.names import NAMESPACE
 from hooks.component.settings import Settings
 
@@ -76,13 +73,6 @@ def _note_unreadable(names: list[str]) -> list[str]:
     if not names:
         return []
     return [f"cannot read some settings of the Component operator: {list_first(names)}. {_ASSUMES_DEFAULTS}"]
-
-
-async def with_installed_prune(cluster: ApiClient, component: Component) -> tuple[Component, list[str]]:
-    """Returns the Component as the operator sees it, with the setting `prune`, and notes if that may be unknown."""
-    variables, notes = await read_installed_settings(cluster)
-    prune = {**variables, **os.environ}.get(Settings.variable("prune"))
-    return component._replace(default_prune=prune or ""), [] if prune else notes
 
 
 def serves_components(workload: Workload) -> bool:

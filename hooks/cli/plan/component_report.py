@@ -68,9 +68,19 @@ def _summarize(plans: Sequence[ComponentPlan], counts: Counter[ChangeVerb], unkn
     parts = [", ".join(totals) or ("nothing is applied" if has_stopped else "no changes")]
     if edited:
         parts.append(f"edited in the cluster: {edited}")
-    staying = [plan for plan in plans if not plan.is_leaving]
-    parts.append(f"{sum(plan.would_be_ready for plan in staying)} of {len(staying)} Components would be Ready")
+    parts.append(_describe_result(plans))
     return "; ".join(parts)
+
+
+def _describe_result(plans: Sequence[ComponentPlan]) -> str:
+    if not any(plan.is_rollback for plan in plans):
+        staying = [plan for plan in plans if not plan.is_leaving]
+        return f"{sum(plan.would_be_ready for plan in staying)} of {len(staying)} Components would be Ready"
+    if any(plan.obstacles for plan in plans):
+        return "the rollback would not finish"
+    if any(plan.unknown for plan in plans):
+        return "the rollback cannot be fully predicted"
+    return "the rollback would finish"
 
 
 def _has_news(plan: ComponentPlan, edits: LiveEdits) -> bool:
@@ -84,6 +94,8 @@ def _find_highlights(plan: ComponentPlan) -> Iterator[Highlight]:
         yield from _highlight_change(change)
     for key, loss in plan.data_pruned_later.items():
         yield from _highlight_loss(Risk.DELETES_DATA_LATER, key, loss)
+    for key in plan.returns_without_data:
+        yield Highlight(Risk.RETURNS_WITHOUT_DATA, str(key))
     if plan.unknown:
         yield Highlight(Risk.UNKNOWN, f"Component {plan.name}")
 

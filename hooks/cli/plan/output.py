@@ -28,6 +28,7 @@ class Risk(StrEnum):
 
     DELETES_DATA = "Deletes data"
     MAY_DELETE_DATA = "May delete data"
+    RETURNS_WITHOUT_DATA = "Comes back without its data"
     IRREVERSIBLE = "Cannot be undone"
     REPLACES = "Replaces"
     HOLDS_DATA = "Deletes data after a confirmation"

@@ -5,29 +5,24 @@ from __future__ import annotations
 from argparse import Namespace
 from collections.abc import Callable
 
-from hooks.cli.doctor.component_settings import with_installed_prune
-from hooks.cli.plan.cloud import print_cloud_plan
-from hooks.cli.rollback.preview import preview_rollback
+from hooks.cli.rollback.preview import print_preview
 from hooks.cli.rollback.progress import RollbackProgress
 from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.components import annotate_component, component_path, find_component
-from hooks.cli.shared.formatting import print_line, print_message, print_stderr
+from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
-from hooks.cli.shared.revisions import current_revision, list_revisions, read_revision, require_history
+from hooks.cli.shared.revisions import current_revision, list_revisions, require_history
 from hooks.cli.shared.views import component_key, message_of, parse_component
 from hooks.common.kube_types.results import KubeFailure
-from hooks.common.text import one_line
 from hooks.common.times import format_precise
 from hooks.component.engine.decide.history import find_revision, have_same_objects, valid_entries
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.faults import Fault
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Reason, Revision, State
-from hooks.component.stored import StoredManifests
 
 POLL_INTERVAL = 0.5
 
@@ -54,7 +49,7 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
     target = _select_revision(component, args.to_revision)
     if args.to_revision not in (None, target.revision):
         print_message(f"Revision {args.to_revision} has the same objects as revision {target.revision}.")
-    is_known = await _print_preview(cluster, component, target, args)
+    is_known = await print_preview(cluster, component, target, args)
     if args.dry_run:
         print_message("Nothing was changed, because of --dry-run.")
         return 0 if is_known else 1
@@ -70,29 +65,6 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
 
     progress = RollbackProgress(message_of(component.raw), describe_rolling_back(target.revision, is_requested=True))
     return 0 if args.no_wait else await _wait_until(cluster, component, is_done, progress, args)
-
-
-async def _print_preview(cluster: ApiClient, component: Component, target: Revision, args: Namespace) -> bool:
-    """Prints what the rollback will do. Returns false if that is unknown. Raises `CommandError` if it would fail."""
-    title = f"A rollback to revision {target.revision}" + (f" ({target.chart})" if target.chart else "")
-    stored = await read_revision(cluster, component, target)
-    if not isinstance(stored, StoredManifests):
-        print_message(
-            f"{title} makes changes that cannot be shown, because its manifests are not readable: {stored.text}"
-        )
-        return False
-    component, notes = await with_installed_prune(cluster, component)
-    preview = await preview_rollback(cluster, component, stored, args)
-    if isinstance(preview, Fault):
-        raise CommandError(f"a rollback to revision {target.revision} would fail: {preview.text}", *preview.advice)
-    effects, in_cloud = preview
-    print_message(f"{title} will:" if effects else f"{title} changes no object.")
-    for verb, subject, remark in effects:
-        print_line(f"  {verb:<7}  {one_line(f'{subject}: {remark}' if remark else subject)}")
-    if any(effect.verb == "delete" for effect in effects):
-        print_stderr("rollback", *(f"note: {note}" for note in notes))
-    print_cloud_plan(in_cloud, args)
-    return True
 
 
 def _select_revision(component: Component, requested: int | None) -> Revision:

@@ -23,6 +23,6 @@ def add_arguments(parser: ArgumentParser) -> None:
         help="the revision to roll back to, as listed by `history` (default: the previous revision)",
     )
     choice.add_argument("--undo", action="store_true", help="undo a manual rollback, and apply the source again")
-    parser.add_argument("--dry-run", action="store_true", help="only show what the rollback would delete or restore")
+    parser.add_argument("--dry-run", action="store_true", help="only show what the rollback would change")
     parser.add_argument("--no-wait", action="store_true", help="do not wait for the operator")
     add_timeout(parser)

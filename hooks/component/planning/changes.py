@@ -122,6 +122,8 @@ def _summarize_history(
     remarks = [f"not checked: {unchecked}"] if unchecked else []
     if remarks and before:
         remarks.append("fields with default values may appear as removed")
+    if verb is ChangeVerb.ADOPT and item.since:  # a shared CRD passes to another Component that uses it
+        return ObjectChange(Wave.of(item), ChangeVerb.ORPHAN, item.key, remarks=("is kept for another Component",))
     if verb is ChangeVerb.ADOPT and before and after:
         owner = _owner_value(before, "annotations")
         if owner not in ("", _owner_value(after, "annotations")):

@@ -36,6 +36,12 @@ class ComponentPlan:
     """The source has produced manifests, so an obstacle is about those, and not about the source."""
     takeover_obstacle: Message | None = None
     """What differs, if a takeover would need a confirmation."""
+    is_rollback: bool = False
+    """The Component is rolled back, so its goal is not to become Ready."""
+    refusal: Message | None = None
+    """Why the revision of a rollback does not fit the kinds and API versions that the cluster serves now."""
+    returns_without_data: list[Key] = field(default_factory=list)
+    """The objects that a rollback creates again, and that may lack their earlier data."""
     unchanged: dict[Key, Raw] | None = None
     """The manifests that are applied already, and that the plan does not write. None unless it applies all others."""
 

@@ -15,7 +15,7 @@ from hooks.common.deadline import Deadline
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import KubeFailure
+from hooks.common.kube_types.results import KubeFailure, RequestFailed
 from hooks.common.telemetry.log import create_logger
 from hooks.common.text import list_first
 from hooks.component.clusters.remotes import Connect, RemoteClusterCache
@@ -30,9 +30,12 @@ from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
 from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.outcome import Outcome
+from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT, NAMESPACES
@@ -59,6 +62,7 @@ from hooks.component.render.pool import WorkerPool
 from hooks.component.render.renderer import Renderer
 from hooks.component.settings import Settings
 from hooks.component.sources.resolve import SourceResolver
+from hooks.component.stored.manifests import StoredManifests
 from hooks.kube import KubeClient
 from hooks.kube.dynamic import ClusterClient, DynamicClient
 
@@ -170,6 +174,23 @@ class ComponentPlanner:
         plans = await self._schedule.run(progress)
         self.notes += [*self._sources.notes, *self._schedule.notes]
         return [*refused, *(plan for plan in plans if all(plan.name != other.name for other in refused))]
+
+    async def plan_rollback(self, component: Component, revision: int, stored: StoredManifests) -> list[ComponentPlan]:
+        """Plans a rollback to the revision with these manifests. The first plan is that of `component`."""
+        if component.status.cluster in (None, LOCAL):
+            self._kube.known_cluster_id = component.status.clusterID
+        self._kube.namespaces.add(component.namespace)
+        self._schedule.add_rollback(component.raw, revision, stored)
+        plans = await self._schedule.run(lambda *_: None)
+        self.notes += self._schedule.notes
+        return plans
+
+    async def read_kinds(self) -> Kinds:
+        """Returns the descriptions of the cluster's kinds, or the built-in descriptions if they cannot be read."""
+        try:
+            return await read_kinds(*await self.open_cluster())
+        except (NoPlanError, RequestFailed):
+            return default_kinds()
 
     async def _schedule_checkout(self, components: Sequence[Raw]) -> None:
         """Adds the Components that the commit reaches. Those with another source may be unreachable, and unchanged."""

@@ -117,9 +117,15 @@ class PlannedKube:
         self.skipped = timedelta()
         self.namespaces: set[str] = set()
         """Where to look for Components if the user may not list those of all Namespaces."""
+        self.known_cluster_id: str | None = None
+        """Replaces the UID of the Namespace kube-system, which not every user may read."""
         self._real = real
         self._own = own
-        self.monotonic, self.cluster_id, self.get_namespace = real.monotonic, real.cluster_id, real.get_namespace
+        self.monotonic = real.monotonic
+        self.get_namespace = real.get_namespace
+
+    async def cluster_id(self, deadline: Deadline) -> str | KubeFailure:
+        return self.known_cluster_id or await self._real.cluster_id(deadline)
 
     def now(self) -> datetime:
         return self._real.now() + self.skipped

@@ -46,6 +46,7 @@ from hooks.component.stored.manifests import StoredManifests
 
 MAX_PASSES = 100
 PASS_TIMEOUT = 300.0
+OWN_LOGIN = "previewed with your login (the operator may have other permissions)"
 _Obstacle = tuple[str, Message]
 """What would happen, and why."""
 
@@ -171,7 +172,7 @@ class ComponentRun:
     async def _run_pass(self, component: Component, ports: Ports) -> Outcome:
         deadline = self._context.deadline()
         if self._skipped:
-            ports = ports._replace(steps=ports.steps._replace(read_dependencies=_read_no_dependencies))
+            ports = ports._replace(steps=ports.steps._replace(read_dependencies=read_no_dependencies))
         if component.deleting and not self.is_deleted:
             raise NoPlanError("the Component is being deleted: wait until it is gone")
         try:
@@ -181,7 +182,7 @@ class ComponentRun:
         except RequestFailed as error:
             if not error.failure.permanent:
                 raise NoPlanError(error.failure.text) from None
-            return failed(error.failure.text)
+            return failed(error.failure.text, error.failure.code)
 
     def _record(self, component: Component, outcome: Outcome) -> float:
         """Stores the result of a pass. Returns the seconds until the next pass."""
@@ -245,7 +246,7 @@ class ComponentRun:
         if outcome.state is State.READY and observed.rendered:  # otherwise the message of the outcome has it
             planned.notes += filter(None, [describe_warnings(observed.rendered.warnings)])
         unready = {key: text for key, text in observed.unready.items() if not is_explained(key)}
-        planned.obstacles += _describe_waits(planned.changes, unready)
+        self._report_waits(planned, _without_changed(unready, planned.changes))
         planned.acting_as = self._describe_identity()
         planned.notes += self._random_value_notes(planned.changes) if observed.uses_random else ()
         return planned
@@ -275,6 +276,10 @@ class ComponentRun:
             planned.unknown = outcome.message
         else:
             planned.obstacles += messages
+
+    def _report_waits(self, planned: ComponentPlan, unready: dict[Key, str]) -> None:
+        for key, text in unready.items():
+            planned.obstacles.append(Message(f"Would wait for {key}, which does not change: {text}"))
 
     def _rollback_notes(self, planned: ComponentPlan) -> Iterator[str]:
         """Says what becomes of a rollback that is in effect. Its end can bring a bad version back."""
@@ -394,7 +399,7 @@ class ComponentRun:
         account = self.raw["spec"].get("serviceAccountName") or self._context.ports.options().default_service_account
         if account:
             return f"as ServiceAccount {account}"
-        return "previewed with your login (the operator may have other permissions)"
+        return OWN_LOGIN
 
     def _random_value_notes(self, changes: list[ObjectChange]) -> Iterator[str]:
         only_adopts = all(change.verb is ChangeVerb.ADOPT for change in changes)  # a takeover keeps the passwords
@@ -405,14 +410,13 @@ class ComponentRun:
             yield f"you have no permission to read {secret}, so generated values may wrongly appear as changed"
 
 
-async def _read_no_dependencies(*_: object) -> LiveDependencies:
+async def read_no_dependencies(*_: object) -> LiveDependencies:
     return {}
 
 
-def _describe_waits(changes: list[ObjectChange], unready: dict[Key, str]) -> list[Message]:
+def _without_changed(unready: dict[Key, str], changes: list[ObjectChange]) -> dict[Key, str]:
     changed = {change.key for change in changes if change.verb is not ChangeVerb.ADOPT or change.differs}
-    waits = ((key, text) for key, text in unready.items() if key not in changed)
-    return [Message(f"Would wait for {key}, which does not change: {text}") for key, text in waits]
+    return {key: text for key, text in unready.items() if key not in changed}
 
 
 def _with_consent(component: Component, raw: Raw, value: str) -> Raw:

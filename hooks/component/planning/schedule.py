@@ -23,10 +23,12 @@ from hooks.component.model.status import Key
 from hooks.component.planning.input_files import INPUT_KINDS, inputs_of
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PlannedKube
+from hooks.component.planning.rollback import ReachedRun, RollbackRun
 from hooks.component.planning.run import ComponentRun, RunContext
 from hooks.component.planning.shadow import ShadowWrite
 from hooks.component.planning.sources import PlannedSources
 from hooks.component.sources import flux
+from hooks.component.stored.manifests import StoredManifests
 
 ProgressCallback = Callable[[str, int, int], None]
 """Is called with a label, the number of newly finished items, and their total."""
@@ -39,6 +41,7 @@ class Schedule:
         self.notes: list[str] = []
         self._context = RunContext(ports, own, kube, self._is_unfinished, self._holds_parent)
         self._own = own
+        self._run_type = ComponentRun
         self._sources = sources
         self._runs: dict[ComponentName, ComponentRun] = {}
         self._queue: dict[ComponentName, None] = {}
@@ -76,8 +79,15 @@ class Schedule:
         if name in self._runs:
             self._runs[name].update(raw)
         else:
-            self._runs[name] = ComponentRun(raw, self._context, is_requested=is_requested)
+            self._runs[name] = self._run_type(raw, self._context, is_requested=is_requested)
         self._queue[name] = None
+
+    def add_rollback(self, raw: Raw, revision: int, stored: StoredManifests) -> None:
+        """Plans the rollback of a Component. `stored` has the manifests of the revision."""
+        run = RollbackRun(raw, self._context, revision, stored)
+        self._runs[run.name] = run
+        self._queue[run.name] = None
+        self._run_type = ReachedRun
 
     async def add_users(self, keys: Iterable[Key], *, is_requested: bool = False) -> None:
         """Adds the Components that get their files or values from these objects."""

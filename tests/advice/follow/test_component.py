@@ -27,7 +27,7 @@ from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component import deploying
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
 from tests.support.component.cloud_objects import cloud_manifest
-from tests.support.component.commands import Commands
+from tests.support.component.commands import Commands, fake_host
 from tests.support.component.crds import crd_with_versions
 from tests.support.component.flux_objects import flux_object, installed_by_flux
 from tests.support.component.rollbacks import claim
@@ -568,10 +568,10 @@ async def job_of_an_older_revision(problem: Problem) -> None:
     await run_line((await problem.message()).advice[1].command_line, problem.user.client)
     await problem.until(problem.is_ready)
     problem.manifest, line = None, "component rollback app --to-revision 1"
-    assert "until you delete it" in await Commands(problem.user)(f"{line} --no-wait")
+    assert "Would stop in the state Error: Cannot update Job" in await Commands(problem.user)(f"{line} --no-wait")
     await problem.user.until_status("Error", "Rolling back")
     assert [advice.name for advice in (await problem.message()).advice] == [remedies.REPLACE_OBJECT.name]
-    assert "until you delete it" in await Commands(problem.user)(f"{line} --dry-run")
+    assert "Would stop in the state Error: Cannot update Job" in await Commands(problem.user)(f"{line} --dry-run")
 
 
 async def job_of_a_rolled_back_parent(problem: Problem) -> None:
@@ -583,7 +583,7 @@ async def job_of_a_rolled_back_parent(problem: Problem) -> None:
     problem.manifest = None
     await deploy_parent(job("migrate"))
     await deploy_parent(job("migrate", "example.org/job:2", update_policy="recreate"))
-    await Commands(problem.user)("component rollback parent --no-wait")
+    await Commands(problem.user, fake_host())("component rollback parent --no-wait")
     await problem.user.until_status("Error")
     assert [advice.name for advice in (await problem.message()).advice] == [remedies.REPLACE_OBJECT.name]
 

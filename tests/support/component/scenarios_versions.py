@@ -161,7 +161,7 @@ async def rolled_back(user: AppUser, name: str) -> None:
     assert await gadgets.spec("a") == {"size": 3, "extra": 3, "mode": "auto"}
 
     output = await run(f"component rollback {name} --to-revision 2 --no-wait")
-    assert output.count(f"the same fields are sent as {gadgets.group}/{NEW}\n") == 2
+    assert " ".join(output.split()).count(f"the same fields are sent as {gadgets.group}/{NEW})") == 3  # with the hook
     await user.until_state("Pending/RolledBack", name, "revision 2", within=120)
     assert [(await gadgets.spec(name) or {}).get("size") for name in ("a", "b", "hook")] == [2, 1, 1]
     assert await gadgets.spec("a") == {"size": 2, "mode": "auto"}

@@ -5,7 +5,7 @@ from argparse import Namespace
 
 import pytest
 
-from hooks.cli.doctor.component_settings import read_installed_settings, with_installed_prune
+from hooks.cli.doctor.component_settings import read_installed_settings
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import with_cluster_flags
 from hooks.cli.shared.permissions import Write, explain_refusal, read_team_permissions
@@ -13,9 +13,7 @@ from hooks.common.advice import Advice
 from hooks.common.http import AsyncClient, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.read.component import read_component
 from hooks.component.model.resources import COMPONENT, NAMESPACES
-from tests.support.component.user import component
 from tests.support.time import LoopClock
 
 DEPLOYER = "system:serviceaccount:blue:deployer"
@@ -109,13 +107,11 @@ async def test_a_refusal_with_another_cause_keeps_its_text():
 
 async def test_a_preview_uses_the_published_settings():
     assert await read_installed_settings(TeamCluster()) == (STRICT, [])
-    found, notes = await with_installed_prune(TeamCluster(), read_component(component("web")))
-    assert (found.confirms_deletion, notes) == (True, [])
 
 
 async def test_a_preview_says_which_settings_are_unknown():
     settings, (note,) = await read_installed_settings(TeamCluster(STRICT | {"COMPONENT_PRUNE": None}))
     assert "COMPONENT_PRUNE" not in settings
     assert "COMPONENT_PRUNE. This preview assumes the defaults" in note
-    _, (note,) = await with_installed_prune(TeamCluster(settings=None), read_component(component("web")))
+    _, (note,) = await read_installed_settings(TeamCluster(settings=None))
     assert "you cannot read its Deployment" in note

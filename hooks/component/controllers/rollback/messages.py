@@ -34,6 +34,10 @@ def with_rollback_status(outcome: Outcome, operation: Operation, component: Comp
     return _report_unfinished(outcome, rollback, component)
 
 
+def describe_unusable_source(problem: Message) -> Message:
+    return problem.with_cause(f"The current version cannot be applied: {problem.cause}")
+
+
 def _is_finished_but_unready(outcome: Outcome, operation: Operation) -> bool:
     """Says whether the rollback has nothing left to do, although an object is not ready."""
     inventory = outcome.inventory or ()

@@ -13,7 +13,7 @@ from hooks.component.controllers.desired.rendering import Desired, validate_stor
 from hooks.component.controllers.desired.state import render_desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
-from hooks.component.controllers.rollback.messages import with_rollback_status
+from hooks.component.controllers.rollback.messages import describe_unusable_source, with_rollback_status
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.history import (
     ManifestDigests,
@@ -67,7 +67,7 @@ async def continue_rollback(
     is_finished = outcome.reason is Reason.ROLLED_BACK
     if isinstance(source, Fault | KubeFailure):
         problem = source.message if isinstance(source, Fault) else Message(source.text)
-        note = problem.with_cause(f"The current version cannot be applied: {problem.cause}")
+        note = describe_unusable_source(problem)
         delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if is_finished else outcome.requeue_after
         return outcome.with_sentences(after=note)._replace(requeue_after=delay)
     was_finished = ready_reason(component.raw) in (Reason.ROLLED_BACK, Reason.TIMEOUT)

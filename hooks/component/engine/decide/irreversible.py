@@ -6,7 +6,6 @@ A reapply uses a part of that: it keeps the fields that can only grow.
 from base64 import b64decode
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
-from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.common.advice import Message
@@ -48,8 +47,6 @@ class RollbackManifests(NamedTuple):
     dependents: dict[Key, Dependent]
     left: dict[Key, str]
     """What the rollback leaves as it is, as the rest of a sentence about the object."""
-    renamed: Mapping[Key, Key] = MappingProxyType({})
-    """The present key of each renamed object, by its key in the earlier revision."""
 
     @property
     def remarks(self) -> tuple[Message, ...]:
@@ -92,7 +89,7 @@ def adapt_to_rollback(snapshot: Snapshot, inventory: Collection[Item], others: M
         kept += _describe_differences(dependent, adapted[key], found)
         if kept:
             left[key] = f"keeps {list_first(kept)}{_warn_of_other_secret(dependent, adapted[key], found, kinds)}"
-    return RollbackManifests(adapted, left, renamed)
+    return RollbackManifests(adapted, left)
 
 
 def _reason_not_to_create(manifest: Raw, description: KindDescription, now: datetime) -> str:

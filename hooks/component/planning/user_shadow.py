@@ -1,0 +1,71 @@
+"""Simulates a cluster for a user who has fewer permissions than the operator.
+
+Whoever may annotate a Component can roll it back, so the preview must not need the permission to write its objects.
+"""
+
+import re
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Stale
+from hooks.component.model.redaction import Redactor
+from hooks.component.model.status import Key
+from hooks.component.planning.shadow import ShadowCluster, ShadowState
+from hooks.kube.dynamic import ClusterClient, Patch, WriteResult
+
+NO_DRY_RUN = "you have no permission for a dry run"
+_RBAC_DENIAL = re.compile(r'User "[^"]+" cannot \w+ resource|is attempting to grant RBAC permissions')
+"""Only these words of the API server tell a missing permission from a quota or an admission policy."""
+
+
+def lacks_permission(result: object) -> bool:
+    if not isinstance(result, KubeFailure) or result.code != 403:
+        return False
+    return _RBAC_DENIAL.search(result.server_message) is not None
+
+
+class UserShadow(ShadowCluster):
+    """A write for which the user has no permission succeeds in memory, without the checks of the API server.
+
+    With `unread`, an object that the user may not read counts as missing, and is added to that set.
+    """
+
+    def __init__(self, real: ClusterClient, state: ShadowState, redactor: Redactor, unread: set[Key] | None) -> None:
+        super().__init__(real, state, redactor)
+        self._unread = unread
+
+    async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult:
+        result = await super().patch(resource, obj, change, deadline)
+        if lacks_permission(result):
+            await self._copy_to_memory(resource, obj, deadline)
+            return await super().patch(resource, obj, change, deadline)
+        return result
+
+    async def delete(
+        self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False
+    ) -> WriteResult | None:
+        result = await super().delete(resource, obj, deadline, orphan)
+        if lacks_permission(result):
+            await self._copy_to_memory(resource, obj, deadline)
+            return await super().delete(resource, obj, deadline, orphan)
+        return result
+
+    async def _copy_to_memory(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> None:
+        """An object in memory is deleted, and its metadata are patched, without a request."""
+        key = Key.of(obj)
+        found = await self.get(resource, key.namespace, key.name, deadline)
+        if isinstance(found, dict):
+            self.state.objects[key] = found
+
+    async def _get_real(self, resource: ApiResource, key: Key, deadline: Deadline) -> Raw | KubeFailure | None:
+        found = await super()._get_real(resource, key, deadline)
+        if self._unread is None or not lacks_permission(found):
+            return found
+        self._unread.add(key)
+        return None
+
+    async def _explain_refusal(self, resource: ApiResource, result: Stale | KubeFailure, deadline: Deadline) -> str:
+        if lacks_permission(result):
+            return NO_DRY_RUN
+        return await super()._explain_refusal(resource, result, deadline)
