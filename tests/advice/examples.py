@@ -229,6 +229,7 @@ EXAMPLES = {
     "keep-operator": _example(release="component-operator", revision=3, namespace="component-system"),
     "adopt-again": _example(VOLUME),
     "roll-back": _example(COMPONENT, revision=4),
+    "name-revision": _example(COMPONENT, in_use=4, revision=3),
     "drop-dependency": _example(COMPONENT, dependency="database"),
     "describe-object": _example(POD),
     "resume-rollout": _example(DEPLOYMENT),

@@ -7,6 +7,8 @@ from collections.abc import Callable
 
 from hooks.cli.rollback.preview import print_preview
 from hooks.cli.rollback.progress import RollbackProgress
+from hooks.cli.rollback.remedies import NAME_REVISION
+from hooks.cli.rollback.unapplied_change import has_unapplied_change
 from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient
@@ -67,9 +69,27 @@ async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> i
     return 0 if args.no_wait else await _wait_until(cluster, component, is_done, progress, args)
 
 
+def _nothing_to_roll_back(component: Component) -> CommandError:
+    """The default would be the revision before a working one, which the user probably does not expect."""
+    in_use = current_revision(component) or component.status.history[-1]
+    key = component_key(component.namespace, component.name)
+    cause = message_of(component.raw).cause.rstrip(".")
+    text = (
+        f"nothing was rolled back: the latest change of {key} has not written anything, so revision {in_use.revision} "
+        f"is still in use. {cause}. Correct that cause, or revert the change"
+    )
+    advice = [key.advise(remedies.EXPLAIN)]
+    earlier = _earlier_revisions(component, in_use)
+    if earlier and earlier[-1].secret:
+        advice.append(key.advise(NAME_REVISION, in_use=in_use.revision, revision=earlier[-1].revision))
+    return CommandError(text, *advice)
+
+
 def _select_revision(component: Component, requested: int | None) -> Revision:
     """Returns the requested revision, or else the last revision with other objects than those in use."""
     entries, current = list_revisions(component), current_revision(component)
+    if requested is None and entries and has_unapplied_change(component):
+        raise _nothing_to_roll_back(component)
     if requested is None:
         found = _earlier_revisions(component, current)
     else:

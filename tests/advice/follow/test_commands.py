@@ -22,6 +22,7 @@ from hooks.cli.deploy.remedies import DEPLOY_WITHOUT_DATA, REUSE_VALUES
 from hooks.cli.import_.remedies import NAME_CHART
 from hooks.cli.plan.remedies import MARK_RENAME
 from hooks.cli.remove import remedies as remove
+from hooks.cli.rollback.remedies import NAME_REVISION
 from hooks.cli.shared import remedies as shared
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.remedies import RESUME_SOURCE
@@ -153,6 +154,15 @@ async def read_log(problem: Problem, line: str) -> None:
 async def stuck_upgrade(problem: Problem) -> None:
     await problem.install(OLD, **HISTORY)  # stores revisions for a rollback
     await problem.set_manifests(NEW, deployment("web", ready_after="never"))
+
+
+async def rollback_during_template_error(problem: Problem) -> None:
+    await problem.install(OLD, **HISTORY)
+    await problem.set_manifests(NEW)
+    await problem.until(lambda: has_text("new")(problem))
+    await problem.set_manifests("{{ fail }}")
+    await problem.user.until_status("Error", "Cannot render")
+    problem.line = "component rollback app"
 
 
 async def is_rolled_back(problem: Problem) -> bool:
@@ -298,6 +308,7 @@ ROWS = [  # remedy, what produces the problem, and perhaps a manual step and wha
     Row(shared.LIST_OBJECTS, unknown_name, run=list_objects),
     Row(READ_LOG, failed_hook, run=read_log),
     Row(why.ROLL_BACK, stuck_upgrade, solved=is_rolled_back),
+    Row(NAME_REVISION, rollback_during_template_error, solved=is_rolled_back),
     Row(
         why.DROP_DEPENDENCY,
         deleted_dependency,
