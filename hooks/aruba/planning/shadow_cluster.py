@@ -16,6 +16,7 @@ from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.model.published import repeats_refused_value
+from hooks.aruba.planning.suspension import infer_defaults, resume
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.labels import selector_matches
@@ -67,6 +68,7 @@ class ShadowObjects(KubePort):
             ready = conditions_by_type(status.get("conditions")).get("Ready", {})
             if ready.get("reason") in _REFUSAL_REASONS and status.get("nextAttemptTime"):
                 self.refused[self.key(item)] = int(ready.get("observedGeneration") or 0)
+        self._reported_defaults = infer_defaults(self._items.values())
 
     def key(self, item: Raw) -> ObjectKey:
         meta = item["metadata"]
@@ -104,6 +106,21 @@ class ShadowObjects(KubePort):
                 self.refused.pop(key, None)
             self._write(key, {**old, "spec": spec}, meta)
         return key
+
+    def as_resumed(self, item: Raw, defaults: Mapping[str, str]) -> tuple[Raw, bool]:
+        """Returns an object without its suspension, and whether it has one. `defaults` are those of the settings."""
+        namespace = str(item["metadata"].get("namespace"))
+        reported = self._reported_defaults.get(namespace, {})
+        return resume(item, self._namespaces.get(namespace), {**defaults, **reported})
+
+    def resume_all(self, defaults: Mapping[str, str]) -> list[Raw]:
+        """Ends all suspensions. Returns the objects that were suspended."""
+        suspended = []
+        for key, item in list(self._items.items()):
+            self._items[key], is_suspended = self.as_resumed(item, defaults)
+            if is_suspended:
+                suspended.append(item)
+        return suspended
 
     def _is_same_spec(self, kind: str, spec: Raw, stored: Raw | None) -> bool:
         """Whether two specs are equal after defaulting: the API server restores defaults that a manifest drops."""

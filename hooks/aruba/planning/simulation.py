@@ -89,6 +89,8 @@ class PlannedAction(NamedTuple):
     """The item of a keyed list, such as `nodePools[old]`, if only that item is destroyed."""
     irreversible_fields: tuple[str, ...] = ()
     """The changed fields that can only grow."""
+    after_resume: bool = False
+    """It happens only after the object, or what writes the object, is resumed."""
 
 
 class FinalStatus(NamedTuple):
@@ -102,6 +104,10 @@ class FinalStatus(NamedTuple):
     goal: str = "Ready"
     is_invalid: bool = False
     """The operator has refused the spec without asking the cloud."""
+    is_suspended: bool = False
+    """The object gets this status only after it is resumed."""
+    is_observed: bool = False
+    """The mode `observe` keeps the operator from making a change."""
 
 
 class _WorkQueue:
@@ -319,5 +325,7 @@ def _final_status(kind: str, key: ObjectKey, objects: ShadowObjects) -> FinalSta
     status = item.get("status") or {}
     message = read_message(status, str(status.get("message") or ""))
     done, goal = (not item, "gone") if key in objects.deleted else (_is_ready(status), "Ready")
-    is_invalid = condition_of(status, "Ready").get("reason") in (Reason.VALIDATION_FAILED, Reason.INTENTION_FAILED)
-    return FinalStatus(kind, f"{key[1]}/{key[2]}", str(status.get("phase") or ""), done, message, goal, is_invalid)
+    reason = condition_of(status, "Ready").get("reason")
+    is_invalid = reason in (Reason.VALIDATION_FAILED, Reason.INTENTION_FAILED)
+    path, phase = f"{key[1]}/{key[2]}", str(status.get("phase") or "")
+    return FinalStatus(kind, path, phase, done, message, goal, is_invalid, is_observed=reason == "Observing")

@@ -9,7 +9,7 @@ from typing import Self
 from hooks.aruba.engine.observe.adoption import RESOURCE_MUST_EXIST
 from hooks.aruba.engine.read.policies import find_invalid_values
 from hooks.aruba.kinds import discover
-from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID, SUSPEND
+from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.likely_mistakes import find_likely_mistakes
 from hooks.aruba.model.paths import is_id
@@ -43,7 +43,7 @@ from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.status import Key
 from hooks.component.sources import flux
 
-_NEEDS_EXISTING = (RESOURCE_ID, ADOPTION_POLICY, MOVED_FROM, MODE, SUSPEND)
+_NEEDS_EXISTING = (RESOURCE_ID, ADOPTION_POLICY, MOVED_FROM, MODE)
 """With these annotations, the result depends on what the cloud or the cluster has already."""
 _RETRY = re.compile(r"^Create failed: |\.? The operator retries at \S+")
 """The parts of a status message that mean nothing without a cluster."""

@@ -47,21 +47,33 @@ def build_report(
         problems.append({**identity, "phase": "Refused", "message": message, "remedies": []})
     lines += [prefixed("Note: ", note) for note in notes]
     totals = ", ".join(f"{counts[verb]} to {verb}" for verb in PlanVerb if counts[verb] or verb in SIGNS)
-    summary = f"Plan: {totals}." if entries else "No changes."
+    observed = sum(outcome.is_observed for outcome in stuck)
+    has_changes = bool(entries or observed)
+    summary = f"Plan: {totals}." if has_changes else "No changes."
     if outcomes:
         goals = " or ".join(sorted({outcome.goal for outcome in outcomes}))
         summary += f" {len(outcomes) - len(stuck)} of {len(outcomes)} objects would be {goals}."
+    suspended = [_identity(outcome) for outcome in outcomes if outcome.is_suspended]
+    delayed = sum("afterResume" in entry for entry in entries)
+    if suspended:
+        summary += f" Suspended objects: {len(suspended)}."
+    if observed:
+        summary += f" Objects whose changes the mode observe prevents: {observed}."
+    if delayed:
+        summary += f" Changes that happen only after a resume: {delayed}."
     summary += f" {len(refusals)} would be refused." * bool(refusals)
     data = {
         "changes": entries,
         "problems": problems,
+        "suspended": suspended,
         "notes": list(map(str, notes)),
         "remedies": remedies_of(*notes),
         "summary": {verb: counts[verb] for verb in PlanVerb},
     }
     lines = [*lines, ""] if lines else []
     highlights = tuple(_find_highlights(planned))
-    return PlanReport(lines, summary, data, bool(entries), not problems, highlights, scope="In Aruba Cloud")
+    report = PlanReport(lines, summary, data, has_changes, not problems, highlights, scope="In Aruba Cloud")
+    return report._replace(waits_for_resume=bool(delayed))
 
 
 def _find_highlights(planned: Sequence[PlannedAction]) -> Iterator[Highlight]:
@@ -98,6 +110,8 @@ def _build_entries(planned: Sequence[PlannedAction]) -> list[Raw]:
             entry["irreversibleFields"] = [*entry.get("irreversibleFields", ()), *step.irreversible_fields]
         if step.warnings:
             entry["warnings"] = list(dict.fromkeys((*entry.get("warnings", ()), *step.warnings)))
+        if step.after_resume:
+            entry["afterResume"] = True
         if step.item:
             entry["item"] = step.item
         if step.call is not None:
@@ -109,6 +123,8 @@ def _format_entry(entry: Raw) -> Iterator[str]:
     remark = f"  ({entry['remark']})" if entry["remark"] else ""
     part = f"{entry['item']} of " if "item" in entry else ""
     yield f"{SIGNS.get(entry['action'], '=')} {part}{entry['kind']} {entry['namespace']}/{entry['name']}{remark}"
+    if entry.get("afterResume"):
+        yield "    this happens only after a resume"
     if entry.get("irreversible"):
         yield "    this cannot be undone"
     yield from (f"    {warning}" for warning in entry.get("warnings", ()))

@@ -30,6 +30,7 @@ from hooks.cli.plan.renames import warn_of_renames, with_blocked_successors
 from hooks.cli.plan.rendered import NOTHING_RENDERED, RenderedObjects
 from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
 from hooks.cli.plan.secrets import load_secrets, secrets_in_manifests
+from hooks.cli.plan.suspended import mark_suspended, note_suspended
 from hooks.cli.shared.cached_reader import MAX_NAMESPACED_REQUESTS
 from hooks.cli.shared.cloud import RetryingCloud, with_key_hints
 from hooks.cli.shared.cluster import ApiClient, path_name
@@ -102,7 +103,8 @@ async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
         report = build_report([], problems, [f"the cloud objects are not fully checked: {error.args[0]}"], refusals)
         count = len(problems) + len(refusals)
         summary = f"No plan for the cloud. Problems in its manifests: {count}."
-        return report._replace(summary=summary, highlights=[Highlight(Risk.UNKNOWN, "what happens in Aruba Cloud")])
+        unknown = Highlight(Risk.UNKNOWN, "what happens in Aruba Cloud")
+        return report._replace(summary=summary, has_changes=True, highlights=[unknown])
 
 
 async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
@@ -117,9 +119,15 @@ async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: Ap
 async def plan_writes(
     cluster: ApiClient, applied: Iterable[Raw], deleted: Iterable[Raw], args: Namespace
 ) -> PlanReport | None:
-    """Returns what these writes of a Component do in the cloud, or None if they do not concern it."""
+    """Returns what these writes of a Component do in the cloud, or None if they do not concern it.
+
+    The plan does not succeed if the writes would wait for a suspended object.
+    """
     rendered = RenderedObjects.of(applied, deleted)
-    return await check_rendered(rendered, args, cluster) if rendered else None
+    if not rendered:
+        return None
+    report = await check_rendered(rendered, args, cluster)
+    return report._replace(succeeds=False) if report.waits_for_resume else report
 
 
 def print_cloud_plan(report: PlanReport | None, args: Namespace) -> None:
@@ -192,11 +200,12 @@ async def simulate_manifests(
     notes = [*unread, *notes, *_note_kinds(catalog, unserved, foreign)]
     clock, absent = ShadowClock(cluster.now()), [] if delete else objects.prune_candidates(in_files, prune or "")
     planner = SchedulePlanner(catalog, cluster, objects, settings)
+    secrets = secrets_in_manifests(foreign, cluster.namespace)
+    keys = [] if delete else _apply_all(objects, manifests, whole, secrets, format_time(clock.now()))
+    resumed = objects.resume_all(settings.policies)
     if delete:
         keys = objects.delete_all(manifests, namespaces)
     else:
-        secrets = secrets_in_manifests(foreign, cluster.namespace)
-        keys = _apply_all(objects, manifests, whole, secrets, format_time(clock.now()))
         notes += await load_secrets(cluster, objects, keys, secrets)
         await planner.apply(schedules)
         keys += objects.delete_all([*planner.surplus, *pruned], ())
@@ -214,10 +223,21 @@ async def simulate_manifests(
     notes += _warn_of_rejections(manifests, planned, objects)
     if not settings.vault_enabled and any(KEY_CHANGED in outcome.message.cause for outcome in outcomes):
         notes.append("this plan has used the API key in your ARUBA_CLIENT_ID, so check that it is the operator's key")
-    for item in () if delete else manifests:
-        notes += (f"{item['kind']} {path_name(item)}: {text}" for _, text in find_likely_mistakes(catalog, item))
+    notes += _note_likely_mistakes(catalog, () if delete else manifests)
     all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
-    return CloudPlan(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals, objects)
+    plan = CloudPlan(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals, objects)
+    return _with_suspensions(plan, resumed, planner, rendered)
+
+
+def _with_suspensions(
+    plan: CloudPlan, resumed: Iterable[Raw], planner: SchedulePlanner, rendered: RenderedObjects
+) -> CloudPlan:
+    """Says what happens only after a resume. `resumed` are the cloud objects whose suspension the plan has ignored."""
+    suspended = {(item["kind"], path_name(item)): item for item in (*resumed, *planner.suspended)}
+    delayed = [*rendered.delayed, *planner.find_delayed(suspended)]
+    actions, outcomes = mark_suspended(plan.actions, plan.outcomes, suspended, delayed)
+    notes = [*plan.notes, *note_suspended(actions, outcomes, suspended)]
+    return plan._replace(actions=actions, outcomes=outcomes, notes=notes)
 
 
 def _read_documents(
@@ -262,6 +282,11 @@ def _note_kinds(catalog: Catalog, unserved: Iterable[str], foreign: list[Raw]) -
     yield from (f"the cluster has no kind {kind}: {missing_group_hint(catalog[kind].group)}" for kind in unserved)
     if lookalikes := [f"{obj.get('apiVersion')} {obj['kind']}" for obj in foreign if catalog.get(str(obj.get("kind")))]:
         yield f"left out, because the apiVersion is not {API_VERSION}: {list_first(lookalikes)}"
+
+
+def _note_likely_mistakes(catalog: Catalog, manifests: Iterable[Raw]) -> Iterator[str]:
+    for item in manifests:
+        yield from (f"{item['kind']} {path_name(item)}: {text}" for _, text in find_likely_mistakes(catalog, item))
 
 
 def _apply_all(

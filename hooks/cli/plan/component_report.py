@@ -11,6 +11,7 @@ from hooks.cli.plan.output import Highlight, PlanReport, Risk, prefixed, remedie
 from hooks.cli.plan.remedies import GUARD_BEFORE_MOVE
 from hooks.cli.plan.renames import rename_warning
 from hooks.cli.shared.live_edits import LiveEdits
+from hooks.cli.shared.views import parse_component
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.data_loss import DataLoss
@@ -75,11 +76,15 @@ def _summarize(plans: Sequence[ComponentPlan], counts: Counter[ChangeVerb], unkn
 def _describe_result(plans: Sequence[ComponentPlan]) -> str:
     if not any(plan.is_rollback for plan in plans):
         staying = [plan for plan in plans if not plan.is_leaving]
-        return f"{sum(plan.would_be_ready for plan in staying)} of {len(staying)} Components would be Ready"
+        text = f"{sum(plan.would_be_ready for plan in staying)} of {len(staying)} Components would be Ready"
+        waiting = sum(plan.waits_for_resume and not (plan.obstacles or plan.unknown) for plan in staying)
+        return f"{text}, and {waiting} only after a resume" if waiting else text
     if any(plan.obstacles for plan in plans):
         return "the rollback would not finish"
     if any(plan.unknown for plan in plans):
         return "the rollback cannot be fully predicted"
+    if any(plan.waits_for_resume for plan in plans):
+        return "the rollback would finish after a resume"
     return "the rollback would finish"
 
 
@@ -142,15 +147,24 @@ def _warn_of_moves(plans: Sequence[ComponentPlan]) -> Iterator[Message]:
 
 def _to_json(plan: ComponentPlan, redactor: Redactor) -> Raw:
     problems = [_redact(message, redactor) for message in plan.obstacles]
+    notes = [*_note_suspension(plan), *plan.notes]
     return {
         "name": str(plan.name),
         "planned": plan.possible,
+        "suspended": plan.is_suspended,
+        "waitsForResume": plan.waits_for_resume,
         "unknown": plan.unknown and _redact(plan.unknown, redactor).cause,
         "changes": [_change_to_json(change, redactor) for change in plan.changes],
         "problems": list(map(str, problems)),
-        "notes": list(map(str, plan.notes)),
-        "remedies": remedies_of(*problems, *plan.notes),
+        "notes": list(map(str, notes)),
+        "remedies": remedies_of(*problems, *notes),
     }
+
+
+def _note_suspension(plan: ComponentPlan) -> Iterator[Message]:
+    if plan.suspended_object:
+        resume = parse_component(plan.suspended_object).advise_resume("To resume it")
+        yield Message("it is suspended, so the plan shows what happens only after it is resumed", resume)
 
 
 def _change_to_json(change: ObjectChange, redactor: Redactor) -> Raw:
@@ -161,6 +175,7 @@ def _change_to_json(change: ObjectChange, redactor: Redactor) -> Raw:
         "name": change.key.name,
         "wave": change.wave.order,
         "remarks": change.remarks,
+        "afterResume": change.after_resume,
         "dataLoss": {"objects": list(map(str, change.loss.objects)), "unknown": change.loss.unknown},
         "irreversibleFields": change.irreversible,
         "diff": list(diff_lines(change.before, change.after, redactor)) if change.before and change.after else [],
@@ -183,6 +198,7 @@ def _format_direct_changes(changes: Sequence[ObjectChange], redactor: Redactor) 
 
 def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor) -> Iterator[Message | str]:
     yield f"Component {plan.name}{plan.acting_as and ', '}{plan.acting_as}"
+    yield from (prefixed("  Note: ", note) for note in _note_suspension(plan))
     ordered = sorted(plan.changes, key=lambda item: (item.wave, item.key.namespace, item.key.kind, item.key.name))
     for wave, changes in groupby(ordered, key=lambda item: item.wave):
         yield f"  {'Delete wave' if wave.deletes else 'Wave'} {wave.order}"
@@ -204,7 +220,8 @@ def _format_component(plan: ComponentPlan, edits: LiveEdits, redactor: Redactor)
 
 
 def _format_change(change: ObjectChange, redactor: Redactor) -> Iterator[str]:
-    remarks = f"  ({'; '.join(change.remarks)})" if change.remarks else ""
+    texts = [*change.remarks, "only after a resume"] if change.after_resume else change.remarks
+    remarks = f"  ({'; '.join(texts)})" if texts else ""
     yield f"    {change.verb:<9}  {change.key}{remarks}"
     if change.before and change.after:
         yield from (_DIFF_INDENT + line for line in diff_lines(change.before, change.after, redactor))

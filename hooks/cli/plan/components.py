@@ -15,6 +15,7 @@ from hooks.cli.plan.manifests import CannotPlan
 from hooks.cli.plan.output import PlanReport
 from hooks.cli.plan.rendered import RenderedObjects
 from hooks.cli.plan.root_pruning import RootPruning, find_root_pruning
+from hooks.cli.plan.suspended import read_suspended
 from hooks.cli.shared.charts.downloads import ChartDownloads
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.components import component_path
@@ -47,6 +48,9 @@ _IGNORES_CLOUD = (
     "the Components' cloud objects are unchanged, so this plan has not compared them with the cloud. The operator does "
     "that regularly, and reports differences in their status"
 )
+_COMPARES_ONLY_SUSPENDED = (
+    "the Components' cloud objects are unchanged, so this plan has compared only the suspended ones with the cloud"
+)
 
 
 async def plan_components(
@@ -65,8 +69,12 @@ async def plan_components(
         with progress.display():
             planned = await plan_inputs(planner, inputs, args.files, namespace, progress.count)
             edits = await find_planned_edits(cluster, planned.plans)
+            unchanged = (key for plan in planned.plans if plan.is_local for key in plan.unchanged or ())
+            suspended = await read_suspended(cluster, unchanged)
+    if suspended and _IGNORES_CLOUD in planner.notes:
+        planner.notes[planner.notes.index(_IGNORES_CLOUD)] = _COMPARES_ONLY_SUSPENDED
     report = build_report(planned.plans, planner.notes, planner.redactor, edits, planner.direct_changes)
-    return report, find_rendered(planned.plans), planned.documents
+    return report, find_rendered(planned.plans).with_unchanged(suspended), planned.documents
 
 
 async def is_applied_by_component(cluster: ApiClient, checkout: CheckoutRoots, notes: list[str]) -> bool:
@@ -159,7 +167,9 @@ def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
     removals = (ChangeVerb.DELETE, ChangeVerb.RECREATE)
     deleted = {change.key: change.before for change in changes if change.verb in removals}
     applied = (change.after for change in changes if change.key not in deleted)
-    return RenderedObjects.of(filter(None, applied), filter(None, deleted.values()))
+    rendered = RenderedObjects.of(filter(None, applied), filter(None, deleted.values()))
+    delayed = (change.key for change in changes if change.after_resume and change.key.group == GROUP)
+    return rendered._replace(delayed=frozenset((key.kind, f"{key.namespace}/{key.name}") for key in delayed))
 
 
 async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan]) -> dict[ComponentName, LiveEdits]:

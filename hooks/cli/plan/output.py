@@ -54,6 +54,8 @@ class PlanReport(NamedTuple):
     """A reader could overlook something, so the output begins with the highlights of all reports."""
     scope: str = ""
     """Precedes "No changes" next to another report, where it could be read as the result of the whole plan."""
+    waits_for_resume: bool = False
+    """Some changes happen only after a suspension has ended."""
 
 
 def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "text") -> str:
@@ -78,11 +80,16 @@ def _with_scope(report: PlanReport) -> PlanReport:
 
 
 def _with_common_verdict(reports: Mapping[str, PlanReport]) -> Mapping[str, PlanReport]:
-    """Keeps the last line from reading as a success if an earlier report has a problem."""
+    """Keeps the last line from reading as a success if an earlier report has a problem, or waits for a resume."""
     *earlier, (name, last) = reports.items()
-    if all(report.succeeds for _, report in earlier) or not last.succeeds:
+    if not last.succeeds:
         return reports
-    summary = f"{last.summary}, but only after you correct the cloud objects that are marked with ! above"
+    if not all(report.succeeds for _, report in earlier):
+        summary = f"{last.summary}, but only after you correct the cloud objects that are marked with ! above"
+    elif any(report.waits_for_resume for _, report in earlier):
+        summary = f"{last.summary}; changes in the cloud wait for a resume"
+    else:
+        return reports
     return {**reports, name: last._replace(summary=summary)}
 
 

@@ -14,6 +14,12 @@ class RenderedObjects(NamedTuple):
 
     applied: tuple[Raw, ...] = ()
     deleted: tuple[Raw, ...] = ()
+    delayed: frozenset[tuple[str, str]] = frozenset()
+    """The kind and `namespace/name` of those that are written only after something is resumed."""
+
+    def with_unchanged(self, live: Iterable[Raw]) -> "RenderedObjects":
+        """Adds objects that are to be compared with the cloud, although no Component would write them."""
+        return self._replace(applied=(*self.applied, *map(_as_manifest, live)))
 
     @classmethod
     def of(cls, applied: Iterable[Raw], deleted: Iterable[Raw]) -> "RenderedObjects":

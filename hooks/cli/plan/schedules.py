@@ -1,10 +1,11 @@
 """Plans BackupSchedules: how they change, and which copies their retention would delete at once."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from datetime import datetime
 from math import inf
 
 from hooks.aruba.engine.act.outcome import patch_other
+from hooks.aruba.model.annotations import MODE
 from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.groups import missing_group_hint
 from hooks.aruba.model.phases import API_VERSION, Phase
@@ -49,6 +50,13 @@ class SchedulePlanner:
         self.notes: list[str] = []
         self.surplus: list[Raw] = []
         """The copies that the schedules would delete."""
+        self.suspended: list[Raw] = []
+        """The schedules that are planned as if they were resumed."""
+        self._delayed_by: dict[tuple[str, str], set[tuple[str, str]]] = {}
+
+    def find_delayed(self, suspended: Container[tuple[str, str]]) -> list[tuple[str, str]]:
+        """Returns the surplus copies that are kept while their schedule or its source is suspended."""
+        return [copy for copy, causes in self._delayed_by.items() if any(name in suspended for name in causes)]
 
     async def delete(self, manifests: Sequence[Raw]) -> None:
         live = await self._list(manifests)
@@ -66,7 +74,11 @@ class SchedulePlanner:
         live, now = await self._list(manifests), self._cluster.now()
         for manifest in manifests:
             path = path_name(manifest)
-            schedule = read_schedule(_as_applied(manifest, live.get(path)), self._catalog)
+            applied = _as_applied(manifest, live.get(path))
+            resumed, is_suspended = self._objects.as_resumed(applied, self._settings.policies)
+            if is_suspended:
+                self.suspended.append(applied)
+            schedule = read_schedule(Parent.model_validate(resumed), self._catalog)
             if isinstance(schedule, str):
                 refusal = FinalStatus(SCHEDULE.kind, path, Phase.FAILED, False, Message(schedule), is_invalid=True)
                 self.outcomes.append(refusal)
@@ -82,10 +94,16 @@ class SchedulePlanner:
         missing = facts.source_problem if facts.source.raw is None or facts.source.deleting else ""
         problem, phase = missing or describe_short_retention(schedule), Phase.PENDING if missing else Phase.ACTIVE
         self.outcomes.append(FinalStatus(SCHEDULE.kind, schedule.meta.path, phase, not problem, Message(problem)))
+        if facts.policies.observing:
+            effect = f"creates and deletes no copies while {MODE} is observe"
+            self.notes.append(f"{SCHEDULE.kind} {schedule.meta.path} {effect}")
+        source = schedule.source.kind, f"{schedule.namespace}/{schedule.source.name}"
         for copy in surplus_copies(schedule, facts, now):
             if not (reason_to_keep(copy, facts) or await find_user(copy, facts, catalog, objects, _NO_DEADLINE)):
                 await patch_other(copy.object, release_annotations(copy), {}, objects, _NO_DEADLINE)
                 self.surplus.append(copy.object.raw or {})
+                name = schedule.kind.names.kind, copy.object.meta.path
+                self._delayed_by[name] = {(SCHEDULE.kind, schedule.meta.path), source}
 
     async def _list(self, manifests: Sequence[Raw]) -> dict[str, Raw]:
         """Returns the live schedules in the Namespaces of these manifests, by `namespace/name`."""
@@ -99,7 +117,7 @@ class SchedulePlanner:
         return found
 
 
-def _as_applied(manifest: Raw, live: Raw | None) -> Parent:
+def _as_applied(manifest: Raw, live: Raw | None) -> Raw:
     """Returns the schedule after `kubectl apply`, which keeps the annotations that no manifest has set."""
     old = (live or {}).get("metadata", {})
     applied_before = (last_applied(live or {"metadata": {}}).get("metadata") or {}).get("annotations") or {}
@@ -108,7 +126,7 @@ def _as_applied(manifest: Raw, live: Raw | None) -> Parent:
     names = {part: manifest["metadata"][part] for part in ("name", "namespace")}
     metadata = {"uid": "planned", **old, **names, "annotations": annotations}
     parts = {"metadata": metadata, "spec": manifest["spec"], "status": (live or {}).get("status")}
-    return Parent.model_validate({"apiVersion": API_VERSION, "kind": SCHEDULE.kind, **parts})
+    return {"apiVersion": API_VERSION, "kind": SCHEDULE.kind, **parts}
 
 
 def _describe_change(schedule: Schedule, live: Raw | None, now: datetime) -> Iterator[PlannedAction]:

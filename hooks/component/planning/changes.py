@@ -56,6 +56,8 @@ class ObjectChange(NamedTuple):
     loss: DataLoss = NO_LOSS
     irreversible: tuple[str, ...] = ()
     """The changed fields that cannot be set back."""
+    after_resume: bool = False
+    """It happens only after a suspension has ended."""
 
     @property
     def loses_data(self) -> bool:

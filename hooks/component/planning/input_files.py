@@ -12,7 +12,7 @@ from pydantic import ValidationError
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource
-from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_time
 from hooks.component.engine.decide.dependencies import ComponentName
@@ -91,11 +91,13 @@ def _merge(live: Any, wanted: Any, previous: Any) -> Any:
 
 
 async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects, deadline: Deadline) -> Applied:
-    """Spec and data replace the live ones as a whole."""
+    """Spec and data replace the live ones as a whole, except for a suspension that no manifest has set."""
     key = Key.of(obj)
     if resource.group:
         obj["spec"] = await _validate_spec(resource, obj, own, deadline)
         live = await own.get(resource, key.namespace, key.name, deadline) or {}
+        if _is_suspended_by_hand(live):
+            obj["spec"] = {"suspend": True} | obj["spec"]
     else:
         _check_data(obj, "binaryData" if resource == CONFIG_MAP else "data")
         live = {}
@@ -111,6 +113,14 @@ async def _overlay_input(resource: ApiResource, obj: Raw, own: OperatorObjects, 
     if resource.group:
         meta["generation"] = meta.get("generation", 0) + (obj["spec"] != live.get("spec"))
     return Applied(live or None, {**obj, "metadata": meta, "status": live.get("status") or {}})
+
+
+def _is_suspended_by_hand(live: Raw) -> bool:
+    """Says whether `spec.suspend` is true, and is kept when a manifest without that field is applied."""
+    if not dig(live, "spec", "suspend") or dig(_last_applied(live), "spec", "suspend"):
+        return False
+    appliers = (entry for entry in live["metadata"].get("managedFields") or () if entry.get("operation") == "Apply")
+    return not any("f:suspend" in dict_at(entry, "fieldsV1", "f:spec") for entry in appliers)
 
 
 def _last_applied(live: Raw) -> Raw:

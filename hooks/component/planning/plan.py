@@ -31,7 +31,10 @@ class ComponentPlan:
     """The user has named the Component or one of its inputs. The others are planned because a change reaches them."""
     is_leaving: bool = False
     """Its parent prunes it, now or after a confirmation, so it is not expected to become Ready."""
-    is_suspended: bool = False
+    suspended_object: Raw | None = None
+    """The Component, if it is suspended. The plan then shows what it does after it is resumed."""
+    waits_for_resume: bool = False
+    """It reaches its result only after its own suspension has ended, or that of an object that it waits for."""
     is_rendered: bool = False
     """The source has produced manifests, so an obstacle is about those, and not about the source."""
     takeover_obstacle: Message | None = None
@@ -46,10 +49,14 @@ class ComponentPlan:
     """The manifests that are applied already, and that the plan does not write. None unless it applies all others."""
 
     @property
+    def is_suspended(self) -> bool:
+        return self.suspended_object is not None
+
+    @property
     def is_complete(self) -> bool:
         """Whether the plan has reached the end of the operation, so that it has all deletions."""
         return self.unchanged is not None
 
     @property
     def would_be_ready(self) -> bool:
-        return not (self.obstacles or self.unknown or self.is_suspended)
+        return not (self.obstacles or self.unknown or self.waits_for_resume)

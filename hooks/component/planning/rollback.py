@@ -129,6 +129,10 @@ class RollbackRun(ReachedRun):
             return outcome._replace(state=State.READY)
         return outcome
 
+    async def resume(self) -> bool:
+        """A rollback is urgent, so a suspended object that keeps it from finishing remains an obstacle."""
+        return False
+
     def _without_progress(self, message: Message) -> Message:
         """Removes the sentences that the rollback has begun, and that the source was not read."""
         progress = describe_rolling_back(self._revision, is_requested=True)

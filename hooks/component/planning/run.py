@@ -1,6 +1,6 @@
 """Runs the passes of one Component in a plan, and turns their writes into its `ComponentPlan`."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from datetime import timedelta
 from functools import partial
 from typing import NamedTuple
@@ -40,6 +40,7 @@ from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube
 from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
 from hooks.component.planning.sources import UnknownResultError
+from hooks.component.planning.suspension import resume_component, resume_dependent
 from hooks.component.render.process import RenderResult
 from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.stored.manifests import StoredManifests
@@ -90,6 +91,12 @@ class ComponentRun:
         self._skipped: list[_Obstacle] = []
         self._takeover_obstacle: Message | None = None
         self._time_skipped = timedelta()
+        self.is_resumed = False
+        """The passes ignore `spec.suspend`."""
+        self._resumed_dependents: set[Key] = set()
+        self._writes_before_resume: int | None = None
+        """How many writes happen while the suspensions last. None if the plan has not ended any."""
+        self._is_ready_before_resume = True
 
     @property
     def is_local(self) -> bool:
@@ -127,6 +134,33 @@ class ComponentRun:
         meta = self.raw["metadata"] | {"deletionTimestamp": format_time(self._context.kube.now())}
         self.raw = self.raw | {"metadata": meta}
 
+    @property
+    def unready(self) -> Collection[Key]:
+        """The objects that the plan has assumed to become ready."""
+        return self._observed.unready
+
+    def begin_resuming(self) -> None:
+        """Notes that all further writes happen only after a suspension has ended."""
+        if self._writes_before_resume is None:
+            self._writes_before_resume = len(self.writes)
+            self._is_ready_before_resume = self.outcome is not None and self.outcome.state is State.READY
+
+    async def resume(self) -> bool:
+        """Ends the suspension that has stopped the run, of the Component or of objects that it prunes, if any."""
+        outcome, target = self.outcome, self._observed.target
+        if outcome is not None and outcome.reason is Reason.SUSPENDED:
+            self.is_resumed = self.is_outdated = True
+            return True
+        if outcome is None or target is None or not outcome.is_pruning_blocked:
+            return False
+        kinds = await self._read_kinds(target)
+        known = len(self._resumed_dependents)
+        for key, live in (await self._read_dropped(target)).items():
+            if resumed := resume_dependent(live, kinds):
+                target.state.objects[key] = resumed
+                self._resumed_dependents.add(key)
+        return len(self._resumed_dependents) > known
+
     async def advance(self) -> list[ShadowWrite]:
         """Runs passes until the Component is Ready, waits or cannot continue. Returns the writes in its own cluster."""
         own, kube = self._context.own, self._context.kube
@@ -148,7 +182,7 @@ class ComponentRun:
         context = self._context
         ports = context.ports._replace(wrap_readiness=lambda check: partial(self._observed.assume_ready, check))
         for _ in range(MAX_PASSES):
-            component = read_component(self.raw)
+            component = read_component(resume_component(self.raw) if self.is_resumed else self.raw)
             if not isinstance(component, Component):
                 return failed(component.text)
             self._observed.awaits_child = False
@@ -214,6 +248,8 @@ class ComponentRun:
         """`is_explained` says whether the plan of a child shows if it becomes ready, so that no wait is reported."""
         planned = ComponentPlan(self.name, is_requested=self.is_requested, is_local=self.is_local)
         planned.is_leaving = self.is_deleted or is_dropped(self.raw)
+        planned.suspended_object = self.raw if self.is_resumed else None
+        planned.waits_for_resume = not self._is_ready_before_resume
         outcome, observed = self.outcome, self._observed
         keys = (*self._items, *(item.key for item in self._first_inventory()))
         self._context.own.redactor.allow((*self.name, *(name for key in keys for name in key)))
@@ -232,6 +268,7 @@ class ComponentRun:
         planned.changes += summarize_writes(self.writes, self._records, unchecked, deletions, kinds)
         if outcome.state is State.READY or outcome is DELETED:
             planned.changes += self._describe_remaining(outcome, remaining, deletions)
+        planned.changes = self._mark_delayed(planned.changes)
         planned.notes += self._rollback_notes(planned)
         if self.is_deleted:
             planned.unchanged = {}
@@ -251,6 +288,13 @@ class ComponentRun:
         planned.notes += self._random_value_notes(planned.changes) if observed.uses_random else ()
         return planned
 
+    def _mark_delayed(self, changes: list[ObjectChange]) -> list[ObjectChange]:
+        """Marks the changes that happen only after a suspension has ended."""
+        if self._writes_before_resume is None:
+            return changes
+        delayed = {write.key for write in self.writes[self._writes_before_resume :]} | self._resumed_dependents
+        return [change._replace(after_resume=self.is_resumed or change.key in delayed) for change in changes]
+
     def _without_result(self, planned: ComponentPlan) -> ComponentPlan:
         planned.possible = False
         if self.is_requested and isinstance(self._error, NoPlanError):
@@ -267,9 +311,6 @@ class ComponentRun:
         messages = [message.with_cause(f"{effect}: {message.cause}") for effect, message in stops]
         if self.is_requested or not messages:
             planned.obstacles += messages
-        elif outcome.reason is Reason.SUSPENDED:
-            planned.is_suspended = True
-            planned.notes.append("it is suspended, so it applies its changes only after it is resumed")
         elif is_dropped(self.raw) and not self.is_deleted:
             planned.notes.append(Message(self._context.own.redactor.redact_message(outcome.message.cause)))
         elif outcome.reason is Reason.RETRYING or (self.has_failed and self._may_fail_for_now()):

@@ -2,7 +2,7 @@
 
 A Component is planned if the user has named it, if its source changes, or if another Component writes it or one of its
 inputs. Parents and dependencies come first. A Component that then waits for another one, or has failed, is continued
-until nothing changes any more.
+until nothing changes any more. Only then are suspensions ended, because the other Components do not wait for that.
 """
 
 from collections import defaultdict
@@ -46,6 +46,7 @@ class Schedule:
         self._runs: dict[ComponentName, ComponentRun] = {}
         self._queue: dict[ComponentName, None] = {}
         self._started: dict[ComponentName, ComponentRun] = {}
+        self._is_resuming = False
         self._live: dict[ComponentName, Raw] | None = None
         self._users: dict[Key, list[ComponentName]] = defaultdict(list)
 
@@ -80,6 +81,8 @@ class Schedule:
             self._runs[name].update(raw)
         else:
             self._runs[name] = self._run_type(raw, self._context, is_requested=is_requested)
+            if self._is_resuming:
+                self._runs[name].begin_resuming()
         self._queue[name] = None
 
     def add_rollback(self, raw: Raw, revision: int, stored: StoredManifests) -> None:
@@ -108,6 +111,23 @@ class Schedule:
                 await self._add_by_name(ComponentName.of(raw))
 
     async def run(self, progress: ProgressCallback) -> list[ComponentPlan]:
+        await self._run_until_stable(progress)
+        while resumed := [name for name, run in self._runs.items() if await run.resume()]:
+            self._is_resuming = True
+            for run in self._runs.values():
+                run.begin_resuming()
+            self._queue |= dict.fromkeys(resumed)
+            await self._run_until_stable(progress)
+        return [await self._summarize(run) for run in self._started.values()]
+
+    async def _summarize(self, run: ComponentRun) -> ComponentPlan:
+        plan = await run.summarize(self._is_explained)
+        awaited = (self._find_run(key) for key in run.unready)
+        if any(child and child.is_resumed for child in awaited):
+            plan.waits_for_resume = True
+        return plan
+
+    async def _run_until_stable(self, progress: ProgressCallback) -> None:
         seen = None
         while self._queue:
             while self._queue:
@@ -120,7 +140,6 @@ class Schedule:
                 impatient.is_patient = False
                 self._queue[impatient.name] = None
             seen = state
-        return [await run.summarize(self._is_explained) for run in self._started.values()]
 
     async def _advance(self, run: ComponentRun, progress: ProgressCallback) -> None:
         writes = await run.advance()
@@ -223,5 +242,7 @@ class Schedule:
         return run is None or self._is_unfinished(name) or run.has_failed
 
     def _is_explained(self, key: Key) -> bool:
-        run = self._runs.get(ComponentName(key.namespace, key.name)) if key[:2] == COMPONENT_KIND else None
-        return run is not None and not dig(run.raw, "spec", "suspend")
+        return self._find_run(key) is not None
+
+    def _find_run(self, key: Key) -> ComponentRun | None:
+        return self._runs.get(ComponentName(key.namespace, key.name)) if key[:2] == COMPONENT_KIND else None
