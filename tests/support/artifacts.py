@@ -164,6 +164,10 @@ class FakeSourceController:
         """Returns what Flux calls a release, with the present spec of the source."""
         return chart_version(tag) if source.kind == "HelmChart" else tag
 
+    def follow(self, source: Repository, tag: str | None) -> None:
+        """Says which tag the spec of a source asks for, if somebody else has written that spec."""
+        self._tags[source] = tag
+
     async def select(self, source: Repository, tag: str | None = None, meanwhile: Meanwhile = None) -> None:
         """Writes the spec of the source, and returns when Flux has tried to fetch it."""
         self._tags[source] = tag

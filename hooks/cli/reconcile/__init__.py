@@ -7,6 +7,7 @@ from argparse import Namespace
 from collections.abc import Iterator
 
 from hooks.cli.deploy.verdict import DEFAULT_WAIT, default_timeout
+from hooks.cli.reconcile.retries import SourceRetries
 from hooks.cli.reconcile.sources import SourceClient, fetch_sources
 from hooks.cli.reconcile.verdict import Unfinished
 from hooks.cli.reconcile.waiting import ResultWaiter
@@ -71,9 +72,10 @@ async def _await_results(
     """Prints the result for each object, with the cause of a failure. Returns the exit code."""
     deadline, code = objects.cluster.clock.monotonic() + objects.timeout, 0
     printed: set[ObjectKey] = set()
+    retries = SourceRetries(sources, objects.cluster.clock)
     for obj in selected:
         if obj.key.is_component:
-            waiter = ResultWaiter(objects, sources, obj.key, args.revision or "")
+            waiter = ResultWaiter(objects, retries, obj.key, args.revision or "")
             unfinished = await waiter.wait(deadline)
             ready = list(waiter.components.values())
         else:

@@ -23,30 +23,15 @@ class SourceClient:
         self._cluster = objects.cluster
         self._resources: ApiResources | None = None
 
-    async def read(self, key: ObjectKey) -> SourceState | None:
-        """Returns the version that a source has now, or None if the user may not read the source."""
-        live = await self._get(key)
-        if isinstance(live, KubeFailure):
-            return None if live.permanent else SourceState(message=Message(f"cannot read {key}: {live.text}"))
-        if live is None:
-            return SourceState(message=Message(f"{key} does not exist"))
-        if key.group != flux.GROUP:
-            return SourceState(revision=revision_of(live["metadata"]["generation"]))
-        # A suspended source still has its last version.
-        if dig(live, "spec", "suspend") and (revision := dig(live, "status", "artifact", "revision")):
-            return SourceState(revision=str(revision))
-        return fetch_state(live)
-
     async def fetch(self, key: ObjectKey) -> SourceState:
         """Makes Flux fetch a source, and a HelmChart's repository before it. Raises `CommandError`."""
         live = await self._require(key)
-        if key.kind == "HelmChart":
-            repository = key._replace(kind=live["spec"]["sourceRef"]["kind"], name=live["spec"]["sourceRef"]["name"])
-            # Flux keeps no index of an OCI registry, and does not answer a request for one.
-            if dig(await self._require(repository), "spec", "type") != "oci":
-                await self.fetch(repository)
-        if not dig(live, "spec", "suspend"):
-            await self._request_fetch(key)
+        repository = repository_of(key, live)
+        # Flux keeps no index of an OCI registry, and does not answer a request for one.
+        if repository and dig(await self._require(repository), "spec", "type") != "oci":
+            await self.fetch(repository)
+        if not dig(live, "spec", "suspend") and (refusal := await self.request_fetch(key)):
+            raise CommandError(refusal)
         clock = self._cluster.clock
         deadline = clock.monotonic() + self._objects.timeout
         while (state := fetch_state(await self._require(key))).message:
@@ -57,20 +42,21 @@ class SourceClient:
             await clock.sleep(POLL_INTERVAL)
         return state
 
-    async def _request_fetch(self, key: ObjectKey) -> None:
+    async def request_fetch(self, key: ObjectKey) -> str:
+        """Returns why the request could not be made, or an empty text."""
         change = {"metadata": {"annotations": {flux.FETCH_REQUEST: format_precise(self._cluster.now())}}}
         path = await self._path(key)
         assert isinstance(path, str), "the source was just read"
-        if not isinstance(result := await self._cluster.patch(path, change, FIELD_MANAGER), Patched):
-            raise CommandError(f"cannot ask Flux to fetch {key}: {result.text}")
+        result = await self._cluster.patch(path, change, FIELD_MANAGER)
+        return "" if isinstance(result, Patched) else f"cannot ask Flux to fetch {key}: {result.text}"
 
     async def _require(self, key: ObjectKey) -> Raw:
-        live = require(await self._get(key), f"cannot read {key}")
+        live = require(await self.get(key), f"cannot read {key}")
         if live is None:
             raise CommandError(f"{key} does not exist")
         return live
 
-    async def _get(self, key: ObjectKey) -> Raw | KubeFailure | None:
+    async def get(self, key: ObjectKey) -> Raw | KubeFailure | None:
         """Reads only the metadata of a Blueprint, because its files can be large."""
         path = await self._path(key)
         headers = None if key.group == flux.GROUP else METADATA_ONLY
@@ -82,6 +68,28 @@ class SourceClient:
             return resources
         self._resources = resources
         return path_if_served(resources, key.group, resources.find(key.group, key.kind), key.namespace, key.name)
+
+
+def describe_source(key: ObjectKey, live: Raw | KubeFailure | None) -> SourceState | None:
+    """Returns the version that a source has now, or None if the user may not read the source."""
+    if isinstance(live, KubeFailure):
+        return None if live.permanent else SourceState(message=Message(f"cannot read {key}: {live.text}"))
+    if live is None:
+        return SourceState(message=Message(f"{key} does not exist"))
+    if key.group != flux.GROUP:
+        return SourceState(revision=revision_of(live["metadata"]["generation"]))
+    # A suspended source still has its last version.
+    if dig(live, "spec", "suspend") and (revision := dig(live, "status", "artifact", "revision")):
+        return SourceState(revision=str(revision))
+    return fetch_state(live)
+
+
+def repository_of(key: ObjectKey, live: Raw) -> ObjectKey | None:
+    """Returns the source from which a HelmChart is built."""
+    if key.kind != "HelmChart":
+        return None
+    reference = live["spec"]["sourceRef"]
+    return key._replace(kind=reference["kind"], name=reference["name"])
 
 
 async def fetch_sources(sources: SourceClient, components: list[ObjectView], wanted: str | None = None) -> None:

@@ -5,7 +5,7 @@ The state Ready of a parent does not prove that: each child fetches a commit sep
 
 from datetime import timedelta
 
-from hooks.cli.reconcile.sources import SourceClient
+from hooks.cli.reconcile.retries import SourceRetries
 from hooks.cli.reconcile.verdict import (
     Unfinished,
     attempted_revision,
@@ -24,6 +24,7 @@ from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.decide.parents import follows_same_source, has_rendered, has_written, is_pinned, parent_of
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.model.status import State
+from hooks.component.sources import flux
 
 POLL_INTERVAL = 1.0
 """Seconds between two reads. A success must hold for this long, because a parent may just have woken a child."""
@@ -34,7 +35,7 @@ SILENCE_LIMIT = 10.0
 class ResultWaiter:
     """Waits for one Component. `wanted` names a revision, or is empty for the one that its source has."""
 
-    def __init__(self, objects: ObjectClient, sources: SourceClient, root: ObjectKey, wanted: str) -> None:
+    def __init__(self, objects: ObjectClient, sources: SourceRetries, root: ObjectKey, wanted: str) -> None:
         self.components: dict[ObjectKey, ObjectView] = {}
         """The Components that the last round has examined, beginning with the root."""
         self._objects = objects
@@ -85,7 +86,21 @@ class ResultWaiter:
         waiting = waiting or check_attempt(parent, wanted, await self._source_of(parent), unchanged_for)
         if waiting or has_written(parent.raw, ComponentName.of(obj.raw)):
             return waiting
-        return check_result(parent, unchanged_for)
+        result = check_result(parent, unchanged_for)
+        return await self._after_retries(parent, result) if result else None
+
+    async def _after_retries(self, obj: ObjectView, result: Unfinished) -> Unfinished:
+        """Judges the sources that an unready Component waits for. A failure does not count while Flux tries again."""
+        unready = (entry.key for entry in inventory_of(obj) if entry.started and not (entry.ready or entry.is_dropped))
+        keys = [key for key in unready if key.group == flux.GROUP and not key.cluster]
+        for key in keys:
+            state = await self._read_source(key)
+            if state and state.failed and not result.failed:
+                return Unfinished(obj.key, state.message, failed=True)
+        own = source_of(obj)
+        if any(map(self._sources.is_retrying, [*keys, own] if own else keys)):
+            return result._replace(failed=False)
+        return result
 
     async def _examine(self, key: ObjectKey, wanted: str) -> list[Unfinished]:
         """Returns what is unfinished of a Component, followed by what is unfinished below it."""
@@ -100,7 +115,7 @@ class ResultWaiter:
             source = None  # an outage of another source holds up no change
         if waiting := check_attempt(obj, wanted, source, unchanged_for):
             return [waiting]
-        found = [own] if (own := check_result(obj, unchanged_for)) else []
+        found = [await self._after_retries(obj, own)] if (own := check_result(obj, unchanged_for)) else []
         for other in self._next_components(obj):
             if other not in self.components:
                 found += await self._examine_below(other, obj)
@@ -139,9 +154,12 @@ class ResultWaiter:
 
     async def _source_of(self, obj: ObjectView) -> SourceState | None:
         key = source_of(obj)
-        if key is not None and key not in self._source_states:
+        return await self._read_source(key) if key else None
+
+    async def _read_source(self, key: ObjectKey) -> SourceState | None:
+        if key not in self._source_states:
             self._source_states[key] = await self._sources.read(key)
-        return self._source_states[key] if key else None
+        return self._source_states[key]
 
     def _unchanged_for(self, obj: ObjectView) -> timedelta:
         """Returns how long this command has seen the same facts in the status."""

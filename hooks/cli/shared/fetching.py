@@ -24,14 +24,25 @@ def fetch_state(source: Raw) -> SourceState:
     if dig(source, "spec", "suspend"):
         resume = remedies.RESUME_SOURCE.advise(subject)
         return SourceState(message=Message(f"{subject.key} is suspended", (resume,)), failed=True)
-    request, ready = subject.annotations.get(flux.FETCH_REQUEST), ready_condition(source)
-    generation = source["metadata"].get("generation")
+    request = subject.annotations.get(flux.FETCH_REQUEST)
     is_handled = request in (None, dig(source, "status", "lastHandledReconcileAt"))
+    return last_result(source) if is_handled else _not_fetched(subject)
+
+
+def last_result(source: Raw) -> SourceState:
+    """Returns the result of Flux's last attempt with the present spec, even if a later request is open."""
+    subject = Subject.of(flux.GROUP, source["kind"], source["metadata"])
+    ready = ready_condition(source)
+    generation = source["metadata"].get("generation")
     is_current = ready.get("observedGeneration", generation) == generation
-    if not (is_handled and is_current) or ready.get("status") not in ("True", "False"):
-        return SourceState(message=Message(f"Flux's source controller has not fetched {subject.key} yet"))
+    if not is_current or ready.get("status") not in ("True", "False"):
+        return _not_fetched(subject)
     if ready["status"] == "False":
         cause = f"Flux cannot fetch {subject.key}, and keeps trying: {ready.get('message')}"
         return SourceState(message=Message(cause), failed=True)
     artifact = dig(source, "status", "artifact") or {}
     return SourceState(artifact.get("digest"), revision=str(artifact.get("revision") or ""))
+
+
+def _not_fetched(subject: Subject) -> SourceState:
+    return SourceState(message=Message(f"Flux's source controller has not fetched {subject.key} yet"))

@@ -41,6 +41,8 @@ class Commands:
         self._user = user
         self._host = host or this_host()
         self.forbidden: tuple[str, ...] = ()
+        self.read_only: tuple[str, ...] = ()
+        """Like `forbidden`, but only for writes."""
         self.requests: list[str] = []
         """The paths that the last command has asked for."""
         self.before_write: BeforeWrite | None = None
@@ -68,7 +70,8 @@ class Commands:
         class InterceptingClient(ApiClient):
             async def request(self, method: str, path: str, **options: Any) -> Any:
                 outer.requests.append(path)
-                if any(text in path for text in outer.forbidden):
+                forbidden = outer.forbidden if method == "GET" else (*outer.forbidden, *outer.read_only)
+                if any(text in path for text in forbidden):
                     return Response(403, json={"message": "not you"})
                 if outer.before_write and method != "GET":
                     await outer.before_write(method, options)
