@@ -45,7 +45,9 @@ def note_suspended(
     listed = list_first([f"{kind} {path}" for kind, path in names])
     text = f"the plan assumes that you resume {listed}. Until then, objects that depend on a change wait too"
     if not all(SUSPEND in dict_at(suspended[name], "metadata", "annotations") for name in names):
-        text += f". A suspension by a Namespace or by the operator's settings ends when you remove {SUSPEND} there"
+        text += (
+            ". Objects without an annotation of their own are suspended by a Namespace or by the operator's settings"
+        )
     advice = (item for name in names[:MAX_LISTED] if name in changed for item in _advise_resume(suspended[name]))
     return [Message(text, tuple(advice))]
 
