@@ -4,16 +4,18 @@ Most facts are the columns that a kind declares for `kubectl get`. Only columns 
 are read from a spec, which can contain secrets. Start with `read_facts`.
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache
 from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.kinds.cloudserver import POWER_STATES
+from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from hooks.aruba.manifests.crd import printer_columns
 from hooks.aruba.model.phases import Phase
 from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.text import one_line
 from hooks.common.times import parse_time
@@ -36,6 +38,8 @@ _TEXT_BY_COLUMN = MappingProxyType(
 """How a row shows a column, by its field. Other columns are shown with their label, unless only `-o wide` has them."""
 _STATE_COLUMNS = frozenset({"Phase", "Ready", "Reason", "Message", "Age"})
 """The columns that are no facts about the cloud resource."""
+_FIXED = (Mutability.BOUND, Mutability.RENAMES, Mutability.SEEDS, Mutability.NEVER)
+"""An edit of such a field cannot ask for a change of an existing cloud resource."""
 
 
 class Fact(NamedTuple):
@@ -47,6 +51,8 @@ class Fact(NamedTuple):
     """What the object's row shows. Empty if only the details have the fact."""
     is_mark: bool = False
     """Whether the row emphasizes the fact."""
+    is_from_spec: bool = False
+    """The value is what the user asks for, and the cloud has not reported it."""
 
 
 class BackupRecord(NamedTuple):
@@ -97,8 +103,10 @@ def read_facts(obj: ObjectView) -> ObjectFacts:
     facts = {fact.field: fact for fact in read(obj)}
     for fact in (*_column_facts(obj), *_location_facts(obj)):
         facts.setdefault(fact.field, fact._replace(text=""))
-    if uncertain := ", ".join(field for field in _uncertain_fields(obj) if field in facts):
-        facts["mayDiffer"] = Fact("mayDiffer", "May differ", uncertain, f"{uncertain} may differ in the cloud")
+    defaulted = dig(obj.raw, "status", "defaultedFields") or ()  # an adopted resource has kept its own values
+    facts = {field: fact for field, fact in facts.items() if not (fact.is_from_spec and field in defaulted)}
+    if doubt := _describe_doubt(obj, facts.values()):
+        facts[doubt.field] = doubt
     if _is_unused(obj):
         facts["unused"] = Fact("unused", "Unused", value=True, text="unused", is_mark=True)
     return ObjectFacts(tuple(facts.values()), _resource_id(obj), _backup_record(obj))
@@ -136,10 +144,11 @@ def _columns_of(kind: str) -> tuple[_Column, ...]:
 
 def _column_facts(obj: ObjectView) -> Iterator[Fact]:
     for label, path, template in _columns_of(obj.key.kind):
-        value = dig(obj.raw, *path)
-        if path[0] == "spec":  # after a refused change, only the status has the value of the cloud
-            value = dig(obj.raw, "status", *path[1:]) or value
-        yield from _fact(path[1], label, value, template)
+        reported = dig(obj.raw, "status", *path[1:])
+        if path[0] == "spec" and not reported:
+            yield from _spec_fact(path[1], label, dig(obj.raw, *path), template)
+        else:
+            yield from _fact(path[1], label, reported, template)
 
 
 def _fact(field: str, label: str, value: object, template: str = "") -> Iterator[Fact]:
@@ -150,6 +159,10 @@ def _fact(field: str, label: str, value: object, template: str = "") -> Iterator
         yield Fact(field, label, value, template.format(str(value).lower()))
 
 
+def _spec_fact(field: str, label: str, value: object, template: str = "") -> Iterator[Fact]:
+    return (fact._replace(is_from_spec=True) for fact in _fact(field, label, value, template))
+
+
 def _format_time(text: str) -> str:
     """Shortens a time to minutes. Any other text is returned as it is."""
     time = parse_time(text) if text.endswith("Z") else None
@@ -157,8 +170,8 @@ def _format_time(text: str) -> str:
 
 
 def _location_facts(obj: ObjectView) -> Iterator[Fact]:
-    yield from _fact("region", "Region", dig(obj.raw, "spec", "region"))
-    yield from _fact("zone", "Zone", dig(obj.raw, "spec", "zone"))
+    yield from _spec_fact("region", "Region", dig(obj.raw, "spec", "region"))
+    yield from _spec_fact("zone", "Zone", dig(obj.raw, "spec", "zone"))
 
 
 def _server_facts(obj: ObjectView) -> Iterator[Fact]:
@@ -182,13 +195,14 @@ def _rule_facts(obj: ObjectView) -> Iterator[Fact]:
     port = None if spec.get("protocol") in ("ICMP", "ALL") else spec.get("port")
     words = (spec.get("direction"), spec.get("protocol"), port, preposition, peer)
     if peer:
-        yield Fact("target", "Peer", str(peer), one_line(" ".join(str(word) for word in words if word)))
+        phrase = one_line(" ".join(str(word) for word in words if word))
+        yield Fact("target", "Peer", str(peer), phrase, is_from_spec=True)
 
 
 def _cluster_facts(obj: ObjectView) -> Iterator[Fact]:
     yield from _column_facts(obj)
     pools = [_describe_pool(pool) for pool in dig(obj.raw, "spec", "nodePools") or ()]
-    yield from _fact("nodePools", "Pools", ", ".join(pools), "pools {}")
+    yield from _spec_fact("nodePools", "Pools", ", ".join(pools), "pools {}")
 
 
 def _describe_pool(pool: Raw) -> str:
@@ -207,19 +221,43 @@ def _schedule_facts(obj: ObjectView) -> Iterator[Fact]:
     status = dict_at(obj.raw, "status")
     for _, source in obj.references:
         yield from _fact("source", "Source", f"{source.kind} {source.name}", "of {}")
-    yield from _fact("schedule", "Schedule", dig(obj.raw, "spec", "schedule"))
-    yield from _fact("timeZone", "Time zone", dig(obj.raw, "spec", "timeZone"))
+    if obj.reason != "InvalidSpec":
+        yield from _fact("schedule", "Schedule", dig(obj.raw, "spec", "schedule"))
+        yield from _fact("timeZone", "Time zone", dig(obj.raw, "spec", "timeZone"))
     has_no_copy = status.get("copies") == 0
     yield from _fact("copies", "Complete copies", status.get("copies"), "no complete copy" if has_no_copy else "")
     yield from _fact("lastSuccessTime", "Last success", status.get("lastSuccessTime"), "last success {}")
     yield from _fact("nextScheduleTime", "Next run", status.get("nextScheduleTime"), "next run {}")
 
 
-def _uncertain_fields(obj: ObjectView) -> list[str]:
-    """Returns the fields that only the spec has, and for which the cloud may have another value."""
-    status = dict_at(obj.raw, "status")
-    fields = {str(path).partition(".")[0] for path in status.get("differingFields") or ()}
-    return sorted(fields - status.keys())
+def _describe_doubt(obj: ObjectView, facts: Iterable[Fact]) -> Fact | None:
+    """Names the facts from the spec for which the cloud may have another value, or has none."""
+    requested = [fact for fact in facts if fact.is_from_spec and fact.field != "tenant"]
+    if _resource_id(obj):
+        uncertain = _uncertain_fields(obj)
+        fields = ", ".join(sorted(fact.field for fact in requested if fact.field in uncertain))
+        text = f"{fields} may differ in the cloud"
+    else:
+        fields = ", ".join(sorted(fact.field for fact in requested))
+        text = "not in the cloud" if any(fact.text for fact in requested) else ""
+    return Fact("mayDiffer", "May differ", fields, text) if fields else None
+
+
+def _uncertain_fields(obj: ObjectView) -> set[str]:
+    """The status does not say which field an outstanding change is about, so it may be any that can be edited."""
+    differing = {str(path).partition(".")[0] for path in dig(obj.raw, "status", "differingFields") or ()}
+    if _is_spec_applied(obj):
+        return differing
+    kind = discover()[obj.key.kind]
+    editable = (field.name for field in kind.fields if mutability_of(kind, field) not in _FIXED)
+    return differing | {name.partition(".")[0] for name in editable}
+
+
+def _is_spec_applied(obj: ObjectView) -> bool:
+    """A suspended object keeps the condition Ready of an earlier spec. During a deletion, no object is Ready."""
+    if obj.deleting:
+        return not dig(obj.raw, "status", "lastChange")
+    return obj.ready and ready_condition(obj.raw).get("observedGeneration") == obj.raw["metadata"].get("generation")
 
 
 def _cloud_state(obj: ObjectView) -> str:

@@ -69,6 +69,60 @@ def test_a_row_shows_what_the_cloud_has(obj, line):
     assert read_facts(obj).line == line
 
 
+REFUSED = {"type": "Ready", "status": "False", "reason": "ValidationFailed"}
+DATABASE = {"engine": "mysql-8.0", "flavorName": "B", "zone": "ITBG-1"}
+
+
+@pytest.mark.parametrize(
+    "conditions",
+    [[REFUSED], [READY | {"observedGeneration": 1}], [READY | {"observedGeneration": 1}, SUSPENDED]],
+    ids=["refused", "not-seen-yet", "suspended"],
+)
+@pytest.mark.parametrize(
+    ("kind", "spec", "fields"),
+    [
+        ("DBaaS", DATABASE, "flavorName"),
+        ("KaaS", {"nodePools": POOLS}, "nodePools"),
+        ("SecurityRule", RULE, "direction, port, protocol, target"),
+        ("ScheduledJob", {"action": "PowerOff", "enabled": False}, "action, enabled"),
+        ("VPNTunnel", {"peerAddress": "192.0.2.1"}, "peerAddress"),
+        ("CloudServer", {"flavorName": "B"}, "flavorName"),
+    ],
+)
+def test_a_field_that_can_be_edited_is_uncertain_until_the_spec_is_applied(kind, spec, fields, conditions):
+    obj = view(kind, spec, conditions=conditions)
+    obj.raw["metadata"]["generation"] = 2
+    facts = read_facts(obj)
+    assert facts.as_json()["mayDiffer"] == fields
+    assert facts.line.endswith(f"{fields} may differ in the cloud")
+    assert read_facts(view(kind, spec)).get("mayDiffer") is None
+
+
+def test_a_value_that_the_cloud_has_reported_is_certain_during_a_change():
+    assert read_facts(view("CloudServer", {"flavorName": "B"}, flavorName="A", conditions=[REFUSED])).line == "A"
+
+
+@pytest.mark.parametrize(("status", "fields"), [({}, None), ({"lastChange": "abc rejected"}, "flavorName")])
+def test_a_deletion_makes_only_an_unfinished_change_uncertain(status, fields):
+    obj = view("DBaaS", DATABASE, conditions=[NOT_READY], **status)
+    obj.raw["metadata"]["deletionTimestamp"] = "2026-07-01T08:00:00Z"
+    assert read_facts(obj).get("mayDiffer") == fields
+
+
+def test_the_spec_of_an_object_without_a_resource_is_only_a_request():
+    facts = read_facts(view("DBaaS", DATABASE, resourceID="", conditions=[REFUSED]))
+    assert (facts.line, facts.get("mayDiffer")) == ("mysql-8.0, B, not in the cloud", "engine, flavorName, zone")
+    assert read_facts(view("VPC", {"region": "ITBG-Bergamo"}, resourceID="")).line == ""
+    assert read_facts(view("Project", {"tenant": "a"}, resourceID="")).line == "tenant a"
+
+
+def test_a_default_that_an_adopted_resource_ignores_and_a_refused_schedule_are_left_out():
+    assert read_facts(view("DBaaS", DATABASE, defaultedFields=["zone"])).get("zone") is None
+    invalid = view("BackupSchedule", {"schedule": "0 25 * * *"}, conditions=[REFUSED | {"reason": "InvalidSpec"}])
+    assert read_facts(invalid).get("schedule") is None
+    assert read_facts(view("BackupSchedule", {"schedule": "0 3 * * *"})).get("schedule") == "0 3 * * *"
+
+
 @pytest.mark.parametrize("kind", [*map(str, discover()), "BackupSchedule"])
 def test_an_object_without_spec_and_status_has_no_facts(kind):
     obj = parse_object(discover(), ObjectKey(kind, "default", "shop"), {"metadata": {"name": "shop"}})
