@@ -194,6 +194,9 @@ EXAMPLES = {
     "reconcile": _example(COMPONENT, verb="retry"),
     "resume": _example(COMPONENT, purpose="To continue"),
     "resume-applied": _example(COMPONENT, purpose="To continue", field="spec.suspend"),
+    "suspend-rest": _example(
+        which="these cloud objects in Namespace shop", plugin="aruba", objects=("vpc/main",), namespace="shop"
+    ),
     "resume-source": _example(GIT_REPOSITORY),
     "install": _example(operators="it", flags=("--operator", "component")),
     "run-install": _example(purpose=_RESTORE),

@@ -27,6 +27,7 @@ from hooks.cli.shared import remedies as shared
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.remedies import RESUME_SOURCE
 from hooks.cli.shared.setup.remedies import READ_LOG
+from hooks.cli.suspend.remedies import SUSPEND_REST
 from hooks.cli.undelete.remedies import ADOPT_AGAIN
 from hooks.cli.why import remedies as why
 from hooks.cli.why.remedies import SHOW_REQUESTS
@@ -695,6 +696,21 @@ async def chart_with_tests(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
         yield ScriptedProblem(message, run)
 
 
+@asynccontextmanager
+async def suspended_project(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
+    async with running_system() as system:
+        await kinds.create_subject(system, "Subnet")
+        commands = Commands(User(system.kube, system.clock))
+
+        async def message() -> Message:
+            output = await commands("aruba suspend project/shop")
+            lines = [line.split() for line in output.splitlines() if line.lstrip().startswith("kubectl ")]
+            advice = tuple(Advice(SUSPEND_REST.name, "To suspend them", tuple(words)) for words in lines)
+            return Message(output if advice else "", advice)
+
+        yield ScriptedProblem(message, lambda line: run_line(line, system.kube))
+
+
 CASES = [
     *map(as_case, ROWS),
     *cloud.as_cases(CLOUD_ROWS),
@@ -707,6 +723,7 @@ CASES = [
     Case(MARK_RENAME, "volume", renamed_volume),
     Case(RESUME_SOURCE, "deploy", suspended_repository),
     *(Case(remedy, "deploy", partial(dropped_values, remedy)) for remedy in (REUSE_VALUES, DEPLOY_WITHOUT_DATA)),
+    Case(SUSPEND_REST, "Project", suspended_project),
     Case(NAME_CHART, "import", release_with_subchart),
     Case(shared.RUN_TESTS, "deploy", chart_with_tests),
 ]
