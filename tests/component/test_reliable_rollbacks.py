@@ -268,6 +268,7 @@ async def test_a_finished_rollback_stays_finished_and_reports_a_lasting_outage_a
     assert (await user.live("Component", "app"))["metadata"]["resourceVersion"] == version
 
 
+@pytest.mark.quick
 async def test_the_command_does_not_wait_for_an_object_that_was_broken_before(user) -> None:
     other = deployment("other")
     await user.deploy(config_map("a", text="good"), other, **MANUAL)
@@ -280,6 +281,8 @@ async def test_the_command_does_not_wait_for_an_object_that_was_broken_before(us
     await asyncio.sleep(60)
     printed = " ".join((await Commands(user)("component rollback app --timeout 15s")).split())
     assert "Rolled back to revision 1, as requested. Not everything is ready: Deployment default/other" in printed
+    assert "Note: Deployment default/other is not ready, and the rollback does not change it" in printed
+    assert "the rollback would finish" in printed
     await user.mark_deployment_ready("other")
     await assert_holds(user)
 

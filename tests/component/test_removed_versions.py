@@ -11,12 +11,18 @@ from hooks.component.model.names import ROLLBACK
 from tests.support.component.commands import Commands
 from tests.support.component.helm_releases import apply_as_helm
 from tests.support.component.scenarios_edits import removed_versions
-from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, check_takeover
+from tests.support.component.scenarios_versions import NEW, OLD, SCENARIOS, Gadgets, check_takeover, rolled_back
 from tests.support.types import Object
 from tests.unit.component.engine.manifests import component_defaults
 
 
-@pytest.mark.parametrize("scenario", [*SCENARIOS.values(), removed_versions])
+@pytest.mark.parametrize(
+    "scenario",
+    [
+        pytest.param(scenario, marks=[pytest.mark.quick] * (scenario is rolled_back))
+        for scenario in (*SCENARIOS.values(), removed_versions)
+    ],
+)
 async def test_the_shared_scenario_for_removed_versions_succeeds(user, scenario) -> None:
     await scenario(user, "app")  # `removed_versions` edits an object whose fields were written in removed versions
 

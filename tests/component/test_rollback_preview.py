@@ -5,12 +5,13 @@ import yaml
 
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
+from hooks.component.model.names import SHARED_WITH_PREFIX
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.commands import Commands, fake_host
 from tests.support.component.rollbacks import claim, config_map_text
-from tests.support.component.user import User, blueprint, component, config_map, secret
-from tests.support.faults import respond_with_status
+from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
+from tests.support.faults import inject, matching, respond_with_status
 from tests.support.rbac import binding, role, rule
 
 pytestmark = pytest.mark.quick
@@ -169,3 +170,29 @@ async def test_the_preview_hides_the_secret_values_of_both_versions(user, ready_
     text = await preview(Commands(user, fake_host()))
     assert "change ConfigMap default/a" in text
     assert "-word" not in text
+
+
+async def test_a_read_only_user_sees_that_a_shared_crd_is_kept(cluster, user) -> None:
+    await upgrade(user, new=(crd_manifest("example.org", "Gadget"),))
+    await user.annotate("CustomResourceDefinition", "gadgets.example.org", {f"{SHARED_WITH_PREFIX}x": "c/default/x"})
+    await user.apply(role("anna", "", rule("*", "get list", "*")), binding("anna", "", "anna", kind="User"))
+    text = await preview(await commands_of(cluster, "view", READ_COMPONENTS))
+    assert "orphan CustomResourceDefinition gadgets.example.org (is kept for another Component)" in text
+    assert "the rollback would finish" in text
+
+
+async def test_a_refusal_that_is_not_about_permissions_stops_the_rollback(cluster, user) -> None:
+    await upgrade(user)
+    kubectl = await commands_of(cluster, "edit", EDIT_COMPONENTS)
+    inject(cluster.net, "anna.test", respond_with_status(422, "Invalid"), matching("PATCH", "/configmaps/a"))
+    text = await preview(kubectl)
+    assert "Would stop in the state Error: Cannot update ConfigMap default/a" in text
+    assert "the manifests no longer have" in text
+
+
+async def test_a_rollback_is_requested_although_this_machine_cannot_make_a_plan(user) -> None:
+    await upgrade(user)
+    kubectl = Commands(user, fake_host(environ={"COMPONENT_PRUNE": "wrong"}))
+    assert "makes changes that cannot be shown" in await preview(kubectl)
+    await kubectl("component rollback app")
+    assert await config_map_text(user) == "old"

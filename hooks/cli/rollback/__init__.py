@@ -76,7 +76,7 @@ def _nothing_to_roll_back(component: Component) -> CommandError:
     cause = message_of(component.raw).cause.rstrip(".")
     text = (
         f"nothing was rolled back: the latest change of {key} has not written anything, so revision {in_use.revision} "
-        f"is still in use. {cause}. Correct that cause, or revert the change"
+        f"is still in use. {cause}. Fix or revert that change"
     )
     advice = [key.advise(remedies.EXPLAIN)]
     earlier = _earlier_revisions(component, in_use)

@@ -162,7 +162,7 @@ class ShadowCluster:
         elif planned and change.keys() == {"metadata"} and metadata.keys() <= {"labels", "annotations"}:
             result = _with_merged_entries(planned, metadata)
         else:
-            result = await self.real.patch(resource, obj, change, deadline)
+            result = await self._send_patch(resource, obj, change, deadline)
         if isinstance(result, dict) and "spec" in change:  # no controller will report on this generation
             result = result | {"status": {}}
         if not isinstance(result, dict):
@@ -193,12 +193,19 @@ class ShadowCluster:
         if not isinstance(before, dict):
             return before
         if key not in self.state.objects:
-            result = await self.real.delete(await self._served_version(resource, deadline) or resource, obj, deadline)
+            result = await self._send_delete(resource, obj, deadline)
             if isinstance(result, Stale | KubeFailure):
                 return result
         self.state.deleted.add(key)
         self._record_write(ShadowWrite(key, before, None, orphan))
         return None
+
+    async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
+        return await self.real.patch(resource, obj, change, deadline)
+
+    async def _send_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
+        served = await self._served_version(resource, deadline)
+        return await self.real.delete(served or resource, obj, deadline)
 
     async def _served_version(self, resource: ApiResource, deadline: Deadline) -> ApiResource | None:
         """Returns the kind in a version that the API server already has, if possible in this one."""

@@ -12,7 +12,7 @@ from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
 from hooks.component.planning.shadow import ShadowCluster, ShadowState
-from hooks.kube.dynamic import ClusterClient, Patch, WriteResult
+from hooks.kube.dynamic import ClusterClient, WriteResult
 
 NO_DRY_RUN = "you have no permission for a dry run"
 _RBAC_DENIAL = re.compile(r'User "[^"]+" cannot \w+ resource|is attempting to grant RBAC permissions')
@@ -35,28 +35,13 @@ class UserShadow(ShadowCluster):
         super().__init__(real, state, redactor)
         self._unread = unread
 
-    async def patch(self, resource: ApiResource, obj: Raw, change: Patch, deadline: Deadline) -> WriteResult:
-        result = await super().patch(resource, obj, change, deadline)
-        if lacks_permission(result):
-            await self._copy_to_memory(resource, obj, deadline)
-            return await super().patch(resource, obj, change, deadline)
-        return result
+    async def _send_patch(self, resource: ApiResource, obj: Raw, change: Raw, deadline: Deadline) -> WriteResult:
+        result = await super()._send_patch(resource, obj, change, deadline)
+        return _merge_patch(obj, change) if lacks_permission(result) else result
 
-    async def delete(
-        self, resource: ApiResource, obj: Raw, deadline: Deadline, orphan: bool = False
-    ) -> WriteResult | None:
-        result = await super().delete(resource, obj, deadline, orphan)
-        if lacks_permission(result):
-            await self._copy_to_memory(resource, obj, deadline)
-            return await super().delete(resource, obj, deadline, orphan)
-        return result
-
-    async def _copy_to_memory(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> None:
-        """An object in memory is deleted, and its metadata are patched, without a request."""
-        key = Key.of(obj)
-        found = await self.get(resource, key.namespace, key.name, deadline)
-        if isinstance(found, dict):
-            self.state.objects[key] = found
+    async def _send_delete(self, resource: ApiResource, obj: Raw, deadline: Deadline) -> WriteResult | None:
+        result = await super()._send_delete(resource, obj, deadline)
+        return None if lacks_permission(result) else result
 
     async def _get_real(self, resource: ApiResource, key: Key, deadline: Deadline) -> Raw | KubeFailure | None:
         found = await super()._get_real(resource, key, deadline)
@@ -69,3 +54,16 @@ class UserShadow(ShadowCluster):
         if lacks_permission(result):
             return NO_DRY_RUN
         return await super()._explain_refusal(resource, result, deadline)
+
+
+def _merge_patch(obj: Raw, change: Raw) -> Raw:
+    """Applies a JSON merge patch (RFC 7386)."""
+    merged = dict(obj)
+    for name, value in change.items():
+        if value is None:
+            merged.pop(name, None)
+        elif isinstance(value, dict):
+            merged[name] = _merge_patch(merged.get(name) or {}, value)
+        else:
+            merged[name] = value
+    return merged
