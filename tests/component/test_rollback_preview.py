@@ -8,6 +8,7 @@ from hooks.common.http import AsyncClient
 from hooks.component.model.names import SHARED_WITH_PREFIX
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
 from tests.support.component.app import AppUser, deployment
+from tests.support.component.cluster import KUBE
 from tests.support.component.commands import Commands, fake_host
 from tests.support.component.rollbacks import claim, config_map_text
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
@@ -196,3 +197,13 @@ async def test_a_rollback_is_requested_although_this_machine_cannot_make_a_plan(
     assert "makes changes that cannot be shown" in await preview(kubectl)
     await kubectl("component rollback app")
     assert await config_map_text(user) == "old"
+
+
+@pytest.mark.parametrize(
+    ("method", "path"), [("DELETE", "/configmaps/added"), ("PATCH", "/customresourcedefinitions/gadgets")]
+)
+async def test_a_removal_that_admission_refuses_is_not_shown_as_done(cluster, user, method, path) -> None:
+    await upgrade(user, new=(crd_manifest("example.org", "Gadget"),))
+    await user.annotate("CustomResourceDefinition", "gadgets.example.org", {f"{SHARED_WITH_PREFIX}x": "c/default/x"})
+    inject(cluster.net, KUBE, respond_with_status(422, "Invalid"), matching(method, path))
+    assert "the rollback would not finish" in await preview(Commands(user, fake_host()))
