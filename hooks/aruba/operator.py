@@ -130,6 +130,7 @@ def engine_settings(settings: Settings) -> EngineSettings:
         deletion_delay=settings.deletion_delay,
         confirms_blocked_prunes=settings.blocked_prune_policy == "confirm",
         confirms_deletion=settings.confirm_deletion,
+        protects_old_volumes=not settings.confirm_deletion,
         create_window=settings.create_window,
         act_within=min(EngineSettings().act_within, settings.create_window / 5),
         listing_age=settings.listing_age,

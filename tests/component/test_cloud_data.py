@@ -525,6 +525,17 @@ async def test_the_refused_revert_of_a_grown_disk_names_the_live_size() -> None:
         assert "Revert the edit" not in message
 
 
+async def test_an_omitted_size_is_named_only_if_its_default_is_refused() -> None:
+    without_size = cloud_manifest("BlockStorage", "data", projectReference="shop")
+    async with running_both_operators(kinds=ONLY_DISKS) as platform:
+        await platform.deploy(PROJECT, without_size)
+        in_other_zone = cloud_manifest("BlockStorage", "data", projectReference="shop", zone="ITBG-2")
+        message = await platform.deploy(PROJECT, in_other_zone, state="Error")
+        assert ("zone" in message, "The live value" in message) == (True, False)
+        await platform.deploy(PROJECT, disk(sizeGB=500))
+        assert "The live value of spec.sizeGB is 500" in await platform.deploy(PROJECT, without_size, state="Error")
+
+
 @pytest.mark.parametrize(("answer", "flavor"), [("works", "DBO4A8"), ("refused", "DBO1A2"), ("ignored", "DBO1A2")])
 async def test_a_rollback_keeps_the_flavor_of_a_database_server_unless_its_change_has_failed(answer, flavor) -> None:
     async with running_both_operators() as platform:

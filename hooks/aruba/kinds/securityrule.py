@@ -244,7 +244,12 @@ SECURITY_RULE = Kind(
     likely_mistakes={"target.value": describe_host_bits},
     warning_if_kept="The rule still allows its traffic: to stop that, delete it in the cloud",
     pointers=(
-        Pointer(target_group, "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups", "target.value"),
+        Pointer(
+            target_group,
+            "/projects/{project}/providers/Aruba.Network/vpcs/{vpc}/securityGroups",
+            "target.value",
+            "target.securityGroupReference",
+        ),
     ),
     cel=(
         (

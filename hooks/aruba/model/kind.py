@@ -250,12 +250,13 @@ class Pointer(NamedTuple):
 
     `path` receives the spec and returns that path, or None. `within` is the collection that must contain the resource,
     with the placeholders of the kind's own path. `field` is the field that has the path. A user may write only the ID
-    there, which the engine completes.
+    there, which the engine completes. `reference` is the field that takes the name of an object instead.
     """
 
     path: Callable[[Any], str | None]
     within: str
     field: str
+    reference: str
 
 
 class Prerequisite(NamedTuple):

@@ -82,10 +82,21 @@ def _find_highlights(planned: Sequence[PlannedAction]) -> Iterator[Highlight]:
         subject = f"{step.item} of {step.kind} {step.path}" if step.item else f"{step.kind} {step.path}"
         if step.irreversible:
             yield Highlight(Risk.DELETES_DATA, subject)
-        elif step.verb is PlanVerb.DESTROY and (step.item or step.warnings or (step.kind, step.path) in added):
+        elif step.item:
+            if _adds_item(planned, step):
+                yield Highlight(Risk.REPLACES, subject)
+        elif step.verb is PlanVerb.DESTROY and (step.warnings or (step.kind, step.path) in added):
             yield Highlight(Risk.REPLACES, subject)
         elif step.irreversible_fields and (step.kind, step.path) not in added:
             yield Highlight(Risk.IRREVERSIBLE, subject)
+
+
+def _adds_item(planned: Sequence[PlannedAction], removal: PlannedAction) -> bool:
+    """Says whether the list that loses an item gets a new item too, as when a node pool is renamed."""
+    prefix = removal.item.partition("[")[0] + "["
+    own = (step for step in planned if (step.kind, step.path) == (removal.kind, removal.path))
+    items = (field for step in own for field in step.fields if field.name.startswith(prefix))
+    return any(field.name.endswith("]") and field.old is None for field in items)
 
 
 def _identity(item: PlannedAction | FinalStatus) -> Raw:

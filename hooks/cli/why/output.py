@@ -3,6 +3,9 @@
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
+from hooks.aruba.engine.decide.failures import WRITE_RULES
+from hooks.aruba.engine.report.messages import failure_digest
+from hooks.aruba.model.failure import Cause
 from hooks.aruba.model.phases import GROUP
 from hooks.cli.shared.consents import with_confirm_command
 from hooks.cli.shared.formatting import wrap_message
@@ -16,6 +19,7 @@ from hooks.common.text import list_first, one_line
 
 MAX_INDENT = 12
 """Levels of indentation. A long chain of dependencies continues at the last level."""
+_OUTAGE_REASONS = frozenset(WRITE_RULES[cause].reason for cause in (Cause.TECHNICAL, Cause.CREDENTIALS))
 WithFlags = Callable[[Advice], Advice]
 """Makes a command act on the cluster that the user has selected."""
 
@@ -90,6 +94,7 @@ def _walk(
 ) -> Iterator[Paragraph | tuple[Diagnosis, int]]:
     """Yields the paragraphs about each object. After those of its causes, it yields the diagnosis with its depth."""
     printed: set[ObjectKey] = set()
+    outages: set[str] = set()
     stack: list[tuple[ObjectKey | Diagnosis | list[str], int, list[str] | None, str]]
     stack = [(key, 0, None, "") for key in reversed(requested)]
     while stack:
@@ -107,9 +112,12 @@ def _walk(
         printed.add(key)
         item, causes = diagnoses[key], [cause.key for cause in diagnoses[key].causes]
         nothing_new = bool(causes) and printed.issuperset(causes)
-        if nothing_new and same_causes is not None:
+        outage = _identify_outage(item)
+        if (nothing_new or outage in outages) and same_causes is not None:
             same_causes.append(str(key))
             continue
+        if outage:
+            outages.add(outage)
         yield Paragraph(Message(conjunction + _format_headline(item)), level, is_headline=True)
         yield Paragraph(Message(format_revisions(item.revisions) if item.revisions else ""), level + 1)
         yield Paragraph(Message(item.summary if causes else item.message.cause), level + 1)
@@ -124,6 +132,12 @@ def _walk(
             "but " if item.despite_causes else "because ",
         )
         stack += ((cause, depth + 1, summed, conjunction) for cause in reversed(causes))
+
+
+def _identify_outage(item: Diagnosis) -> str:
+    """Returns the same text for all cloud objects that fail to reach the cloud in the same way, or an empty text."""
+    is_outage = item.key.group == GROUP and item.reason in _OUTAGE_REASONS and not item.causes
+    return failure_digest(item.message.cause) if is_outage else ""
 
 
 def _format_headline(item: Diagnosis) -> str:

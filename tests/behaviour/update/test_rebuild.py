@@ -99,6 +99,21 @@ async def test_a_boot_volume_that_is_renamed_without_moved_from_and_pruned_is_no
         assert any("default/shop is protected from deletion" in text for text in await system.event_messages())
 
 
+@pytest.mark.quick
+async def test_with_confirm_deletion_the_old_boot_volume_waits_for_a_confirmation_and_is_not_protected() -> None:
+    async with running_server({"ARUBA_CONFIRM_DELETION": "true"}) as (system, old_id):
+        await system.apply(boot_volume("shop-next"))
+        await rebuild(system, **NEW_BOOT)
+        await system.delete("BlockStorage", "shop")
+        await until_replaced(system, old_id)
+
+        async def asks_for_confirmation() -> bool:
+            return "it needs a confirmation" in (await system.status("BlockStorage", "shop")).get("message", "")
+
+        await system.until(asks_for_confirmation, within=600)
+        assert PROTECTION not in (await system.get("BlockStorage", "shop"))["metadata"]["annotations"]
+
+
 async def test_a_return_to_a_snapshot_does_not_protect_the_old_boot_volume() -> None:
     async with running_server() as (system, old_id):
         snapshot = {"apiVersion": API_VERSION, "kind": "Snapshot", "metadata": {"name": "before"}}

@@ -2,6 +2,7 @@
 
 A rename without `moved-from` looks like a request for a rebuild, and the same commit prunes the old volume. Only the
 running server kept that volume from being deleted, so it gets `deletion-protection` before the server is deleted.
+With the setting `confirm-deletion`, that is not needed: the deletion of the volume waits for a confirmation anyway.
 """
 
 from hooks.aruba.engine.act.outcome import patch_other
@@ -19,6 +20,8 @@ async def find_possibly_renamed(
     assessment: Assessment, kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
     """Returns the objects with data that the rebuild exchanges for one that nothing tells apart from them."""
+    if not assessment.settings.protects_old_volumes:
+        return []
     rebuilt = assessment.resize.rebuilt if assessment.resize else ()
     found = []
     for new in (other for other in assessment.references.objects if other.field in rebuilt and other.kind.holds_data):

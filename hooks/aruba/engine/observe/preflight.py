@@ -80,6 +80,7 @@ async def _check_pointer(
         return Observation(ResourceState.UNREACHABLE, failure=reading)
     if reading.live is None:
         text = f"spec.{pointer.field} {uri!r} does not exist in the cloud"
+        text += f". That field takes an ID or a path; the name of an object belongs in spec.{pointer.reference}"
         return Observation(ResourceState.NOT_OURS, violation=Violation(rule_name, text))
     return None
 

@@ -61,6 +61,8 @@ class EngineSettings(NamedTuple):
     """Data whose prune has had to stop is deleted only with `allow-delete`."""
     confirms_deletion: bool = False
     """No data is deleted without a confirmation."""
+    protects_old_volumes: bool = True
+    """A rebuild protects the old boot volume if the new one may only be its new name."""
     is_adoption_narrowed: bool = False
     """The setting is `any`, and only the privileged kind has made `adoption` stricter."""
     database_consent: bool = False

@@ -118,14 +118,20 @@ class RefusalExplainer(NamedTuple):
         recreate = step.consent or self._recreation(step, live)
         fields = list_first(_immutable_fields(failure))
         change = change or Message(f"a field cannot be changed: {fields}" if fields else "a field cannot be changed")
-        return Message.join((change, *self._describe_grown_fields(dependent, live), recreate, keep), ". ")
+        return Message.join((change, *self._describe_grown_fields(failure, dependent, live), recreate, keep), ". ")
 
-    def _describe_grown_fields(self, dependent: Dependent, live: Raw) -> Iterator[Message]:
-        """Names the live sizes and versions that the manifest would change. Other values could be confidential."""
+    def _describe_grown_fields(self, failure: KubeFailure, dependent: Dependent, live: Raw) -> Iterator[Message]:
+        """Names the live sizes and versions that the manifest would change. Other values could be confidential.
+
+        A field that the manifest omits gets its default, so only the refusal shows whether that changes it.
+        """
+        refused = {cause.field for cause in failure.causes}
         for field in self.kinds[dependent.key[:2]].irreversible:
             pointer = field.field.split(".")
             value = value_at(live, *pointer) if field.grows else None
-            if isinstance(value, int | str) and value != value_at(dependent.body, *pointer):
+            wanted = value_at(dependent.body, *pointer)
+            is_changed = field.field in refused if wanted is None else value != wanted
+            if isinstance(value, int | str) and is_changed:
                 yield Message(f"The live value of {field.field} is {value}")
 
     async def _explain_stateful_set(self, dependent: Dependent, live: Raw, resource: ApiResource) -> Message:

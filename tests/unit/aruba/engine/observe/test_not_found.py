@@ -204,7 +204,9 @@ async def test_the_target_group_of_a_rule_must_exist(uri: str) -> None:
     assert existing.calls == [Read("item", f"{GROUPS}/g-1", max_age=60.0, proof=True)]  # a recent read suffices
     found = await check_rule_target(uri, gone)
     assert found.state is ResourceState.NOT_OURS
-    assert found.violation == Violation("TargetMustExist", f"spec.target.value {uri!r} does not exist in the cloud")
+    hint = "That field takes an ID or a path; the name of an object belongs in spec.target.securityGroupReference"
+    text = f"spec.target.value {uri!r} does not exist in the cloud. {hint}"
+    assert found.violation == Violation("TargetMustExist", text)
 
 
 async def test_the_id_of_a_target_group_stands_for_its_path() -> None:
