@@ -4,6 +4,7 @@ from hooks.aruba.model import annotations as keys
 from hooks.aruba.model.installation import THIS
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.common.advice import Advice, Remedy, Subject, Tool
+from hooks.common.kube_types.tool_keys import CONFIRMED_DATA
 
 _TOOLS = (Tool.HELM, Tool.COMPONENT, Tool.FLUX, Tool.ARGO_CD)
 CONFIRMED = "confirmed"
@@ -36,7 +37,7 @@ DELETE_ON_PURPOSE = Remedy(
     "The operator has blocked a deletion that may be a mistake, or that may destroy more than the object's own cloud "
     "resource.",
     "To delete {target} and any data in it on purpose{consequence}",
-    annotations={keys.ALLOW_DELETE: "{name}"},
+    annotations={keys.ALLOW_DELETE: "{name}", CONFIRMED_DATA: None},
     once=True,
     destroys_data=True,
 )

@@ -1,12 +1,13 @@
 """Asks for a confirmation before any data is deleted, if the setting `confirm-deletion` is on.
 
 One confirmation covers a whole deletion: an owner asks for all the data inside it, and its children then do not ask.
+A confirmation with a list covers only the listed data, whether or not the setting is on.
 """
 
 from collections.abc import Iterator
 
 from hooks.aruba.engine.decide.objections import Objection, ask_consent
-from hooks.aruba.engine.observe.deleted_together import outermost_deleting
+from hooks.aruba.engine.observe.deleted_together import deleting_chain, find_confirmed_data, outermost_deleting
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts
 from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.read.context import Context
@@ -15,32 +16,57 @@ from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import PROTECTION
 from hooks.aruba.model.status_text import PLUGIN, command_words
 from hooks.common.advice.remedies import CONFIRM
+from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.text import list_first
 
 
 def check_confirmation(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:
-    if not ctx.settings.confirms_deletion or ctx.previous.delete_accepted or _is_confirmed(ctx):
+    chain = deleting_chain(ctx)
+    if ctx.previous.delete_accepted or _is_expired_copy(ctx.as_object) or any(map(_confirms_everything, chain)):
         return
-    lost = [descendant.object for descendant in facts.descendants if descendant.loses_resource]
-    if facts.deletes_resource and facts.may_exist:
-        lost.insert(0, ctx.as_object)
-    names = [str(other) for other in lost if other.kind.holds_data]
-    if names:
+    lost = find_lost_data(ctx, facts)
+    limit = find_confirmed_data(ctx)
+    if ctx.settings.confirms_deletion and not any(map(_has_confirmation, chain)):
+        cause = "it needs a confirmation, because it destroys the data of"
+    elif limit is not None:
+        cause = "it needs a confirmation, because the earlier confirmation did not list the data of"
+        # An object of another Namespace asks itself, because the person who confirms here may be unable to see it.
+        visible = (other for other in lost if other.namespace == ctx.parent.metadata.namespace)
+        lost = [other for other in visible if not limit.covers(other.identity)]
+    else:
+        return
+    if lost:
         confirm = CONFIRM.advise(plugin=PLUGIN, object=command_words(str(ctx.kind), ctx.parent.metadata))
         undelete = remedies.advise_undelete(outermost_deleting(ctx).subject)
-        cause = f"it needs a confirmation, because it destroys the data of {list_first(names)}"
+        cause = f"{cause} {list_first(list(map(str, lost)))}"
         yield ask_consent(ctx, cause, ctx.as_object, confirm, undelete, reason=CONFIRMATION_REQUIRED)
 
 
-def _is_confirmed(ctx: Context) -> bool:
-    deleted_owners = (owner.object for owner in ctx.ancestors if owner.verified and owner.object.deleting)
-    return _is_expired_copy(ctx.as_object) or any(map(_has_confirmation, (ctx.as_object, *deleted_owners)))
+def find_lost_data(ctx: Context, facts: DeletionFacts) -> list[OtherObject]:
+    """Returns the objects with data whose resources the deletion destroys. An orphaned owner keeps its contents."""
+    orphaned = {item.object.id.lower() for item in facts.descendants if item.policies.deletion == "orphan"}
+    lost = [ctx.as_object] if facts.deletes_resource and facts.may_exist else []
+    for descendant in facts.descendants:
+        other = descendant.object
+        owner_ids = other.recorded_ids(other.kind.owner) if other.kind.owner else frozenset()
+        is_kept_with_owner = not (orphaned.isdisjoint(owner_ids) or other.allows_deletion)
+        if descendant.loses_resource and not is_kept_with_owner:
+            lost.append(other)
+    return [other for other in lost if other.kind.holds_data]
 
 
 def _has_confirmation(other: OtherObject) -> bool:
     """Whether a person has confirmed the deletion, on the object itself or on the Component that has deleted it."""
     return other.allows_deletion or other.annotation(DELETION_CONFIRMED) == other.uid
+
+
+def _confirms_everything(other: OtherObject) -> bool:
+    """Whether the object has a confirmation without a list, such as `allow-delete` that a person has set by hand."""
+    limit = other.confirmed_data
+    if limit is None:
+        return _has_confirmation(other)
+    return other.allows_deletion and LIMITS_ALLOW_DELETE not in limit.entries
 
 
 def _is_expired_copy(copy: OtherObject) -> bool:

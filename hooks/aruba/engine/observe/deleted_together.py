@@ -12,6 +12,7 @@ deliberate, so that a person can remove what blocks the owner.
 
 from collections.abc import Awaitable, Callable, Sequence
 from enum import Enum, auto
+from functools import reduce
 from typing import NamedTuple
 
 from hooks.aruba.engine.observe.dependents import has_cascade_started
@@ -24,6 +25,7 @@ from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.read.status import ADOPTED, Origin, read_status
 from hooks.aruba.model.annotations import OWNER_LABEL
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
@@ -52,15 +54,21 @@ def is_in_cascade(ctx: Context) -> bool:
     return any(owner.verified and has_passed_guards(owner.object) and _checks_cloud(owner) for owner in ctx.ancestors)
 
 
-def _deleting_chain(ctx: Context) -> list[OtherObject]:
+def deleting_chain(ctx: Context) -> list[OtherObject]:
     """Returns the owners that are being deleted, outermost first, followed by the object itself."""
     owners = [owner.object for owner in ctx.ancestors if owner.verified and owner.object.deleting]
     return [*owners, ctx.as_object]
 
 
+def find_confirmed_data(ctx: Context) -> ConfirmedData | None:
+    """Returns the data that the confirmations of this object and of its deleted owners list. None without a list."""
+    lists = [found for other in deleting_chain(ctx) if (found := other.confirmed_data)]
+    return reduce(ConfirmedData.union, lists) if lists else None
+
+
 def outermost_deleting(ctx: Context) -> OtherObject:
     """Returns the object that `undelete` must be given, because an owner would delete this object again."""
-    return _deleting_chain(ctx)[0]
+    return deleting_chain(ctx)[0]
 
 
 def pausing_object(ctx: Context) -> OtherObject | None:
@@ -68,7 +76,7 @@ def pausing_object(ctx: Context) -> OtherObject | None:
 
     `allow-delete` on that object, or on one between it and this object, ends the pause.
     """
-    chain = _deleting_chain(ctx)
+    chain = deleting_chain(ctx)
     for position, other in enumerate(chain):
         if other.is_back_in_source:
             is_allowed = any(inner.allows_deletion for inner in chain[position:])

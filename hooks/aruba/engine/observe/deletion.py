@@ -13,6 +13,7 @@ from datetime import datetime
 from hooks.aruba.engine.observe.claimants import CandidateCache
 from hooks.aruba.engine.observe.deleted_together import (
     awaited_owner,
+    find_confirmed_data,
     pausing_object,
 )
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState, deletion_requested_at
@@ -33,6 +34,7 @@ from hooks.aruba.engine.read.status import History, read_status, recorded_parent
 from hooks.aruba.model.annotations import USED_BY
 from hooks.aruba.model.ports import CloudPort, Ports
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.confirmed_data import ConfirmedData, resource_entry
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import KubePort
 
@@ -55,7 +57,11 @@ async def observe_deletion(
     is_delayed = ctx.now < deletion_requested_at(ctx) + ctx.settings.deletion_delay
     if may_exist and (is_delayed or (facts.deletes_resource and awaited_owner(ctx))):
         return DeletionState(facts=facts)  # what is read now would have to be read again
-    return await _read_dependents(ctx, observation, facts, ObjectLister(cache, kube, deadline), ports, deadline)
+    lister = ObjectLister(cache, kube, deadline)
+    dependents, found = await observe_objects(ctx, observation, facts, lister)
+    if found is None:
+        return DeletionState(dependents)
+    return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, lister))
 
 
 def _may_exist(ctx: Context, observation: Observation) -> bool:
@@ -65,10 +71,11 @@ def _may_exist(ctx: Context, observation: Observation) -> bool:
     return (was_created and not absent) or ctx.as_object.still_in_effect is not None
 
 
-async def _read_dependents(
-    ctx: Context, observation: Observation, facts: DeletionFacts, lister: ObjectLister, ports: Ports, deadline: Deadline
+async def observe_objects(
+    ctx: Context, observation: Observation, facts: DeletionFacts, lister: ObjectLister
 ) -> DeletionState:
-    kube, orphans = ports.kube, ctx.policies.deletion == "orphan"
+    """Adds what the objects in Kubernetes say."""
+    kube, deadline, orphans = lister.kube, lister.deadline, ctx.policies.deletion == "orphan"
     dependents = await _drop_foreign_children(ctx, await list_dependents(ctx, kube, deadline), kube, deadline)
     if dependents.failure is not None:
         return DeletionState(dependents)
@@ -81,7 +88,7 @@ async def _read_dependents(
     found = await read_tree(ctx, observation, facts, dependents, lister)
     if isinstance(found, KubeFailure):
         return DeletionState(Dependents(failure=found))
-    return DeletionState(dependents, await _read_cloud(ctx, observation, found, dependents, ports.cloud, lister))
+    return DeletionState(dependents, found)
 
 
 def _keeps_referring(user: OtherObject, used: OtherObject) -> bool:
@@ -182,7 +189,15 @@ async def _find_holds(
         for holder in target.kind.held_by
         if (not _accepts_risk(ctx, target, holder.collection) if holder.risk else facts.deletes_others_first)
     ]
-    return tuple(holds)
+    limit = find_confirmed_data(ctx)
+    return tuple(_without_confirmed(hold, limit) for hold in holds) if limit else tuple(holds)
+
+
+def _without_confirmed(hold: Hold, limit: ConfirmedData) -> Hold:
+    """Leaves out the kept backups whose possible loss a person has accepted with the confirmation."""
+    if not hold.holder.risk:
+        return hold
+    return hold._replace(rows=tuple(row for row in hold.rows if resource_entry(row.id) not in limit.entries))
 
 
 async def _find_unmanaged_in_tree(

@@ -15,6 +15,7 @@ from hooks.aruba.model.replaced import Replaced, read_replaced
 from hooks.aruba.model.states import StateClass, States, classify_state
 from hooks.common.advice import ObjectName, Subject
 from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.object_meta import ObjectMeta
 from hooks.common.kube_types.objects import Raw, raw_at
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
@@ -249,6 +250,15 @@ class OtherObject:
     def allows_deletion(self) -> bool:
         """Whether its annotation allow-delete names it, so that its data may be destroyed on purpose."""
         return self.annotation(ALLOW_DELETE).strip() == self.name
+
+    @property
+    def confirmed_data(self) -> ConfirmedData | None:
+        """The only data that its deletion may destroy. None if there is no such list."""
+        return ConfirmedData.of_object(self.metadata.get("annotations") or {}, self.uid)
+
+    @property
+    def identity(self) -> Identity:
+        return Identity(str(self.kind), self.namespace, self.name, self.uid)
 
     @property
     def is_back_in_source(self) -> bool:
