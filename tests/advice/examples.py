@@ -74,6 +74,11 @@ _RENAME = {"new": NEW_VOLUME, "old": VOLUME, "annotation": f"{keys.MOVED_FROM}={
 _FINALIZER_PATH = "/metadata/finalizers/0"
 
 EXAMPLES = {
+    "delete-copies": _example(
+        VOLUME,
+        copies="the copies",
+        arguments=("backup.arubacloud.com", "nightly-1", "nightly-2", "-n", "shop", "--wait=false"),
+    ),
     # The Aruba Cloud operator
     "manual-step": _example(step="Correct the name"),
     "delete-on-purpose": _example(VOLUME, consequence=""),

@@ -158,10 +158,14 @@ async def test_a_confirmation_ends_when_the_manifests_have_the_object_again():
         await user.install(yaml.safe_dump(mounting), claim("data"))
         await user.set_manifests(yaml.safe_dump(mounting))
         await user.until_status("Ready", "need your confirmation")
-        await Commands(user)("component confirm app --yes")
+        with pytest.raises(CommandError, match=f"which is in the manifests, still mounts {PVC} default/data"):
+            await Commands(user)("component confirm app --yes")
+        [token] = (await user.status())["unconfirmed"]
+        await user.annotate("Component", "app", {CONFIRM: f"{token},only={token}"})
         await asyncio.sleep(30)
         await user.set_manifests(yaml.safe_dump(mounting), claim("data"))
         await asyncio.sleep(30)
+        assert CONFIRM not in (await user.live("Component", "app"))["metadata"].get("annotations", {})
         await user.set_manifests(config_map("a"))
         await asyncio.sleep(60)
         assert await user.get(PVC, "data")

@@ -104,9 +104,15 @@ def _references(kind: Kind, field: FieldSpec, catalog: Catalog) -> Iterator[Refe
     assert field.to is not None
     target = catalog.get(field.to.kind)
     is_content = field is kind.owner and kind.holds_data and target is not None and target.holds_data
+    is_content = is_content or (bool(field.source) and target is not None and _may_outlive(kind, target))
     for part in ("spec", "status") if field.inherited else ("spec",):
         path = f"{part}.{field.name}"
         yield Reference(field=path, kind=field.to.kind, content=is_content, idField=f"status.{field.id_field}")
+
+
+def _may_outlive(copy: Kind, source: Kind) -> bool:
+    """Whether the cloud deletes a source that still has such copies. It refuses that for a volume with snapshots."""
+    return any(holder.risk and copy.collection.path.endswith(holder.collection) for holder in source.held_by)
 
 
 def _is_implied(field: FieldSpec, used: list[FieldSpec], catalog: Catalog) -> bool:

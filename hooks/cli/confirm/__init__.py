@@ -1,7 +1,8 @@
 """`confirm`: shows what waits for a person's consent and what would be lost, asks, and writes the annotation for it.
 
-`review` finds what an object waits for, and `losses` the data. After the answer, the command reviews the object again,
-and writes nothing if the result differs from what it has shown.
+`review` finds what an object waits for, and `cloud` and `component` find the data. The consent is recorded with that
+list, and the operators delete nothing else under it (`hooks.common.kube_types.confirmed_data`). After the answer, the
+command reviews the object again, and writes nothing if the result differs from what it has shown.
 """
 
 import sys
@@ -18,7 +19,6 @@ from hooks.cli.shared.lookup import find_named_objects, list_installed
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectView
 from hooks.common.kube_types.objects import Raw
-from hooks.component.model.remedies import KEEP_NEEDED
 
 
 def run(args: Namespace) -> int:
@@ -114,9 +114,9 @@ async def _answer(objects: ObjectClient, reviews: Sequence[Review], *, keep: boo
         key = review.waiting.key
         if keep and not review.keeping:
             raise CommandError(f"nothing was changed, because {key} waits for no deletion whose data can be kept")
-        if review.obstacles and not keep:
-            steps = (advice for advice in review.obstacles.advice if advice.name != KEEP_NEEDED.name)
-            raise CommandError(f"nothing was confirmed, because {review.obstacles.cause}", *steps)
+        if review.losses.obstacles and not keep:
+            obstacles = review.losses.obstacles
+            raise CommandError(f"nothing was confirmed, because {obstacles.cause}", *obstacles.advice)
         live = await objects.get(key)
         if live is None or not review.is_same(await review_object(reader, live)):
             raise CommandError(f"nothing was changed, because {key} has changed meanwhile. Run the command again")

@@ -1,94 +1,80 @@
-"""Finds the data that a confirmed deletion destroys. The status of an object has room for only a few names."""
+"""`Losses`: what a confirmation would destroy, and what the answer `keep` would leave in the cloud."""
 
-from collections.abc import Collection, Iterable
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.model.catalog import Catalog
-from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.deletion_preview import DeletionRequest, preview_deletions
+from hooks.aruba.model.phases import GROUP
+from hooks.aruba.schedules.model import SCHEDULE
+from hooks.cli.shared.billable import is_billable
 from hooks.cli.shared.facts import read_facts
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.views import ObjectKey, ObjectView
+from hooks.cli.shared.views import ObjectKey, parse_cloud_object
 from hooks.common.advice import Message
-from hooks.component.engine.decide.protection import delete_policies, token_subject
-from hooks.component.engine.read.component import Component, read_component
-from hooks.component.model.status import Key
+from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity, resource_entry
+from hooks.common.kube_types.objects import Raw
 
 
-class Loss(NamedTuple):
-    """An object whose data is destroyed."""
+class Listed(NamedTuple):
+    """An object in one of the lists that the command shows."""
 
-    key: Key
-    uid: str
-    is_certain: bool
-    detail: str
+    identity: Identity
+    detail: str = ""
+    is_certain: bool = True
+    kept_resource: str = ""
+    """The ID of a backup that is kept, but may be lost with its source."""
+
+    @property
+    def entry(self) -> str:
+        return resource_entry(self.kept_resource) if self.kept_resource else self.identity.entry
 
     def __str__(self) -> str:
-        return f"{self.key} ({self.detail})" if self.detail else str(self.key)
+        return f"{self.identity} ({self.detail})" if self.detail else str(self.identity)
 
 
 class Losses(NamedTuple):
-    lines: tuple[Loss, ...] = ()
+    lost: tuple[Listed, ...] = ()
     copies: tuple[ObjectKey, ...] = ()
     """The backups and snapshots that were deleted together with the data, and would otherwise ask again."""
+    billed: tuple[Listed, ...] = ()
+    """What the answer `keep` leaves in the cloud."""
     obstacles: Message = Message()
-    """Why the pruning would not start despite a confirmation."""
+    """Why the deletion would not start despite a confirmation."""
+    notes: tuple[str, ...] = ()
+
+    @classmethod
+    def join(cls, parts: Sequence[Losses]) -> Losses:
+        return cls(
+            lost=tuple(dict.fromkeys(item for part in parts for item in part.lost)),
+            copies=tuple(dict.fromkeys(key for part in parts for key in part.copies)),
+            billed=tuple(dict.fromkeys(item for part in parts for item in part.billed)),
+            obstacles=Message.join(part.obstacles for part in parts),
+            notes=tuple(dict.fromkeys(note for part in parts for note in part.notes)),
+        )
+
+    @property
+    def confirmed_data(self) -> ConfirmedData:
+        """The list to which the confirmation is limited. It has exactly what the command shows."""
+        return ConfirmedData(frozenset(item.entry for item in self.lost))
 
 
-async def find_cloud_losses(reader: CachedReader, target: ObjectKey) -> Losses:
-    """Returns the data of a cloud object, of the objects inside it, and of its copies that are being deleted."""
-    catalog, unchecked = reader.objects.catalog, []
-    listing = await reader.list_all("")
-    if listing.incomplete:
-        listing = await reader.list_all(target.namespace)
-        detail = "with any data of other Namespaces inside it, which you cannot list"
-        unchecked.append(Loss(Key(target.group, target.kind, target.namespace, target.name), "", False, detail))
-    if listing.incomplete:
-        raise CommandError(f"cannot check what {target} contains, so nothing was confirmed: {listing.problems[0]}")
-    objects = {key: obj for key, obj in listing.by_key.items() if catalog.get(key.kind)}
-    inside = {key for key in objects if target in _with_owners(key, objects)}
-    copies = [key for key, obj in objects.items() if key not in inside and _is_deleted_copy(obj, inside, catalog)]
-    lost = (objects[key] for key in (*sorted(inside), *copies) if catalog[key.kind].holds_data)
-    lines = [_describe(obj) for obj in lost if obj.resource_id]
-    return Losses((*lines, *unchecked), tuple(copies))
+def describe_resource(live: Raw, catalog: Catalog) -> str:
+    """Returns facts such as the size, or an empty text if this is no cloud object with a resource."""
+    kind = catalog.get(live["kind"]) if _is_cloud_object(live) else None
+    return ", ".join(read_facts(parse_cloud_object(kind, live)).texts) if kind and live.get("status") else ""
 
 
-def _with_owners(key: ObjectKey, objects: dict[ObjectKey, ObjectView]) -> Iterable[ObjectKey]:
-    current: ObjectKey | None = key
-    while current is not None and current in objects:
-        yield current
-        current = objects[current].owner
+def list_billed(objects: Iterable[Raw], catalog: Catalog) -> tuple[Listed, ...]:
+    """Returns those of the objects that cost money. A schedule does, because it goes on making copies."""
+    billed = []
+    for live in filter(_is_cloud_object, objects):
+        if live["kind"] == SCHEDULE.kind:
+            billed.append(Listed(Identity.of(live), "it goes on making copies"))
+        elif is_billable(live["kind"]):
+            billed.append(Listed(Identity.of(live), describe_resource(live, catalog)))
+    return tuple(sorted(set(billed)))
 
 
-def _is_deleted_copy(obj: ObjectView, sources: Collection[ObjectKey], catalog: Catalog) -> bool:
-    source_fields = {field.name for field in catalog[obj.key.kind].references if field.source}
-    return obj.deleting and any(field in source_fields and key in sources for field, key in obj.references)
-
-
-def _describe(obj: ObjectView) -> Loss:
-    return Loss(Key.of(obj.raw), obj.uid, True, ", ".join(read_facts(obj).texts))
-
-
-async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: Collection[str]) -> Losses:
-    """Returns the data that a Component deletes: all of it if the Component is deleted, or else that of the tokens."""
-    component = read_component(obj.raw)
-    if not isinstance(component, Component):
-        raise CommandError(f"{obj.key}: {component.text}")
-    subjects = {token.rpartition("@")[0] for token in tokens}
-    inventory = component.status.inventory
-    confirmed = [item for item in inventory if obj.deleting or token_subject(item.key) in subjects]
-    if not confirmed:
-        return Losses()
-    is_pruning = not obj.deleting and not any(item.is_needed for item in confirmed)
-    items = [item for item in inventory if not item.is_needed] if is_pruning else confirmed
-    policies = delete_policies(component)
-    request = DeletionRequest(component, items, policies._replace(tokens=policies.tokens | {*tokens}), obj.deleting)
-    forecast = (await preview_deletions(reader.objects.cluster, request)).forecast
-    found = {**forecast.deletions.objects, **forecast.deletions.parts}
-    lines = []
-    for key in forecast.deletions.with_loss:
-        loss = found[key].loss
-        lines.append(Loss(key, "", bool(loss.objects), loss.describe()))
-        inner = (other for other in (*loss.objects, *loss.named) if other != key)
-        lines += (Loss(other, "", bool(loss.objects), f"with {key}") for other in inner)
-    return Losses(tuple(lines), obstacles=forecast.obstacles if is_pruning else Message())
+def _is_cloud_object(live: Raw) -> bool:
+    return bool(live["apiVersion"].partition("/")[0] == GROUP)

@@ -2,9 +2,9 @@
 
 import json
 from argparse import Namespace
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
-from hooks.cli.confirm.losses import Loss
+from hooks.cli.confirm.losses import Listed
 from hooks.cli.confirm.review import Review
 from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.consents import consent_annotations, keeping_annotations
@@ -12,9 +12,10 @@ from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.views import ObjectView, format_state
 from hooks.common.advice import Message
 from hooks.common.advice.remedies import CONFIRM
+from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.objects import Raw
+from hooks.common.text import one_line
 from hooks.component.model.remedies import KEEP_OBJECTS
-from hooks.component.model.status import Key
 
 
 def print_waiting(waiting: Sequence[ObjectView], args: Namespace) -> None:
@@ -27,22 +28,40 @@ def print_waiting(waiting: Sequence[ObjectView], args: Namespace) -> None:
 
 
 def print_review(review: Review, args: Namespace) -> None:
-    obj = review.waiting
-    lines = [format_state(obj), *wrap_message(obj.message.cause)]
-    if review.losses:
-        lines += ["  A confirmation destroys this data:", *(f"    {loss}" for loss in review.losses)]
-    if review.obstacles:
-        lines += wrap_message(f"You cannot confirm this yet, because {review.obstacles.cause}")
+    obj, obstacles = review.waiting, review.losses.obstacles
+    lines = [format_state(obj), *wrap_message(obj.message.cause), *_describe_losses(review)]
+    if obstacles:
+        cause = f"You cannot confirm this yet, because {obstacles.cause}"
+        lines += wrap_message(for_cluster(obstacles.with_cause(cause), args))
     for advice in obj.message.advice:
         if consent_annotations(advice):
-            lines += () if review.obstacles else wrap_message(f"{advice.action.removesuffix('run')}confirm.")
+            lines += () if obstacles else wrap_message(f"{advice.action.removesuffix('run')}confirm.")
         elif advice.name not in (CONFIRM.name, KEEP_OBJECTS.name) and not keeping_annotations([advice]):
             lines += wrap_message(for_cluster(Message("", (advice,)), args))
     if review.keeping and not obj.deleting:
         lines += wrap_message("If the manifests were removed by mistake, do not answer, but restore them.")
     if review.keeping:
         lines += wrap_message("To keep the data and stop managing it, answer keep, or pass --keep.")
+        lines += _format_list("These resources then remain in the cloud, and are still billed:", review.losses.billed)
     print(*lines, sep="\n", flush=True)
+
+
+def _describe_losses(review: Review) -> Iterator[str]:
+    losses = review.losses
+    destroyed = [item for item in losses.lost if not item.kept_resource]
+    endangered = [item for item in losses.lost if item.kept_resource]
+    yield from _format_list("A confirmation destroys this data:", destroyed)
+    yield from _format_list("It keeps these backups, which are still billed, but THEY MAY BE LOST:", endangered)
+    if review.keeping and not (losses.lost or losses.obstacles):
+        yield "  A confirmation destroys no data."
+    for note in losses.notes:
+        yield from wrap_message(note)
+
+
+def _format_list(title: str, items: Sequence[Listed]) -> list[str]:
+    """Each object has one line. Its details come from the cluster, so control characters are removed."""
+    lines = [f"    {one_line(text, len(text))}" for text in map(str, items)]
+    return [f"  {title}", *lines] if lines else []
 
 
 def print_answer(reviews: Sequence[Review], *, keep: bool) -> None:
@@ -65,15 +84,16 @@ def _waiting_as_json(obj: ObjectView) -> Raw:
 def _review_as_json(review: Review) -> Raw:
     return _waiting_as_json(review.waiting) | {
         "canKeep": bool(review.keeping),
-        "obstacle": review.obstacles.cause or None,
-        "losses": [_loss_as_json(loss) for loss in review.losses],
-        "keeps": [],
+        "obstacle": review.losses.obstacles.cause or None,
+        "losses": [_loss_as_json(item) for item in review.losses.lost],
+        "keeps": [_identity_as_json(item.identity) for item in review.losses.billed] if review.keeping else [],
     }
 
 
-def _loss_as_json(loss: Loss) -> Raw:
-    return _key_as_json(loss.key) | {"uid": loss.uid, "certain": loss.is_certain, "detail": loss.detail}
+def _loss_as_json(item: Listed) -> Raw:
+    details = {"uid": item.identity.uid, "certain": item.is_certain, "detail": item.detail}
+    return _identity_as_json(item.identity) | details
 
 
-def _key_as_json(key: Key) -> Raw:
-    return {"kind": key.kind, "namespace": key.namespace, "name": key.name}
+def _identity_as_json(identity: Identity) -> Raw:
+    return {"kind": identity.kind, "namespace": identity.namespace, "name": identity.name}

@@ -1,23 +1,29 @@
 """Works out what an object waits for, which annotations answer that, and what a confirmation would destroy."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED, WAITING_FOR_OWNER
 from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, INSTALLATION
-from hooks.cli.confirm.losses import Loss, Losses, find_cloud_losses, find_component_losses
+from hooks.cli.confirm.cloud import find_cloud_losses
+from hooks.cli.confirm.component import find_component_losses, is_unlisted_token
+from hooks.cli.confirm.losses import Losses
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.consents import Annotation, consent_annotations, keeping_annotations
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key
-from hooks.common.advice import Message
+from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE, ConfirmedData
 from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.names import CONFIRM
 from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.remedies import KEEP_OBJECTS
+
+MAX_LIST_LENGTH = 100_000
+"""Characters of a consent with its list. Kubernetes allows 256 KiB for all annotations of an object."""
 
 
 class Change(NamedTuple):
@@ -38,16 +44,14 @@ class Review(NamedTuple):
     consents: Sequence[Change]
     keeping: Sequence[Change]
     """The changes that keep the data instead. There are none if no deletion is waiting."""
-    losses: Sequence[Loss]
-    obstacles: Message
-    """Why the deletion would not start despite a confirmation."""
+    losses: Losses
 
     def is_same(self, other: "Review") -> bool:
         """Whether an answer to the other review has the same effect."""
         return self._effect() == other._effect()  # noqa: SLF001 - an instance of this class
 
     def _effect(self) -> tuple[object, ...]:
-        return *((change.target.uid, change.patch) for change in (*self.consents, *self.keeping)), *self.losses
+        return tuple((change.target.uid, change.patch) for change in (*self.consents, *self.keeping))
 
 
 def is_waiting(obj: ObjectView) -> bool:
@@ -61,35 +65,64 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     annotations = [annotation for advice in obj.message.advice for annotation in consent_annotations(advice)]
     if not annotations:
         raise CommandError(f"{obj.key} does not wait for a confirmation", obj.key.advise(EXPLAIN))
-    consents = await _as_changes(reader, annotations)
-    lines: list[Loss] = []
-    obstacles = Message()
-    for change in tuple(consents):
-        losses = await _find_losses(reader, change)
-        lines += losses.lines
-        obstacles = obstacles or losses.obstacles
-        consents += await _as_changes(reader, map(_allow_deletion, losses.copies))
-    keeping = await _as_changes(reader, keeping_annotations(obj.message.advice))
-    if keeping:  # the copies were deleted together with the data, and would go on waiting
-        copies = (change.target for change in consents if change.target.key != obj.key and _is_copy(reader, change))
-        keeping += (Change(copy, _annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
+    answers = [await _limit_consent(reader, obj, change) for change in await _as_changes(reader, annotations)]
+    losses = Losses.join([found for _, found in answers])
+    copies = await _as_changes(reader, map(_allow_deletion, losses.copies))
+    consents = [*(change for change, _ in answers), *copies]
+    keeping = list(map(_with_earlier_list, await _as_changes(reader, keeping_annotations(obj.message.advice))))
+    if keeping and not obj.key.is_component:  # the copies were deleted together with the data, and would go on waiting
+        keeping += (Change(copy.target, _annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
     if any(advice.name == KEEP_OBJECTS.name for advice in obj.message.advice):
         keeping.append(Change(obj, {"metadata": {}, "spec": {"deletePolicy": DeletePolicy.ORPHAN}}))
-    return Review(obj, consents, keeping, list(dict.fromkeys(lines)), obstacles)
+    return Review(obj, consents, keeping, losses)
 
 
-async def _find_losses(reader: CachedReader, change: Change) -> Losses:
+async def _limit_consent(reader: CachedReader, waiting: ObjectView, change: Change) -> tuple[Change, Losses]:
+    """Returns the change together with the list of what it destroys, and those losses."""
     target, annotations = change.target, change.annotations
     if CONFIRM in annotations:
-        return await find_component_losses(reader, target, split_tokens(annotations[CONFIRM]))
-    if ALLOW_DELETE in annotations or (INSTALLATION in annotations and target.deleting):
-        return await find_cloud_losses(reader, target.key)
-    return Losses()
+        tokens = split_tokens(annotations[CONFIRM])
+        losses = await find_component_losses(reader, target, tokens)
+        annotations[CONFIRM] = _limit_tokens(target, tokens, losses.confirmed_data)
+    elif ALLOW_DELETE in annotations or (INSTALLATION in annotations and target.deleting):
+        is_plain = waiting.reason == CONFIRMATION_REQUIRED
+        if is_plain:  # allow-delete would also override the guards that object only later, such as for a new backup
+            annotations = {DELETION_CONFIRMED: target.uid}
+        losses = await find_cloud_losses(reader, target, annotations, waits_for_users=is_plain)
+        annotations[CONFIRMED_DATA] = _limit_cloud_consent(target, annotations, losses.confirmed_data)
+    else:
+        return change, Losses()
+    if sum(map(len, annotations.values())) > MAX_LIST_LENGTH:
+        raise CommandError(
+            f"nothing was confirmed, because the names of the data of {target.key} are longer than "
+            f"{MAX_LIST_LENGTH:,} characters. Delete it in several parts"
+        )
+    return Change(target, _annotation_patch(annotations)), losses
 
 
-def _is_copy(reader: CachedReader, change: Change) -> bool:
-    kind = reader.objects.catalog.get(change.target.key.kind)
-    return kind is not None and kind.source is not None and change.target.deleting
+def _limit_tokens(component: ObjectView, tokens: Sequence[str], shown: ConfirmedData) -> str:
+    """Returns the value of `confirm`. A further question about the same deletion adds to the earlier list."""
+    earlier = split_tokens(component.annotations.get(CONFIRM, ""))
+    consents = [token for token in tokens if not is_unlisted_token(token)]
+    if component.deleting or not set(earlier).isdisjoint(consents):
+        shown = shown.union(ConfirmedData.find(earlier))
+    return ",".join([*consents, shown.word])
+
+
+def _limit_cloud_consent(target: ObjectView, annotations: Container[str], shown: ConfirmedData) -> str:
+    """Returns the value of `confirmed-data`."""
+    if ALLOW_DELETE in annotations:
+        shown = shown.union(ConfirmedData(frozenset({LIMITS_ALLOW_DELETE})))
+    return shown.union(ConfirmedData.of_object(target.annotations, target.uid)).as_annotation(target.uid)
+
+
+def _with_earlier_list(keeping: Change) -> Change:
+    """The answer `keep` repeats the tokens of earlier confirmations, which must remain limited."""
+    annotations = keeping.annotations
+    earlier = ConfirmedData.find(split_tokens(keeping.target.annotations.get(CONFIRM, "")))
+    if CONFIRM not in annotations or earlier is None:
+        return keeping
+    return Change(keeping.target, _annotation_patch({CONFIRM: f"{annotations[CONFIRM]},{earlier.word}"}))
 
 
 def _allow_deletion(key: ObjectKey) -> Annotation:

@@ -19,7 +19,7 @@ from hooks.cli.plan.suspended import read_suspended
 from hooks.cli.shared.charts.downloads import ChartDownloads
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.components import component_path
-from hooks.cli.shared.deletion_preview import UNDESCRIBED, PreviewAccess, find_undescribed
+from hooks.cli.shared.deletion_preview import UNDESCRIBED, find_undescribed
 from hooks.cli.shared.live_edits import LiveEditFinder, LiveEdits
 from hooks.cli.shared.permissions import read_team_permissions
 from hooks.cli.shared.progress import ProgressLine
@@ -31,6 +31,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.planning.changes import ChangeVerb
+from hooks.component.planning.deletions import PreviewAccess
 from hooks.component.planning.offline import read_manifests
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.planner import ComponentPlanner

@@ -9,7 +9,6 @@ from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from hooks.cli.plan.checkout import CheckoutRoots
-from hooks.cli.shared.deletion_preview import PreviewAccess
 from hooks.common.advice import Message, Subject, Tool
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.objects import Raw
@@ -26,6 +25,7 @@ from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, PVC
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
+from hooks.component.planning.deletions import PreviewAccess
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.sources.flux import FluxSource
 

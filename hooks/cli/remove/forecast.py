@@ -4,23 +4,14 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.deletion_preview import (
-    UNDESCRIBED,
-    DeletionPreview,
-    DeletionRequest,
-    PreviewAccess,
-    find_undescribed,
-    preview_deletions,
-)
+from hooks.cli.shared.deletion_preview import UNDESCRIBED, find_obstacles, find_undescribed, preview_deletions
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.common.kube_types.results import or_failure
-from hooks.component.engine.act.deletion_checks import describe_foreign_instance
 from hooks.component.engine.decide.protection import Deletion, delete_policies
-from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.component import Component
 from hooks.component.model.kinds import NAMESPACE, PVC, STATEFUL_SET
 from hooks.component.model.status import Item, Key
+from hooks.component.planning.deletions import DeletedObject, DeletionPreview, DeletionRequest
 
 _UNCHECKED = "unless the operator finds related objects that you cannot list"
 
@@ -55,8 +46,7 @@ async def forecast_deletion(cluster: ApiClient, component: Component) -> Compone
     forecasts = [_with_remark(entry, UNDESCRIBED) if entry.key in undescribed else entry for entry in forecasts]
     leftovers = [hook for hook in component.hooks if isinstance(await preview.access.read(hook), dict)]
     forecasts += (Forecast(hook.key, False, "from a Helm hook") for hook in leftovers)
-    instances = await _describe_foreign_instances(component, preview.forecast.snapshot.owner, preview.access)
-    return ComponentForecast(forecasts, instances or preview.forecast.obstacles, preview.deleted_objects)
+    return ComponentForecast(forecasts, await find_obstacles(component, preview), preview.deleted_objects)
 
 
 def _with_remark(forecast: Forecast, remark: str) -> Forecast:
@@ -75,8 +65,19 @@ def _describe_objects(inventory: Iterable[Item], preview: DeletionPreview) -> It
         keeps_namespace = namespace is None or namespace.is_kept
         if key[:2] == STATEFUL_SET and keeps_namespace and not (deletion.is_kept or deletion.loss):
             yield from _describe_remaining_pvcs(live[key])
-    for key, deletion in deletions.parts.items():
-        yield _describe(key, deletion, preview)
+    for obj in preview.deleted:
+        if obj.container and obj.key not in live and (obj.loss or obj.key in deletions.parts):
+            yield _describe_inner(obj, preview)
+
+
+def _describe_inner(obj: DeletedObject, preview: DeletionPreview) -> Forecast:
+    """Describes an object that is deleted with a child Component or another object."""
+    remarks = [obj.loss.describe(), f"it is a part of {obj.container}"]
+    if obj.unread:
+        remarks.append(f"not checked: {obj.unread}")
+    elif obj.key in preview.forecast.deletions.removal.unchecked:
+        remarks.append(_UNCHECKED)
+    return Forecast(obj.key, True, "; ".join(filter(None, remarks)), bool(obj.loss))
 
 
 def _describe(key: Key, deletion: Deletion, preview: DeletionPreview) -> Forecast:
@@ -95,17 +96,3 @@ def _describe_remaining_pvcs(stateful_set: Raw) -> Iterator[Forecast]:
     for template in dig(stateful_set, "spec", "volumeClaimTemplates") or ():
         pattern = f"{dig(template, 'metadata', 'name')}-{key.name}-*"
         yield Forecast(Key(*PVC, key.namespace, pattern), False, "from a StatefulSet")
-
-
-async def _describe_foreign_instances(component: Component, owner: OwnerId, access: PreviewAccess) -> Message:
-    """Names one blocking object for each CRD. If the user may not list a kind, the operator still checks it."""
-
-    async def describe(items: Iterable[Item]) -> Message:
-        found = await or_failure(describe_foreign_instance(component, items, owner, *access))
-        return found if isinstance(found, Message) else Message()
-
-    first = await describe(component.status.inventory) if owner.cluster else Message()
-    if not first:
-        return first
-    per_crd = [await describe([item]) for item in component.status.inventory if item.managedTypes]
-    return Message.join(dict.fromkeys([first, *per_crd]))

@@ -27,6 +27,10 @@ _NOUNS = MappingProxyType(
 """The billable kinds, in the order of the summary."""
 
 
+def is_billable(kind: str) -> bool:
+    return kind in _NOUNS
+
+
 def summarize_billable(objects: Mapping[ObjectKey, ObjectFacts], *, is_complete: bool = True) -> Iterator[str]:
     """Yields sentences about the objects that have a cloud resource. Two objects of one resource count once."""
     by_kind: dict[str, dict[str, ObjectFacts]] = defaultdict(dict)

@@ -51,7 +51,10 @@ class Reference(_Model):
     group: str | None = None
     """The default is the group of the described kind."""
     content: bool = False
-    """In `partOf`: the object is the data of its parent, such as a database in a server."""
+    """In `partOf`: the object is the data of its parent, such as a database in a server.
+
+    In `uses`: the object is a backup of the target, and may outlive it.
+    """
     follows: bool = False
     """In `uses`: the field also has the `key` of a Secret, and each new value there overwrites the external one."""
     idField: FieldPath | None = None

@@ -4,6 +4,7 @@ The answer names only the object. If it stayed, the next commit that removes the
 """
 
 from hooks.common.deadline import Deadline
+from hooks.common.kube_types.confirmed_data import is_list
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.protection import token_subject
@@ -25,7 +26,8 @@ async def withdraw_consents(component: Component, outcome: Outcome, ports: Ports
     remaining = [token for token in tokens if token.removeprefix("keep:").rpartition("@")[0] not in returned]
     if remaining == tokens:
         return
-    annotations = {CONFIRM: ",".join(remaining) or None}
+    has_consent = not all(map(is_list, remaining))
+    annotations = {CONFIRM: ",".join(remaining) if has_consent else None}
     change = {"metadata": {"annotations": annotations, "resourceVersion": component.raw["metadata"]["resourceVersion"]}}
     result = await ports.client.patch(COMPONENT, component.raw, change, deadline)
     if isinstance(checked(result), Stale):

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 
 from hooks.common.advice import Message, Remedy, Subject
 from hooks.common.advice.remedies import CONFIRM as REVIEW
+from hooks.common.advice.remedies import advise_deleting_copies
 from hooks.common.text import MAX_LISTED
 from hooks.component.model import remedies
 from hooks.component.model.names import APPLY_ORDER, CONFIRM
@@ -39,6 +40,12 @@ class Advisor(NamedTuple):
         return self.component.get("spec") or {}
 
     @property
+    def _target_cluster(self) -> str:
+        """Describes the cluster of the objects, or is empty if that is the Component's own."""
+        secret = ((self._spec.get("kubeConfig") or {}).get("secretRef") or {}).get("name")
+        return f"the cluster of the Secret {self._subject.key.namespace}/{secret}" if secret else ""
+
+    @property
     def _annotation_place(self) -> str:
         """A chart must not set the operator's annotations itself."""
         return "spec.postBuild.patches" if self.is_chart else "the source"
@@ -54,10 +61,13 @@ class Advisor(NamedTuple):
 
     def for_dependent(self, remedy: Remedy, key: Key, patch: object = None, **values: object) -> Message:
         """Returns advice that is about a live object in the target cluster."""
-        secret = ((self._spec.get("kubeConfig") or {}).get("secretRef") or {}).get("name")
-        cluster = f"the cluster of the Secret {self._subject.key.namespace}/{secret}" if secret else ""
-        advice = remedy.advise(Subject(key.object_name, cluster=cluster), patch=_compact(patch), **values)
+        advice = remedy.advise(Subject(key.object_name, cluster=self._target_cluster), patch=_compact(patch), **values)
         return Message(advice=(advice,), objects=(key.object_name,))
+
+    def delete_copies(self, keys: Sequence[Key]) -> Message:
+        """Returns advice to delete backups and snapshots in the target cluster."""
+        names = tuple(key.object_name for key in keys)
+        return Message(advice=(advise_deleting_copies(names, self._target_cluster),), objects=names[:MAX_LISTED])
 
     def review(self) -> Message:
         """Returns the advice to run the command `confirm`, which offers the consents of the same message."""

@@ -70,6 +70,19 @@ class Kinds:
         return frozenset((NAMESPACE, CRD, *parents))
 
     @cached_property
+    def data_containers(self) -> frozenset[GroupKind]:
+        """The custom kinds that have parts with data."""
+        with_data = (kind for kind in self if self[kind].data)
+        return frozenset(target_kind(kind, reference) for kind in with_data for reference in self[kind].partOf)
+
+    @cached_property
+    def copies(self) -> frozenset[GroupKind]:
+        """The kinds of backups and snapshots: they hold data, and use nothing but other data."""
+        with_data = {kind for kind in self if self[kind].data}
+        used = {kind: {target_kind(kind, reference) for reference in self[kind].uses} for kind in with_data}
+        return frozenset(kind for kind, targets in used.items() if targets and targets <= with_data)
+
+    @cached_property
     def referenced(self) -> frozenset[GroupKind]:
         """The custom kinds whose objects can contain others, or be used by them."""
         references = ((kind, reference) for kind in self for reference in (*self[kind].partOf, *self[kind].uses))

@@ -1,6 +1,6 @@
 """Runs the passes of one Component in a plan, and turns their writes into its `ComponentPlan`."""
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
 from datetime import timedelta
 from functools import partial
 from typing import NamedTuple
@@ -16,16 +16,16 @@ from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
-from hooks.component.engine.act.forecast import forecast_without_reading, read_pvcs
 from hooks.component.engine.decide.data_loss import NO_LOSS
+from hooks.component.engine.decide.deletions import find_verdicts
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
-from hooks.component.engine.decide.protection import Deletion, delete_policies
+from hooks.component.engine.decide.protection import Deletion, Verdict, consent_token, delete_policies
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.confirmation import confirmed_tokens
-from hooks.component.engine.read.described import former_key
+from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
@@ -36,6 +36,7 @@ from hooks.component.model.names import CONFIRM
 from hooks.component.model.status import Item, Key, Reason, State
 from hooks.component.names import KEY_SECRET
 from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave, hold_change, summarize_writes
+from hooks.component.planning.deletions import PreviewAccess, preview_snapshot
 from hooks.component.planning.plan import ComponentPlan
 from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObservations, PlannedKube
 from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
@@ -368,17 +369,19 @@ class ComponentRun:
         if not live or not isinstance(component, Component):
             return {}
         kube, deadline = self._context.kube, self._context.deadline()
-        created = (write for write in self.writes if write.after and not write.before)
-        renamed = frozenset(filter(None, (former_key(write.key, write.after or {}, kinds) for write in created)))
-        policies = delete_policies(component, kinds)._replace(renamed=renamed)
+        written = {write.key: write.after for write in self.writes if write.after}  # a rename is among them
+        needed = (item for key, item in self._records.items() if not item.since and key not in live)
+        dependents = {item.key: Dependent.of_record(item, written.get(item.key)) for item in needed}
+        records = [item for key, item in self._items.items() if key in live]
         try:
-            owner, resources = await read_owner(component, kube, deadline), checked(await target.resources(deadline))
+            access = PreviewAccess(checked(await target.resources(deadline)), target, deadline)
+            owner = await read_owner(component, kube, deadline)
+            snapshot = Snapshot(dependents, written | live, owner, self.is_deleted, (), kube.now())
+            snapshot = snapshot._replace(policies=delete_policies(component, kinds))
+            preview = await preview_snapshot(records, _as_if_confirmed(snapshot, records, remaining), access)
         except RequestFailed as error:
             raise NoPlanError(error.failure.text) from None
-        snapshot = Snapshot({}, live, owner, self.is_deleted, (), kube.now(), policies=policies)
-        snapshot = snapshot._replace(owned_pvcs=await read_pvcs(live, snapshot, resources, target, deadline))
-        records = (item for key, item in self._items.items() if key in live)
-        return forecast_without_reading(records, snapshot).deletions.objects
+        return preview.forecast.deletions.objects
 
     def _describe_remaining(
         self, outcome: Outcome, remaining: Mapping[Key, Raw], deletions: Mapping[Key, Deletion]
@@ -449,6 +452,14 @@ class ComponentRun:
         elif self._context.own.has_fake_key:
             secret = f"Secret {self._context.ports.releases.key.namespace}/{KEY_SECRET}"
             yield f"you have no permission to read {secret}, so generated values may wrongly appear as changed"
+
+
+def _as_if_confirmed(snapshot: Snapshot, records: Iterable[Item], remaining: Container[Key]) -> Snapshot:
+    """Confirms the deletions that would wait, so that the plan names all data that a confirmation destroys."""
+    verdicts = find_verdicts((item for item in records if item.key in remaining), snapshot)
+    waiting = (snapshot.live[key] for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT)
+    tokens = snapshot.policies.tokens | set(map(consent_token, waiting))
+    return snapshot._replace(policies=snapshot.policies._replace(tokens=tokens))
 
 
 async def read_no_dependencies(*_: object) -> LiveDependencies:

@@ -33,6 +33,7 @@ from hooks.cli.why import remedies as why
 from hooks.cli.why.remedies import SHOW_REQUESTS
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.details import read_message
+from hooks.common.advice.remedies import DELETE_COPIES
 from hooks.common.http import AsyncClient, Response, clients
 from hooks.component.model import remedies as component_operator
 from tests.advice import cloud
@@ -432,6 +433,28 @@ async def is_object_gone(problem: cloud.CloudProblem) -> bool:
     return await problem.live() is None
 
 
+async def deleted_volume_with_copies(system):
+    volume, backup = shop.volume_and_backup()
+    await shop.apply_and_wait(system, shop.network()[0], volume, backup, shop.renamed(backup, "second"))
+    await system.delete("BlockStorage", "shop")
+    await system.until_reason("BlockStorage", "shop", "ConfirmationRequired")
+    return "BlockStorage"
+
+
+async def advice_of_refused_confirmation(problem: cloud.CloudProblem) -> Message:
+    kubectl = Commands(User(problem.system.kube, problem.system.clock))
+    try:
+        await kubectl("aruba confirm blockstorage/shop --yes")
+    except CommandError as error:
+        return error.message
+    return Message()
+
+
+async def has_no_backups(problem: cloud.CloudProblem) -> bool:
+    await advice_of_refused_confirmation(problem)  # the same answer is accepted once the copies are being deleted
+    return not await problem.system.resources("Backup") and await problem.live() is None
+
+
 CLOUD_ROWS = [  # remedy, title, what produces the problem, what shows that it is solved; `read` returns the advice
     cloud.CloudCase(
         cloud_operator.UNDELETE, "in use", volume_in_use_below_project, is_ready, read=advice_from("why project/shop")
@@ -442,6 +465,17 @@ CLOUD_ROWS = [  # remedy, title, what produces the problem, what shows that it i
         volume_in_deleted_namespace,
         is_object_gone,
         read=advice_from("why blockstorage/shop -n team"),
+    ),
+    cloud.CloudCase(
+        DELETE_COPIES,
+        "deleted volume",
+        deleted_volume_with_copies,
+        has_no_backups,
+        loses=("Backup", "BlockStorage"),
+        kinds=("Backup",),
+        environ={"ARUBA_CONFIRM_DELETION": "true"},
+        read=advice_of_refused_confirmation,
+        all_advice_destroys_data=True,
     ),
     cloud.CloudCase(shared.RESUME, "VPC", suspended_vpc, is_ready, read=advice_from("why vpc/shop")),
     cloud.CloudCase(

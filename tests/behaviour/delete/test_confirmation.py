@@ -2,6 +2,7 @@
 
 import asyncio
 import io
+import json
 from argparse import ArgumentParser
 from contextlib import asynccontextmanager
 
@@ -10,9 +11,13 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALLOW_DELETE
 from hooks.cli import confirm
+from hooks.cli.confirm import review
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.usage import usage_of
+from hooks.common.advice.details import read_message
+from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
+from tests.advice.shell import run_line
 from tests.support import kinds, schedules, shop
 from tests.support.cloud_commands import run_command
 from tests.support.cloud_plans import plan_report
@@ -22,6 +27,7 @@ from tests.support.second_cluster import restore_etcd_snapshot, second_cluster
 from tests.support.system import running_system
 
 ASKING = {"ARUBA_CONFIRM_DELETION": "true"}
+CONSENTS = {ALLOW_DELETE, DELETION_CONFIRMED, CONFIRMED_DATA}
 ASKS = "ConfirmationRequired"
 PROJECT = shop.network()[0]
 VOLUME, BACKUP = shop.volume_and_backup()
@@ -97,7 +103,7 @@ async def test_the_answer_for_a_volume_also_applies_to_the_backup_that_was_delet
 async def test_the_answer_for_a_volume_applies_to_no_other_backup(capsys):
     other_volume = shop.renamed(VOLUME, "other")
     other_backup = cloud_object("Backup", "other", {"volumeReference": ref("other")})
-    async with asking_with(PROJECT, VOLUME, BACKUP, other_volume, other_backup) as system:
+    async with asking_with(PROJECT, VOLUME, other_volume, other_backup) as system:
         await shop.delete_objects(system, [other_backup, VOLUME])
         await system.until_reason("Backup", "other", ASKS)
         await system.until_reason("BlockStorage", "shop", ASKS)
@@ -108,11 +114,11 @@ async def test_the_answer_for_a_volume_applies_to_no_other_backup(capsys):
 
 async def confirmed_objects(system):
     objects = await system.objects()
-    return {(obj["kind"], obj["metadata"]["name"]) for obj in objects if ALLOW_DELETE in obj["metadata"]["annotations"]}
+    return {(obj["kind"], obj["metadata"]["name"]) for obj in objects if CONSENTS & set(obj["metadata"]["annotations"])}
 
 
 @pytest.mark.quick
-async def test_a_user_who_may_list_only_one_namespace_learns_that_more_data_may_be_lost(capsys):
+async def test_a_user_who_may_list_only_one_namespace_learns_that_the_list_may_be_incomplete(capsys):
     async with asking_with(PROJECT, VOLUME) as system:
         await system.delete("Project", "shop")
         await system.until_reason("Project", "shop", ASKS)
@@ -120,7 +126,7 @@ async def test_a_user_who_may_list_only_one_namespace_learns_that_more_data_may_
         assert "other Namespaces" not in capsys.readouterr().out
         forbid(system, lambda scope: scope["path"].endswith("/v1alpha1/blockstorages"))
         await run_command(system, "confirm project/shop --dry-run")
-        assert "any data of other Namespaces inside it, which you cannot list" in capsys.readouterr().out
+        assert "You cannot list the cloud objects of other Namespaces" in capsys.readouterr().out
 
 
 @pytest.mark.quick
@@ -136,7 +142,7 @@ async def test_nothing_is_confirmed_if_a_kind_cannot_be_listed():
         ]:
             with pytest.raises(CommandError, match=error):
                 await run_command(system, line)
-        assert ALLOW_DELETE not in (await system.get("Project", "shop"))["metadata"]["annotations"]
+        assert await confirmed_objects(system) == set()
 
 
 @pytest.mark.quick
@@ -193,16 +199,118 @@ async def test_all_confirms_separate_deletions_and_nothing_else():
 
 
 @pytest.mark.quick
-async def test_nothing_is_confirmed_if_more_would_be_lost_than_was_shown():
-    async with asking_with(PROJECT, VOLUME, BACKUP) as system:
-        await system.delete("BlockStorage", "shop")
-        await system.until_reason("BlockStorage", "shop", ASKS)
+async def test_nothing_is_confirmed_if_other_data_would_be_lost_than_was_shown():
+    async with asking_with(PROJECT, VOLUME, shop.renamed(VOLUME, "other")) as system:
+        await system.delete("Project", "shop")
+        await system.until_reason("Project", "shop", ASKS)
         objects = ObjectClient(ApiClient(system.kube, system.clock), discover(), 0.0)
-        shown = await confirm._review_and_print(objects, "default", parse("blockstorage/shop"))
-        await system.delete("Backup", "shop")
+        shown = await confirm._review_and_print(objects, "default", parse("project/shop"))
+        await system.annotate("BlockStorage", "other", allow_delete="other")
+        await system.delete_and_wait("BlockStorage", "other")
         with pytest.raises(CommandError, match="has changed meanwhile"):
             await confirm._answer(objects, shown, keep=False)
         assert await confirmed_objects(system) == set()
+
+
+@pytest.fixture
+def omitted(monkeypatch):
+    """The names that the next previews leave out."""
+    hidden, find = set(), review.find_cloud_losses
+
+    async def find_less(*arguments, **options):
+        losses = await find(*arguments, **options)
+        return losses._replace(lost=tuple(item for item in losses.lost if item.identity.name not in hidden))
+
+    monkeypatch.setattr(review, "find_cloud_losses", find_less)
+    return hidden
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("by_hand", [False, True])
+async def test_a_volume_that_the_list_omits_costs_a_second_question(by_hand, omitted):
+    async with asking_with(PROJECT, VOLUME, shop.renamed(VOLUME, "other")) as system:
+        await system.delete("Project", "shop")
+        await system.until_reason("Project", "shop", ASKS)
+        omitted.add("other")
+        await run_command(system, "confirm project/shop --yes")
+        await assert_nothing_is_deleted(system)
+        message = (await system.status("Project", "shop"))["message"]
+        assert "did not list the data of BlockStorage default/other." in message
+        omitted.clear()
+        if by_hand:
+            await system.annotate("Project", "shop", allow_delete="shop")
+        else:
+            await run_command(system, "confirm project/shop --yes")
+        await system.until(system.all_gone, within=600)
+
+
+@pytest.mark.quick
+async def test_the_answer_to_another_guard_is_limited_too_even_without_the_setting(omitted):
+    async with running_system(kinds=("Backup",)) as system:
+        await shop.apply_and_wait(system, PROJECT, VOLUME, BACKUP)
+        await system.annotate("Backup", "shop", delete_policy="orphan")
+        await system.delete_and_wait("Backup", "shop")
+        await system.delete("BlockStorage", "shop")
+        await system.until_reason("BlockStorage", "shop", "BackupsExist")
+        omitted.add("shop")
+        await run_command(system, "confirm blockstorage/shop --yes")
+        await system.until_reason("BlockStorage", "shop", ASKS)
+        await assert_nothing_is_deleted(system)
+        advice = read_message(status := await system.status("BlockStorage", "shop"), status["message"]).advice[-1]
+        await run_line(advice.command_line, system.kube)
+        await system.until_gone("BlockStorage", "shop")
+
+
+@pytest.mark.quick
+async def test_a_confirmation_does_not_accept_the_risk_to_a_backup_that_is_kept_after_the_list():
+    async with asking_with(PROJECT, VOLUME, BACKUP) as system:
+        await shop.delete_objects(system, [BACKUP, VOLUME])
+        await system.until_reason("BlockStorage", "shop", ASKS)
+
+        async def keep_backup(*_):
+            await system.annotate("Backup", "shop", delete_policy="orphan")
+
+        await run_command(system, "confirm blockstorage/shop --yes", keep_backup)
+        await system.until_reason("BlockStorage", "shop", "BackupsExist")
+
+
+@pytest.mark.quick
+async def test_a_volume_that_is_still_used_is_not_confirmed():
+    async with asking_with(PROJECT, VOLUME, BACKUP) as system:
+        await system.delete("BlockStorage", "shop")
+        await system.until_reason("BlockStorage", "shop", ASKS)
+        with pytest.raises(CommandError, match="is still used by Backup default/shop"):
+            await run_command(system, "confirm blockstorage/shop --yes")
+        assert await confirmed_objects(system) == set()
+
+
+@pytest.mark.quick
+async def test_an_answer_that_another_obstacle_would_leave_without_effect_is_not_recorded():
+    async with asking_with(PROJECT, VOLUME) as system:
+        await system.delete("Project", "shop")
+        await system.until_reason("Project", "shop", ASKS)
+        await system.annotate("BlockStorage", "shop", deletion_protection="true")
+        with pytest.raises(CommandError, match="nothing was confirmed, because BlockStorage default/shop is protected"):
+            await run_command(system, "confirm project/shop --yes")
+        assert await confirmed_objects(system) == set()
+
+
+@pytest.mark.quick
+async def test_the_list_of_an_adopted_project_leaves_out_what_is_kept(capsys):
+    kept = shop.renamed(VOLUME, "kept", delete_policy="orphan")
+    async with running_system(environ=ASKING, kinds=("BlockStorage",)) as system:
+        await shop.apply_and_wait(system, PROJECT)
+        await system.annotate("Project", "shop", delete_policy="orphan")
+        await system.delete_and_wait("Project", "shop")
+        await shop.apply_and_wait(system, shop.renamed(PROJECT, "shop", adoption_policy="always"), VOLUME, kept)
+        await system.delete("Project", "shop")
+        await system.until_reason("Project", "shop", ASKS)
+        await run_command(system, "confirm project/shop --yes -o json")
+        [shown] = json.loads(capsys.readouterr().out)["waiting"]
+        assert [loss["name"] for loss in shown["losses"]] == ["shop"]
+        assert [item["name"] for item in shown["keeps"]] == ["kept", "shop"]
+        await system.until(system.all_gone, within=600)
+        assert [row["name"] for row in await system.resources("BlockStorage")] == ["kept"]
 
 
 def parse(line):

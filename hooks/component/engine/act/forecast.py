@@ -35,7 +35,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import ONCE_DIGEST
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.model.descriptions import may_hold_data
-from hooks.component.model.kinds import RUN_KINDS
+from hooks.component.model.kinds import NAMESPACE, RUN_KINDS
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.status import Item, Key, Phase
 from hooks.kube.dynamic import ClusterClient
@@ -137,10 +137,11 @@ async def read_pvcs(
     owners: Mapping[Key, Raw], snapshot: Snapshot, resources: ApiResources, client: ClusterClient, deadline: Deadline
 ) -> dict[Key, OwnedPvcs]:
     """Adds to the PVCs that the snapshot knows. A preview reports a failed read as unknown, and a pass ends with it."""
-    finder = PvcFinder(snapshot.owner, snapshot.dependents, resources, client, deadline)
+    finder = PvcFinder(snapshot.owner, snapshot.dependents, resources, client, deadline, snapshot.policies.kinds)
     found = dict(snapshot.owned_pvcs)
     for key, live in owners.items():
-        is_checked = needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
+        lists_contents = key[:2] == NAMESPACE and client.is_preview
+        is_checked = lists_contents or needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
         if key in found or not (is_checked or (key.namespace and key[:2] not in RUN_KINDS)):
             continue
         failure = await or_failure(finder.find([live]))

@@ -18,7 +18,7 @@ from hooks.component.engine.act.wave_check import WaveChecker
 from hooks.component.engine.decide.handover import NO_OFFERS, Offers
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
-from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.decide.protection import delete_policies, find_limit
 from hooks.component.engine.decide.repair import plan_repair
 from hooks.component.engine.decide.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
@@ -40,7 +40,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault
 from hooks.component.model.health_checks import rules_of
-from hooks.component.model.kinds import CRD
+from hooks.component.model.kinds import CRD, NAMESPACE
 from hooks.component.model.messages import about, without_advice
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.own_cluster import OwnCluster
@@ -153,7 +153,7 @@ class Rollout(NamedTuple):
         snapshot = snapshot._replace(dependents=(dependents := adapted.dependents)).with_live(snapshot.live)
         adds_namespaces = spec is not None and spec.missingNamespacesPolicy is not MissingNamespacesPolicy.DO_NOT_CREATE
         writer = DependentWriter(client, resources, owner, adds_namespaces, kube, deadline, component.advisor, kinds)
-        pvc_finder = PvcFinder(owner, dependents, resources, client, deadline)
+        pvc_finder = PvcFinder(owner, dependents, resources, client, deadline, kinds)
         checked = snapshot.checked_kinds
         related = RelatedReader({} if for_hooks else dependents, inventory, checked, resources, client, deadline)
         checker = WaveChecker(writer)
@@ -295,9 +295,17 @@ def _describe_reverted(write_counts: Mapping[tuple[Key, WriteAction], int]) -> l
 
 def _unchecked_pvc_owners(planned: Plan, snapshot: Snapshot) -> list[Raw]:
     """Returns the objects that the plan would delete without knowing whether they own PVCs."""
-    checked, kinds = snapshot.owned_pvcs, snapshot.policies.kinds
+    checked = snapshot.owned_pvcs
     deletions = (step for step in planned.steps if step.action is WriteAction.DELETE and step.item.key not in checked)
-    return [step.live for step in deletions if step.live and needs_pvc_check(step.item.key, kinds, snapshot.deleting)]
+    return [step.live for step in deletions if step.live and _needs_check(step.live, snapshot)]
+
+
+def _needs_check(live: Raw, snapshot: Snapshot) -> bool:
+    """The contents of a Namespace matter only if the consent is limited to a list."""
+    key = Key.of(live)
+    if key[:2] == NAMESPACE:
+        return find_limit(live, snapshot.policies) is not None
+    return needs_pvc_check(key, snapshot.policies.kinds, snapshot.deleting)
 
 
 async def _note_deleted_owner(plan: Plan, snapshot: Snapshot, rollout: Rollout) -> Plan:

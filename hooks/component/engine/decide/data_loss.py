@@ -2,15 +2,14 @@
 
 from typing import NamedTuple
 
+from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.objects import Raw
-from hooks.common.text import MAX_LISTED, list_first
+from hooks.common.text import list_first
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.described import find_switch, has_handed_over
 from hooks.component.engine.read.handover import has_handed_over_data
-from hooks.component.engine.read.workloads import values_at
-from hooks.component.model.descriptions import Kinds, may_hold_data
+from hooks.component.model.descriptions import Kinds
 from hooks.component.model.kinds import COMPONENT_KIND, CRD, deletes_pvcs
-from hooks.component.model.policies import DeletePolicy
 from hooks.component.model.status import Key
 
 
@@ -18,13 +17,11 @@ class DataLoss(NamedTuple):
     """The data that is lost with one object. It is false only if it is known that none is lost."""
 
     objects: tuple[Key, ...] = ()
-    """The objects whose data is destroyed: the deleted object, and the PVCs that it owns."""
+    """The objects whose data is destroyed: the deleted object, and those that it owns or contains."""
     unknown: bool = False
     """Data may be lost, but that could not be checked."""
     detail: str = ""
     """Says where the data is, or why it is not lost."""
-    named: tuple[Key, ...] = ()
-    """The objects of a child Component that `detail` names."""
 
     def __bool__(self) -> bool:
         return bool(self.objects) or self.unknown
@@ -43,6 +40,8 @@ class DataLoss(NamedTuple):
 NO_LOSS = DataLoss()
 RESOURCE_IS_KEPT = DataLoss(detail="its resource is kept")
 RESOURCE_IS_RENAMED = DataLoss(detail="its resource passes to the new name")
+CHILD_DECIDES = DataLoss(unknown=True)
+"""The loss of a child Component. A preview replaces it with what the deletion of the child would do."""
 
 
 def counts_as_data(live: Raw, kinds: Kinds, pvcs: OwnedPvcs = NO_PVCS) -> bool:
@@ -69,7 +68,9 @@ def find_loss(live: Raw, kinds: Kinds, pvcs: OwnedPvcs) -> DataLoss:
     if pvcs.items:
         return DataLoss((key, *map(Key.of, pvcs.items)), detail=describe_pvcs(live, pvcs))
     if key[:2] == COMPONENT_KIND:
-        return _find_loss_of_child(live, kinds)
+        return NO_LOSS if has_handed_over_data(live) else CHILD_DECIDES
+    if contents := [Key.of(obj) for obj in pvcs.contents if find_loss(obj, kinds, NO_PVCS)]:
+        return DataLoss((key, *contents), detail=f"it contains {list_first(list(map(str, contents)))}")
     if key[:2] == CRD or has_handed_over(key, live, kinds):  # the operator deletes no CRD that has objects
         return NO_LOSS
     if pvcs.unknown and not (description.data or deletes_pvcs(live, "whenDeleted")):
@@ -77,23 +78,12 @@ def find_loss(live: Raw, kinds: Kinds, pvcs: OwnedPvcs) -> DataLoss:
     return DataLoss((key,), detail=describe_pvcs(live, NO_PVCS))
 
 
-def _find_loss_of_child(child: Raw, kinds: Kinds) -> DataLoss:
-    """Judges by the child's records. Without any, as after a restore, the child may still own objects."""
-    if has_handed_over_data(child):
-        return NO_LOSS
-    records = list(values_at(child, "status", "inventory", "*"))
-    if not records:
-        return DataLoss(unknown=True, detail="its status lists no objects")
-    keeping = (DeletePolicy.ORPHAN, DeletePolicy.ORPHAN_ON_DELETE)
-    deleted = (record for record in records if record.get("deletePolicy") not in keeping)
-    keys = (Key(*(record.get(name, "") for name in Key._fields)) for record in deleted)
-    possible = sorted(key for key in keys if may_hold_data(key) and key[:2] != CRD)
-    if not possible:
-        return NO_LOSS
-    certain = [key for key in possible if kinds[key[:2]].data and key[:2] != COMPONENT_KIND]
-    detail = f"it has {list_first(list(map(str, certain or possible)))}"
-    loss = DataLoss((Key.of(child),), detail=detail) if certain else DataLoss(unknown=True, detail=detail)
-    return loss._replace(named=tuple((certain or possible)[:MAX_LISTED]))
+def identify_lost(live: Raw, loss: DataLoss, pvcs: OwnedPvcs) -> list[Identity]:
+    """Returns the objects that a list must name for this loss. A child Component checks its own objects."""
+    if not loss or Key.of(live)[:2] == COMPONENT_KIND:
+        return []
+    inner = (obj for obj in (*pvcs.items, *pvcs.contents) if Key.of(obj) in loss.objects)
+    return [Identity.of(obj) for obj in (live, *inner)]
 
 
 def describe_pvcs(live: Raw, pvcs: OwnedPvcs) -> str:

@@ -1,22 +1,33 @@
 """Decides what a pruning, or the deletion of a Component, does to each object. The engine and all previews use this.
 
 It starts from the decision for each single object (`protection`), applies the relations between the objects
-(`removal`), and adds what each deletion waits for.
+(`removal`), and adds what each deletion waits for. Only then is it known which data is lost, so the last step compares
+that with the list to which a confirmation is limited.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.objects import dig
-from hooks.component.engine.decide.data_loss import RESOURCE_IS_KEPT, find_loss
+from hooks.component.engine.decide.data_loss import RESOURCE_IS_KEPT, find_loss, identify_lost
 from hooks.component.engine.decide.handover import OFFER_TIME
-from hooks.component.engine.decide.protection import DeleteReason, Deletion, Verdict, Wait, decide_deletion
+from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS
+from hooks.component.engine.decide.protection import (
+    DeleteReason,
+    Deletion,
+    Verdict,
+    Wait,
+    await_consent,
+    decide_deletion,
+    find_unlisted,
+)
 from hooks.component.engine.decide.removal import Removal, plan_removal
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
-from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.workloads import claim_names
 from hooks.component.model.kinds import CONFIG_MAP, CRD, JOB, NAMESPACE, PVC, SECRET, SERVING_KINDS, covers_kind
 from hooks.component.model.status import Item, Key
@@ -33,6 +44,8 @@ class Deletions(NamedTuple):
     """The objects outside the inventory that are deleted with their parent or their Component."""
     removal: Removal = Removal()
     """With an obstacle in it, nothing is deleted."""
+    harmless: frozenset[Key] = frozenset()
+    """The objects that need no confirmation only because their external resources are kept."""
 
     @property
     def with_loss(self) -> list[Key]:
@@ -43,7 +56,56 @@ class Deletions(NamedTuple):
 
 def decide_deletions(records: Mapping[Key, Item], snapshot: Snapshot) -> Deletions:
     """Returns the verdict, the loss of data and the wait for each owned object whose record is marked as unneeded."""
-    return _DeletionDecider(records, snapshot).decide()
+    unneeded = [item for item in records.values() if item.since]
+    alone = _decide_each(unneeded, snapshot)
+    if harmless := _find_harmless(alone, records, snapshot):
+        alone = _decide_each(unneeded, snapshot._replace(policies=snapshot.policies._replace(harmless=harmless)))
+    deletions = _DeletionDecider(alone, records, snapshot).decide()
+    if unconfirmed := _find_unconfirmed(deletions, snapshot):
+        deletions = _DeletionDecider(alone | unconfirmed, records, snapshot).decide()
+    return deletions._replace(harmless=harmless)
+
+
+def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], snapshot: Snapshot) -> frozenset[Key]:
+    """Returns the objects that would ask for a confirmation, although a confirmation would destroy nothing of them.
+
+    An adopted container keeps its own resource, but not those of its parts.
+    """
+    kinds = snapshot.policies.kinds
+    verdicts = {key: found.verdict for key, found in alone.items() if not is_deleting(snapshot.live[key])}
+    asking = [key for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT]
+    if not asking or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS:
+        return frozenset()
+    removal = plan_removal(verdicts | dict.fromkeys(asking, Verdict.YES), records, snapshot)
+    lost_parts = [part for part in removal.parts - removal.orphaned if kinds[part[:2]].data]
+    may_lose_parts = bool(lost_parts or removal.obstacles)
+    harmless = set()
+    for key in asking:
+        keeps_resource = key in removal.orphaned or alone[key].loss == RESOURCE_IS_KEPT
+        loses_other_data = bool(snapshot.pvcs_of(key).items) or (may_lose_parts and key[:2] in kinds.data_containers)
+        if keeps_resource and not loses_other_data:
+            harmless.add(key)
+    return frozenset(harmless)
+
+
+def _find_unconfirmed(deletions: Deletions, snapshot: Snapshot) -> dict[Key, Deletion]:
+    """Returns a new decision for each object whose deletion would destroy more than its confirmation lists."""
+    policies, removal = snapshot.policies, deletions.removal
+    if policies.token_limit is None and policies.deletion_limit is None:
+        return {}
+    lost_parts: dict[Key, list[Identity]] = defaultdict(list)
+    for part, deletion in deletions.parts.items():
+        if part in removal.deleted_with and part not in removal.hidden:  # the operator of a hidden part asks itself
+            lost = identify_lost(snapshot.find(part), deletion.loss, snapshot.pvcs_of(part))
+            lost_parts[removal.deleted_with[part]] += lost
+    unconfirmed = {}
+    for key, deletion in deletions.objects.items():
+        live = snapshot.live[key]
+        if deletion.verdict is Verdict.YES and not is_deleting(live):
+            lost = identify_lost(live, deletion.loss, snapshot.pvcs_of(key))
+            if unlisted := find_unlisted(live, (*lost, *lost_parts[key]), policies):
+                unconfirmed[key] = await_consent(deletion.loss, unlisted)
+    return unconfirmed
 
 
 def find_verdicts(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Verdict]:
@@ -65,6 +127,20 @@ def is_container_of(container: Item, item: Item) -> bool:
     return defines or container.key == (*NAMESPACE, "", item.namespace)
 
 
+def find_mounting(key: Key, snapshot: Snapshot) -> Key | None:
+    """Returns a workload in the manifests whose Pods mount this PVC.
+
+    Kubernetes would delay the deletion until the next restart of the Pods, and no revert could cancel it meanwhile.
+    """
+    if key[:2] != PVC:
+        return None
+    for other, dependent in snapshot.dependents.items():
+        is_running = other[:2] in SERVING_KINDS and dig(dependent.body, "spec", "replicas") != 0
+        if is_running and other.namespace == key.namespace and key.name in claim_names(dependent.body):
+            return other
+    return None
+
+
 def _decide_each(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Deletion]:
     reason = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
     found = ((item, snapshot.live.get(item.key)) for item in unneeded)
@@ -76,10 +152,10 @@ def _decide_each(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Dele
 
 
 class _DeletionDecider:
-    def __init__(self, records: Mapping[Key, Item], snapshot: Snapshot) -> None:
+    def __init__(self, alone: Mapping[Key, Deletion], records: Mapping[Key, Item], snapshot: Snapshot) -> None:
         self._records = records
         self._snapshot = snapshot
-        self._alone = _decide_each((item for item in records.values() if item.since), snapshot)
+        self._alone = alone
         not_started = (key for key in self._alone if not is_deleting(snapshot.live[key]))
         self._verdicts = {key: self._alone[key].verdict for key in not_started}
         self._removal = plan_removal(self._verdicts, records, snapshot)
@@ -113,8 +189,7 @@ class _DeletionDecider:
 
     def _decide_part(self, key: Key) -> Deletion:
         snapshot = self._snapshot
-        live = snapshot.live.get(key) or (snapshot.related.relatives or Relatives()).objects[key]
-        loss = find_loss(live, snapshot.policies.kinds, snapshot.pvcs_of(key))
+        loss = find_loss(snapshot.find(key), snapshot.policies.kinds, snapshot.pvcs_of(key))
         remark = "it is a part of a deleted object"
         return Deletion(Verdict.YES, RESOURCE_IS_KEPT if key in self._removal.orphaned else loss, remark=remark)
 
@@ -137,7 +212,7 @@ class _DeletionDecider:
     def _describe_awaited_object(self, key: Key) -> str:
         """Returns the rest of a sentence that says when the object is deleted, or an empty text."""
         removal = self._removal
-        if workload := self._find_mounting(key):
+        if workload := find_mounting(key, self._snapshot):
             return f"when {workload} no longer mounts it"
         if user := removal.awaited.get(key):
             name = removal.describe(user) if user in removal.hidden else f"{user} of another Component"
@@ -183,19 +258,6 @@ class _DeletionDecider:
             if may_move:
                 times.add(item.since)
         return times
-
-    def _find_mounting(self, key: Key) -> Key | None:
-        """Returns a workload in the manifests whose Pods mount this PVC.
-
-        Kubernetes would delay the deletion until the next restart of the Pods, and no revert could cancel it meanwhile.
-        """
-        if key[:2] != PVC:
-            return None
-        for other, dependent in self._snapshot.dependents.items():
-            is_running = other[:2] in SERVING_KINDS and dig(dependent.body, "spec", "replicas") != 0
-            if is_running and other.namespace == key.namespace and key.name in claim_names(dependent.body):
-                return other
-        return None
 
     def _remaining_in(self, namespace: str) -> Iterator[Key]:
         """Yields the unneeded objects in a Namespace that still exist."""

@@ -6,7 +6,8 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
 from hooks.component.engine.decide.children import with_rollback_label
-from hooks.component.engine.decide.data_loss import describe_pvcs
+from hooks.component.engine.decide.consent import unlisted_tokens
+from hooks.component.engine.decide.data_loss import describe_pvcs, find_loss, identify_lost
 from hooks.component.engine.decide.drift import due_correction, without_fields_of_controllers
 from hooks.component.engine.decide.failed_objects import may_still_recover
 from hooks.component.engine.decide.ignored_fields import drops_stored_version
@@ -29,6 +30,7 @@ from hooks.component.engine.decide.protection import (
     Verdict,
     consent_token,
     decide_deletion,
+    find_unlisted,
 )
 from hooks.component.engine.decide.reapply import is_exempt_from_reapply, reapply_time
 from hooks.component.engine.decide.removal import plan_removal
@@ -176,7 +178,9 @@ class ObjectPlanner(PlanBuilder):
             dependent = without_fields_of_controllers(dependent, live)
         self._write(WriteAction.UPDATE, Phase.UPDATING, dependent, live)
         if verdict is Verdict.AFTER_CONSENT:
-            advice = snapshot.advisor.confirm(remedies.CONFIRM_DELETION, [consent_token(live)], objects=item.key)
+            lost = identify_lost(live, find_loss(live, snapshot.policies.kinds, pvcs), pvcs)
+            tokens = [consent_token(live), *unlisted_tokens(find_unlisted(live, lost, snapshot.policies))]
+            advice = snapshot.advisor.confirm(remedies.CONFIRM_DELETION, tokens, objects=item.key)
             self._steps[-1] = self._steps[-1]._replace(consent=explain(describe_pvcs(live, pvcs), advice))
 
     def _is_independent(self, key: Key) -> bool:

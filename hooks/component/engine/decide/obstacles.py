@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.component.engine.decide.removal import Obstacle, Problem, Removal
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import describe_owner, has_owner
+from hooks.component.engine.read.described import find_switch
 from hooks.component.model import remedies
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.messages import about, explain, first_listed, join_messages
@@ -17,7 +17,7 @@ _NEEDS_PERMISSION = "the operator or this Component needs permission to list"
 
 
 def describe_obstacles(removal: Removal, snapshot: Snapshot) -> Message:
-    """Only the first obstacle gets advice of its own, so that the commands fit into the message."""
+    """Only the first obstacle gets advice of its own, so that the commands fit into the message. Copies share one."""
     advisor, first = snapshot.advisor, removal.obstacles[0]
     causes = [_describe(obstacle, removal, snapshot) for obstacle in removal.obstacles]
     is_single = len(first_listed(causes)[0]) == 1
@@ -26,13 +26,25 @@ def describe_obstacles(removal: Removal, snapshot: Snapshot) -> Message:
     if first.key in snapshot.related.relatives.members and first.key not in snapshot.live:
         needs += ", which the child Component asks you to confirm too"
     can_revert = not snapshot.deleting and not snapshot.policies.rolls_back
+    copies = [obstacle.key for obstacle in removal.obstacles if _is_deletable_copy(obstacle, removal, snapshot)]
+    has_own_advice = first.key not in removal.hidden and first.key not in copies
     return explain(
         "",
         join_messages(causes),
         advisor.for_component(remedies.RESTORE_MANIFESTS) if can_revert else Message(),
         advisor.confirm(remedies.KEEP_NEEDED, [removal.token], objects=kept, needs=needs),
-        *(() if first.key in removal.hidden else _advise_deletion(first, snapshot)),
+        *(_advise_deletion(first, snapshot) if has_own_advice else ()),
+        advisor.delete_copies(copies) if copies else Message(),
     )
+
+
+def _is_deletable_copy(obstacle: Obstacle, removal: Removal, snapshot: Snapshot) -> bool:
+    """A protected copy is left out, and so is a copy that a Component would create again."""
+    key, kinds = obstacle.key, snapshot.policies.kinds
+    if obstacle.problem is not Problem.NEEDS or key[:2] not in kinds.copies or key in removal.hidden:
+        return False
+    live = snapshot.find(key)
+    return not (has_owner(live) or find_switch(kinds[key[:2]].protectedBy, live))
 
 
 def _describe(obstacle: Obstacle, removal: Removal, snapshot: Snapshot) -> Message:
@@ -53,7 +65,7 @@ def _cause(obstacle: Obstacle, removal: Removal, snapshot: Snapshot) -> str:
     setting = switch.annotation or switch.field
     if obstacle.problem is Problem.IN_PROTECTED:
         return f"{name} is the data of {other}, which is protected by {setting}"
-    own = not switch.annotation or switch.annotation in annotations_of(_live(key, snapshot))
+    own = not switch.annotation or switch.annotation in annotations_of(snapshot.find(key))
     state = "protected" if obstacle.problem is Problem.PROTECTED else "paused"
     return f"{name} is {state} by {setting}{'' if own else ', which its Namespace or its operator sets'}"
 
@@ -61,7 +73,7 @@ def _cause(obstacle: Obstacle, removal: Removal, snapshot: Snapshot) -> str:
 def _describe_origin(key: Key, snapshot: Snapshot) -> str:
     if key in snapshot.dependents:
         return ", which is in the manifests,"
-    live = _live(key, snapshot)
+    live = snapshot.find(key)
     return f" of {describe_owner(live, snapshot.owner)}" if has_owner(live) else ", which belongs to no Component,"
 
 
@@ -73,10 +85,5 @@ def _advise_deletion(obstacle: Obstacle, snapshot: Snapshot) -> Iterator[Message
             yield advisor.for_dependent(remedies.ALLOW_DELETION, key, key_name=annotation, value=key.name)
     elif switch and switch.annotation:
         yield advisor.for_dependent(remedies.ALLOW_DELETION, key, key_name=switch.annotation, value=switch.off)
-    elif obstacle.problem is Problem.NEEDS and not has_owner(_live(key, snapshot)):
+    elif obstacle.problem is Problem.NEEDS and not has_owner(snapshot.find(key)):
         yield advisor.for_dependent(remedies.DELETE_OBJECT, key)
-
-
-def _live(key: Key, snapshot: Snapshot) -> Raw:
-    assert snapshot.related.relatives is not None, "obstacles are found among the relatives"
-    return snapshot.live.get(key) or snapshot.related.relatives.objects[key]

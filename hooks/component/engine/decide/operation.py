@@ -6,11 +6,12 @@ more changes than that, because dependencies and timeouts need it to.
 
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
-RULES_VERSION = 3
+RULES_VERSION = 4
 """Version 1 renews random triggers, grows volumes, prunes early, and does not wait for a PVC without a consumer.
 Version 2 stores the release before it applies anything, deletes unused CRDs in a rollback, and prunes servers early.
 Version 3 prunes dropped admission rules first, and does not let an object that has been ready hold back the pruning.
 It also rolls back for a failed health check before the timeout, and applies objects beside an earlier post hook.
+Version 4 prunes an object without a confirmation if its external resource is kept.
 
 An operation keeps the version with which it began, so that an upgrade of the operator does not by itself restart,
 resize or prune anything.
@@ -22,6 +23,7 @@ FIRST_VERSION_TO_PRUNE_SERVERS_EARLY = 2
 FIRST_VERSION_TO_PRUNE_WHILE_UNREADY = 3
 FIRST_VERSION_TO_ROLL_BACK_FAILED_OBJECTS = 3
 FIRST_VERSION_TO_PASS_POST_HOOKS = 3
+FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS = 4
 FIRST_VERSION_TO_STORE_RELEASES = 2
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
 """A placeholder that replaces the last operation when the status must forget it."""

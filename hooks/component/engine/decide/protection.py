@@ -12,10 +12,12 @@ before the write (`act.deletion_guards`).
 The decision needs no render, because people set `Orphan` exactly when a Component is broken.
 """
 
+from collections.abc import Iterable
 from datetime import datetime
 from enum import Enum, auto
 from typing import NamedTuple
 
+from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.data_loss import (
@@ -24,6 +26,7 @@ from hooks.component.engine.decide.data_loss import (
     DataLoss,
     counts_as_data,
     find_loss,
+    identify_lost,
     takes_pvcs_along,
 )
 from hooks.component.engine.decide.managed_fields import has_manual_instructions
@@ -34,7 +37,7 @@ from hooks.component.engine.decide.shared_crds import is_replaced_by_other_insta
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.confirmation import confirmed_tokens, is_deletion_confirmed
+from hooks.component.engine.read.confirmation import confirmed_tokens, find_deletion_limit, is_deletion_confirmed
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
 from hooks.component.engine.read.handover import has_handed_over_data, keeps_data_of_handover
 from hooks.component.engine.read.legacy_hooks import is_legacy_hook
@@ -91,6 +94,8 @@ class Deletion(NamedTuple):
     wait: Wait | None = None
     remark: str = ""
     """Says why the object is kept, or what its deletion waits for."""
+    unlisted: tuple[Identity, ...] = ()
+    """The data that the deletion would destroy, and that the list of its confirmation lacks."""
 
     @property
     def is_kept(self) -> bool:
@@ -142,7 +147,13 @@ class DeletePolicies(NamedTuple):
     left_resources: tuple[LeftResource, ...] = ()
     skips_crds: bool = False
     is_deletion_confirmed: bool = False
-    """A person has confirmed the deletion of the Component with all its data."""
+    """A person has confirmed the deletion of the Component."""
+    deletion_limit: ConfirmedData | None = None
+    """The only data that the deletion of the Component may destroy. None if there is no such list."""
+    token_limit: ConfirmedData | None = None
+    """The same for the deletions that `tokens` confirm."""
+    harmless: frozenset[Key] = frozenset()
+    """The objects whose external resources are kept, so that the rules for data ask no question about them."""
 
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
@@ -166,6 +177,8 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
         finished=finished,
         is_deletion_confirmed=is_deletion_confirmed(component),
+        deletion_limit=find_deletion_limit(component),
+        token_limit=ConfirmedData.find(confirmed_tokens(component)),
         left_resources=component.status.leftResources,
         rules_version=operation.rulesVersion if operation else 0,
     )
@@ -197,12 +210,33 @@ def decide_deletion(
     if is_renamed:
         return Deletion(Verdict.YES, loss)
     if _needs_confirmation(reason, item, live, policies, manifest, pvcs) and consent_token(live) not in policies.tokens:
-        return Deletion(Verdict.AFTER_CONSENT, loss, Wait.CONFIRMATION, "it is deleted only after your confirmation")
+        return await_consent(loss)
+    is_single = reason in (DeleteReason.RECREATE, DeleteReason.PURGE)  # for the others, `deletions` knows the loss
+    if is_single and (unlisted := find_unlisted(live, identify_lost(live, loss, pvcs), policies)):
+        return await_consent(loss, unlisted)
     settled = policies.finished or policies.rolls_back
     may_go_back = policies.passes_unready or (policies.keeps_history and not settled)
     if reason is DeleteReason.PRUNE and may_go_back and counts_as_data(live, policies.kinds, pvcs):
         return Deletion(Verdict.AFTER_UPGRADE, loss, Wait.UPGRADE, "it is deleted after the upgrade has succeeded")
     return Deletion(Verdict.YES, loss)
+
+
+def await_consent(loss: DataLoss, unlisted: tuple[Identity, ...] = ()) -> Deletion:
+    remark = "it is deleted only after your confirmation"
+    return Deletion(Verdict.AFTER_CONSENT, loss, Wait.CONFIRMATION, remark, unlisted)
+
+
+def find_limit(live: Raw, policies: DeletePolicies) -> ConfirmedData | None:
+    """Returns the only data that the deletion of this object may destroy, or None if there is no such list."""
+    if consent_token(live) in policies.tokens:
+        return policies.token_limit and policies.token_limit.union(policies.deletion_limit)
+    return policies.deletion_limit
+
+
+def find_unlisted(live: Raw, lost: Iterable[Identity], policies: DeletePolicies) -> tuple[Identity, ...]:
+    """Returns the data that would be lost with the object, and that the consent to its deletion does not cover."""
+    limit = find_limit(live, policies)
+    return tuple(identity for identity in lost if limit and not limit.covers(identity))
 
 
 def _find_cause_to_keep(
@@ -260,7 +294,7 @@ def _needs_confirmation(
     is_pruned_child = reason is DeleteReason.PRUNE and item.key[:2] == COMPONENT_KIND
     if is_pruned_child and (has_handed_over_data(live) or keeps_data_of_handover(live)):
         return not has_handed_over_data(live)
-    has_data = counts_as_data(live, policies.kinds, pvcs)
+    has_data = counts_as_data(live, policies.kinds, pvcs) and item.key not in policies.harmless
     confirms_pruning = policies.confirms_pruning or item.received
     if reason is DeleteReason.PRUNE and confirms_pruning:
         return has_data or item.key[:2] == STATEFUL_SET
@@ -312,7 +346,7 @@ def _is_hook_object(item: Item, live: Raw) -> bool:
 
 def consent_token(live: Raw) -> str:
     """Returns the token that confirms this object's deletion. It includes the UID, so it matches no later object."""
-    return f"{token_subject(Key.of(live))}@{live['metadata']['uid'][-8:]}"
+    return Identity.of(live).entry
 
 
 def token_subject(key: Key) -> str:

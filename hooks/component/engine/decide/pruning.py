@@ -6,8 +6,14 @@ from itertools import accumulate, groupby, starmap
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.common.text import list_first
+from hooks.component.engine.decide.consent import (
+    Annotations,
+    annotate_after_deletion,
+    annotate_before_deletion,
+    describe_unlisted,
+    unlisted_tokens,
+)
 from hooks.component.engine.decide.data_loss import counts_as_data, describe_pvcs
 from hooks.component.engine.decide.deletions import (
     Deletions,
@@ -21,7 +27,7 @@ from hooks.component.engine.decide.left_resources import record_left_resources
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
-from hooks.component.engine.decide.protection import Verdict, Wait, consent_token, keeping_token
+from hooks.component.engine.decide.protection import DeletePolicies, Verdict, Wait, consent_token, keeping_token
 from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
@@ -42,7 +48,6 @@ from hooks.component.model.kinds import (
     NAMESPACE,
     PVC,
     SECRET,
-    is_custom,
 )
 from hooks.component.model.messages import about, explain
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID
@@ -123,7 +128,7 @@ class PrunePlanner(PlanBuilder):
             if self._has_work:
                 break
         plan = self.build(store=self._postponed)  # the next pass finds the success of the upgrade in the status
-        plan = plan._replace(settled_at=self._settled_at)
+        plan = plan._replace(settled_at=self._settled_at, steps=tuple(self._limit_steps(plan.steps)) or plan.steps)
         if self._offered and not self._has_work:
             plan = self._with_offer(plan)
         return self._with_consent_request(plan) if self._unconfirmed else plan
@@ -133,21 +138,24 @@ class PrunePlanner(PlanBuilder):
 
         The second kind follows the deletion. It keeps a child Component or another operator from asking again.
         """
-        snapshot, policies = self._snapshot, self._snapshot.policies
+        policies = self._snapshot.policies
         if not (policies.tokens or policies.is_deletion_confirmed):
             return
         for item in (item for item in unneeded if item.key in self._deletions.objects):
-            live = snapshot.live[item.key]
-            is_confirmed = policies.is_deletion_confirmed or consent_token(live) in policies.tokens
-            may_ask = is_custom(item.key) and policies.kinds[item.key[:2]].data
-            if keeping_token(live) in policies.tokens and not is_deleting(live):
-                key, value = DELETE_POLICY, to_kebab(DeletePolicy.ORPHAN)
-            elif is_confirmed and may_ask and is_deleting(live):
-                key, value = DELETION_CONFIRMED, live["metadata"]["uid"]
-            else:
-                continue
-            if annotations_of(live).get(key) != value:
-                yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"annotations": {key: value}})
+            live = self._snapshot.live[item.key]
+            annotations = annotate_after_deletion(live, policies) if is_deleting(live) else _keep(live, policies)
+            if annotations:
+                yield _annotate(item, live, annotations)
+
+    def _limit_steps(self, steps: Iterable[Step]) -> Iterator[Step]:
+        """Yields the steps that pass on the list of a confirmation. They must succeed before these steps may run."""
+        for step in steps:
+            if step.action is WriteAction.DELETE and step.live:
+                key, policies = step.item.key, self._snapshot.policies
+                keeps_resource = key in self._deletions.harmless
+                annotations = annotate_before_deletion(step.live, policies, keeps_resource=keeps_resource)
+                if annotations:
+                    yield _annotate(self._records[key], step.live, annotations)
 
     def _waiting_for(self, *waits: Wait) -> list[Key]:
         return [key for key, deletion in self._deletions.objects.items() if deletion.wait in waits]
@@ -190,12 +198,15 @@ class PrunePlanner(PlanBuilder):
         if all(key[:2] == COMPONENT_KIND for key in keys):
             what = "Child Components"
         given = sorted(self._snapshot.policies.tokens.intersection(map(consent_token, filter(None, live))))
+        unlisted = unlisted_tokens(identity for key in keys for identity in self._deletions.objects[key].unlisted)
         consent = explain(
             f"{what} need your confirmation before they are {verb}{more}: {', '.join(map(str, keys))}",
             advisor.review(),
             self._advise_keeping(keys, given),
             advisor.confirm(
-                remedies.CONFIRM_DELETION, (*given, *tokens), objects="these objects" if keys[1:] else keys[0]
+                remedies.CONFIRM_DELETION,
+                (*given, *tokens, *unlisted),
+                objects="these objects" if keys[1:] else keys[0],
             ),
         )
         return plan._replace(unconfirmed=tokens, consent=consent)
@@ -221,8 +232,8 @@ class PrunePlanner(PlanBuilder):
             )
         if item.rolledBack and not (self._snapshot.deleting or self._snapshot.policies.rolls_back):
             yield f"{item.key} is not in the source, but may have received data before or during a rollback"
-        if item.key[:2] == COMPONENT_KIND and not self._deletions.objects[item.key].loss:
-            yield f"the deletion of {item.key} destroys no data"
+        if unlisted := self._deletions.objects[item.key].unlisted:
+            yield describe_unlisted(unlisted)
         if text := describe_pvcs(live, self._snapshot.pvcs_of(item.key)):
             yield text
 
@@ -304,3 +315,14 @@ class PrunePlanner(PlanBuilder):
             del self._records[item.key]
         else:
             self._settled_at = max(drop_at, self._settled_at or drop_at)
+
+
+def _keep(live: Raw, policies: DeletePolicies) -> Annotations:
+    """Returns the annotation to set if a person has answered that the object is kept."""
+    policy = to_kebab(DeletePolicy.ORPHAN)
+    is_due = keeping_token(live) in policies.tokens and annotations_of(live).get(DELETE_POLICY) != policy
+    return {DELETE_POLICY: policy} if is_due else {}
+
+
+def _annotate(item: Item, live: Raw, annotations: Annotations) -> Step:
+    return Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"annotations": annotations})

@@ -16,10 +16,10 @@ from hooks.common.kube_types.kind_description import ObjectSwitch
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.protection import Verdict, consent_token
 from hooks.component.engine.decide.steps import Snapshot
-from hooks.component.engine.observe.ownership import is_deleting, is_foreign, owner_of
+from hooks.component.engine.observe.ownership import has_owner, have_same_owner, is_deleting, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.engine.read.described import content_parents, find_switch
+from hooks.component.engine.read.described import content_parents, copied_keys, find_switch
 from hooks.component.engine.read.digest import digest
 from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.helm import annotations_of
@@ -69,6 +69,8 @@ class Removal(NamedTuple):
     """Confirms that the obstacles are kept, together with what they need."""
     parts: frozenset[Key] = frozenset()
     """The objects outside the inventory that are deleted with their parent or their Component."""
+    deleted_with: Mapping[Key, Key] = MappingProxyType({})
+    """For each of those parts, the object of the inventory whose deletion deletes it."""
     orphaned: frozenset[Key] = frozenset()
     """The deleted objects whose external resources remain."""
     unchecked: frozenset[Key] = frozenset()
@@ -127,9 +129,22 @@ class _RemovalPlanner:
         unmarked = (key for key, verdict in self._verdicts.items() if verdict is not Verdict.NO)
         kept, going = {key: self._kept[key] for key in unmarked if key in self._kept}, self._find_going()
         parts, orphaned = frozenset(going - self._doomed), frozenset(self._keep_needs_of_orphaned())
-        removal = Removal(kept, released, self._find_held(), self._find_awaited(orphaned), hidden=self._find_hidden())
+        held, awaited = self._find_held(orphaned), self._find_awaited(orphaned)
+        removal = Removal(kept, released, held, awaited, hidden=self._find_hidden())
         unchecked = frozenset(found.key for found in self._find_unread(going))
-        return removal._replace(parts=parts, orphaned=orphaned, unchecked=unchecked)
+        deleted_with = {part: root for part in parts if (root := self._find_root(part, going))}
+        return removal._replace(parts=parts, deleted_with=deleted_with, orphaned=orphaned, unchecked=unchecked)
+
+    def _find_root(self, key: Key, going: set[Key]) -> Key | None:
+        """Returns the object of the inventory with which a part is deleted. The objects of peers have none."""
+        members, visited = self._relatives.members, {key}
+        while key not in self._doomed:
+            causes = {members[key]} if key in members else self._relations.parents[key] & going
+            if causes <= visited:
+                return None
+            key = min((causes & self._doomed) or (causes - visited))
+            visited.add(key)
+        return key
 
     def _keep(self, key: Key, cause: Key, kept: dict[Key, Key], whole: set[Key], with_contents: bool) -> None:
         """Keeps an object and what it needs. A parent is kept without its other contents."""
@@ -180,8 +195,9 @@ class _RemovalPlanner:
         released, going = set(), self._find_going() - self._peers
         for key, parent in sorted(self._relations.content_of.items()):
             obj = self._objects.get(parent)
-            if key in self._doomed and obj and not (parent in going or is_deleting(obj) or self._is_released(key)):
-                if key not in self._kept and is_foreign(obj, self._snapshot.owner):
+            is_deleted = key in self._doomed or key in self._relatives.members
+            if is_deleted and obj and not (parent in going or is_deleting(obj) or self._is_released(key)):
+                if key not in self._kept and has_owner(obj) and not have_same_owner(obj, self._objects[key]):
                     released.add(key)
                     self._kept[key] = parent  # without its other parents, which would outlast the parent
                 elif self._has_keep_policy(obj):
@@ -224,9 +240,17 @@ class _RemovalPlanner:
             pending += parts
         for key in sorted(orphaned):
             for needed in sorted(self._relations.needed_by(key) - orphaned.keys()):
-                if needed[:2] in self._kinds.related and needed not in self._relations.successors:
+                is_needed = needed not in self._relations.successors and not self._may_outlive(key, needed)
+                if needed[:2] in self._kinds.related and is_needed:
                     self._keep(needed, key, self._kept, self._with_contents, needed in self._relations.used[key])
         return orphaned
+
+    def _may_outlive(self, copy: Key, source: Key) -> bool:
+        """Says whether a copy is kept without its source. The copy may be lost then, so a person must decide that."""
+        if source not in self._verdicts or source not in copied_keys(copy, self._objects[copy], self._kinds):
+            return False
+        is_confirmed = consent_token(self._objects[source]) in self._snapshot.policies.tokens
+        return is_confirmed or self._verdicts[source] is Verdict.AFTER_CONSENT or self._has_release(source)
 
     def _is_deleted_earlier(self, key: Key, other: Key) -> bool:
         records = self._records
@@ -268,13 +292,19 @@ class _RemovalPlanner:
         others = (key for key in self._objects if key.namespace not in own and key not in self._relatives.members)
         return frozenset(key for key in others if own.isdisjoint(to.namespace for to in self._relations.proven[key]))
 
-    def _find_held(self) -> frozenset[Key]:
-        """A postponed object is deleted together with the others, so these wait without being held for good."""
+    def _find_held(self, orphaned: frozenset[Key]) -> frozenset[Key]:
+        """A postponed object is deleted together with the others, so these wait without being held for good.
+
+        A copy that is kept waits for its source, so that the confirmation of the source can name the copy.
+        """
         held: dict[Key, Key] = {}
         whole: set[Key] = set()
         for key, verdict in sorted(self._verdicts.items()):
             if verdict in (Verdict.AFTER_CONSENT, Verdict.AFTER_UPGRADE) and key not in self._kept:
                 self._keep(key, key, held, whole, True)
+        for key in sorted(orphaned):
+            if not held.keys().isdisjoint(copied_keys(key, self._objects[key], self._kinds)):
+                self._keep(key, key, held, whole, False)
         for key in self._snapshot.dependents if self._snapshot.policies.rolls_back else ():
             held |= dict.fromkeys(self._relations.used[key], key)  # it may have kept a reference of the newer revision
         return frozenset(held)

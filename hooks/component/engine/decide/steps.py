@@ -125,6 +125,10 @@ class Snapshot(NamedTuple):
         renamed = frozenset(find_successors(live, self.dependents, self.policies.kinds))
         return self._replace(live=live, policies=self.policies._replace(renamed=renamed))
 
+    def find(self, key: Key) -> Raw:
+        """Returns a live object of the inventory, or one of the relatives."""
+        return self.live.get(key) or (self.related.relatives or Relatives()).objects[key]
+
     def pvcs_of(self, key: Key) -> OwnedPvcs:
         return self.owned_pvcs.get(key, NO_PVCS)
 

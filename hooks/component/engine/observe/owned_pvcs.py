@@ -1,4 +1,4 @@
-"""Finds the PVCs that Kubernetes' garbage collector would delete together with an object."""
+"""Finds the PVCs that Kubernetes would delete together with an object, and the data in a Namespace."""
 
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
@@ -7,9 +7,10 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, checked, none_if_refused, or_failure
-from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, is_deleting, is_foreign
-from hooks.component.model.descriptions import Kinds, may_hold_data
-from hooks.component.model.kinds import POD, PVC, RUN_KINDS
+from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, has_owner, is_deleting, is_foreign
+from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
+from hooks.component.model.kinds import COMPONENT_KIND, NAMESPACE, POD, PVC, RUN_KINDS
 from hooks.component.model.status import Key
 from hooks.kube.dynamic import ClusterClient
 
@@ -33,6 +34,7 @@ class PvcFinder:
     resources: ApiResources
     client: ClusterClient
     deadline: Deadline
+    kinds: Kinds = field(default_factory=default_kinds)
     found: dict[Key, OwnedPvcs] = field(default_factory=dict)
     _pvcs: dict[str, list[Raw] | KubeFailure] = field(default_factory=dict)
     _owners: dict[str, Raw | KubeFailure | None] = field(default_factory=dict)
@@ -40,7 +42,18 @@ class PvcFinder:
     async def find(self, owners: Iterable[Raw]) -> None:
         """Adds the PVCs of these live objects to `found`. Only a temporary failure raises `RequestFailed`."""
         for live in owners:
-            self.found[Key.of(live)] = await self._find_owned(live)
+            key = Key.of(live)
+            is_namespace = key[:2] == NAMESPACE
+            self.found[key] = await (self._find_contents(key.name) if is_namespace else self._find_owned(live))
+
+    async def _find_contents(self, namespace: str) -> OwnedPvcs:
+        """A kind that may not be listed is left out. The operator deletes no Namespace that it cannot check."""
+        served = (self.resources.find(*kind) for kind in self.kinds if self.kinds[kind].data and kind != COMPONENT_KIND)
+        namespaced = [resource for resource in served if resource and resource.namespaced]
+        requests = (self.client.list(resource, self.deadline, namespace=namespace) for resource in namespaced)
+        lists = await run_concurrently(requests)
+        found = (obj for listing in lists for obj in none_if_refused(listing) or ())
+        return OwnedPvcs(contents=tuple(obj for obj in found if not (has_owner(obj) or is_deleting(obj))))
 
     async def _find_owned(self, live: Raw) -> OwnedPvcs:
         key, resource = Key.of(live), self.resources.find(*PVC)

@@ -56,6 +56,8 @@ class OwnedPvcs(NamedTuple):
     """The manifests still have one of them, or another Component does."""
     unknown: bool = False
     """Objects of this kind often own PVCs, and the Component lacks the permission to find out."""
+    contents: tuple[Raw, ...] = ()
+    """For a Namespace: the objects with data in it that belong to no Component. They change no verdict."""
 
     def __bool__(self) -> bool:
         return bool(self.items) or self.unknown
@@ -78,6 +80,10 @@ def is_owned_by(live: Raw, owner: OwnerId) -> bool:
 def has_owner(live: Raw) -> bool:
     """Says whether the live object has the label of any owner."""
     return bool(_owner_value(live, "labels"))
+
+
+def have_same_owner(live: Raw, other: Raw) -> bool:
+    return bool(_owner_value(live, "labels") == _owner_value(other, "labels"))
 
 
 def is_foreign(live: Raw, owner: OwnerId) -> bool:

@@ -3,11 +3,15 @@
 from typing import NamedTuple
 
 from hooks.common.advice import Message, Remedy
+from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import digest
 from hooks.component.model.advisor import split_tokens
 from hooks.component.model.names import CONFIRM
+
+UNLISTED_PREFIX = "data:"
+"""Begins a token that only informs: it names data that an earlier confirmation has not listed."""
 
 
 def confirmed_tokens(component: Component) -> list[str]:
@@ -40,3 +44,14 @@ def is_deletion_confirmed(component: Component) -> bool:
     """Whether a person has confirmed the deletion of the Component: on the Component itself, or on its parent."""
     is_inherited = component.annotations.get(DELETION_CONFIRMED) == component.uid
     return component.deleting and (is_inherited or deletion_confirmation(component).is_given(component))
+
+
+def find_deletion_limit(component: Component) -> ConfirmedData | None:
+    """Returns the data that the deletion of the Component may destroy, or None if it is not limited."""
+    if not component.deleting:
+        return None
+    own = ConfirmedData.find(confirmed_tokens(component))
+    inherited = ConfirmedData.of_object(component.annotations, component.uid)
+    if deletion_confirmation(component).is_given(component):
+        return own and own.union(inherited)
+    return inherited and inherited.union(own)

@@ -9,7 +9,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.read.ignore_rules import Pointer
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy
-from hooks.component.model.status import Key, ManagedType
+from hooks.component.model.status import Item, Key, ManagedType
 
 
 class Dependent(NamedTuple):
@@ -54,6 +54,13 @@ class Dependent(NamedTuple):
     """The object is a StatefulSet that the templates read, and they render differently while it is missing."""
     removed_version: str = ""
     """The `apiVersion` of a stored manifest, if the cluster no longer serves it. `body` then has a served one."""
+
+    @classmethod
+    def of_record(cls, item: Item, live: Raw | None) -> Dependent:
+        """Returns a stand-in for a preview that renders nothing. The live object replaces the manifest."""
+        policies = item.adoptionPolicy, item.reconcilePolicy, item.updatePolicy, item.deletePolicy
+        order = item.applyOrder, item.deleteOrder, None
+        return cls(item.key, item.version, live or {}, item.digest, *policies, *order, timedelta(), item.managedTypes)
 
     def in_version(self, resource: ApiResource) -> Dependent:
         """Returns the same fields under another `apiVersion`. The digest is kept, so that this alone is no update.

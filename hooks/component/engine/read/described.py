@@ -49,6 +49,11 @@ def content_parents(key: Key, obj: Raw, kinds: Kinds) -> set[Key]:
     return referenced_keys(key, obj, (reference for reference in kinds[key[:2]].partOf if reference.content))
 
 
+def copied_keys(key: Key, obj: Raw, kinds: Kinds) -> set[Key]:
+    """Returns the objects of whose data this one is a backup."""
+    return referenced_keys(key, obj, (reference for reference in kinds[key[:2]].uses if reference.content))
+
+
 def former_key(key: Key, obj: Raw, kinds: Kinds) -> Key | None:
     """Returns the object from which this one takes over, according to its annotation."""
     rename = kinds[key[:2]].rename

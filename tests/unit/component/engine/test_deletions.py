@@ -21,7 +21,6 @@ from tests.unit.component.engine.deletions import (
     inventory,
     live,
     policies,
-    record,
     snapshot,
 )
 
@@ -38,11 +37,6 @@ def decide(*dropped, needed=(), pvcs=None, **fields):
     return decide_deletions(inventory(dropped, needed), state).objects[key]
 
 
-def child(*objects, **changes):
-    records = [record(obj, **changes).model_dump(mode="json") for obj in objects]
-    return live("Component", status={"inventory": records})
-
-
 @pytest.mark.parametrize(
     ("obj", "pvcs", "lost", "unknown"),
     [
@@ -57,13 +51,7 @@ def child(*objects, **changes):
         pytest.param(live("Server", "a", {"x.io/orphaned": "true"}), None, [], False, id="a kept resource"),
         pytest.param(live("Server", "a", {"x.io/orphaned": "true"}), OWNS_VOLUME, ["a", "volume"], False, id="its PVC"),
         pytest.param(live("Server", "a", {"x.io/handed-over": "b"}), None, [], False, id="a renamed resource"),
-        pytest.param(child(VOLUME), None, ["a"], False, id="a child with a PVC"),
-        pytest.param(child(VOLUME, deletePolicy="OrphanOnApply"), None, ["a"], False, id="a child that deletes it"),
-        pytest.param(child(VOLUME, deletePolicy="Orphan"), None, [], False, id="a child that keeps it"),
-        pytest.param(child(live("ConfigMap"), live(CRD)), None, [], False, id="a child without data"),
-        pytest.param(child(WIDGET), None, [], True, id="a child with a custom object"),
-        pytest.param(child(live("Component", "b")), None, [], True, id="a child with a child"),
-        pytest.param(child(), None, [], True, id="a child without records"),
+        pytest.param(live("Component"), None, [], True, id="a child, which decides for itself"),
     ],
 )
 def test_the_loss_names_the_objects_whose_data_is_destroyed(obj, pvcs, lost, unknown):

@@ -246,7 +246,9 @@ def test_a_remaining_part_or_user_is_an_obstacle(target):
 @pytest.mark.parametrize("owner", [OURS, OTHER])
 def test_a_part_whose_controller_has_copied_an_owner_label_is_deleted_with_its_parent(owner):
     part = server(owner=owner, ownerReferences=CONTROLLED)
-    assert remove(PROJECT, outside=[part]) == Removal(parts={Key.of(part)})
+    assert remove(PROJECT, outside=[part]) == Removal(
+        parts={Key.of(part)}, deleted_with={Key.of(part): Key.of(PROJECT)}
+    )
 
 
 def test_a_protected_part_outside_the_inventory_is_an_obstacle_at_any_depth():
