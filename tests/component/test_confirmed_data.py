@@ -195,9 +195,8 @@ async def test_a_cloud_disk_that_the_list_omits_costs_a_second_question(place, o
     async with running_both_operators(prune="confirm-data", kinds=("BlockStorage",)) as platform:
         user = platform.user
         await user.apply(blueprint("shop", PROJECT, disk()))
-        await platform.deploy(
-            SETTINGS, *{"manifests": (PROJECT, disk()), "child": [child("shop")]}.get(place, [PROJECT])
-        )
+        manifests = {"manifests": [PROJECT, disk()], "child": [child("shop")], "by hand": [PROJECT]}
+        await platform.deploy(SETTINGS, *manifests[place])
         if place == "by hand":
             await user.apply(disk())
             await platform.system.until(platform.system.all_active)
