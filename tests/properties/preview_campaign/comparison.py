@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from tests.properties.preview_campaign.observer import Effects, Observer
 from tests.properties.preview_campaign.predictions import Prediction
-from tests.properties.preview_campaign.repository import ROOT, Repository, kind_of, name_of
+from tests.properties.preview_campaign.repository import ROOT, Repository, key_of, kind_of, name_of
 
 
 class Kind(StrEnum):
@@ -70,6 +70,7 @@ class Comparison:
         """What an unfinished earlier step has announced needs no second announcement."""
         announced = set().union(*(other.subjects or () for other in self.unfinished))
         announced |= set().union(*(other.losses for other in (*self.unfinished, *self._consents)))
+        announced = set().union(*map(self._observer.other_names, announced))
         if prediction.says_no_changes:
             for key in sorted(effects.subjects - announced):
                 yield Difference(Kind.UNEXPECTED_CHANGE, key, prediction)
@@ -79,13 +80,22 @@ class Comparison:
 
     def compare_readiness(self, prediction: Prediction, repository: Repository) -> Iterator[Difference]:
         """A plan speaks for the objects of the repository, and for the cloud objects that it deletes."""
-        if prediction.says_ready:
-            for key in self._observer.unready():
-                is_deleted = kind_of(key) != "Component" and key in (prediction.subjects or ())
-                if is_deleted or name_of(key) in (ROOT, *repository):
-                    yield Difference(Kind.NOT_READY, key, prediction)
-        elif prediction.says_ready is False and not self._observer.is_waiting():
+        observer = self._observer
+        missing = [key for name, entry in repository.items() if (key := key_of(entry.kind, name)) not in observer.live]
+        if prediction.says_ready is False and not (observer.is_waiting() or missing):
             yield Difference(Kind.FALSE_ALARM, "everything", prediction)
+        if not prediction.says_ready:
+            return
+        for key in observer.unready():
+            is_deleted = kind_of(key) != "Component" and key in (prediction.subjects or ())
+            if is_deleted or name_of(key) in (ROOT, *repository):
+                yield Difference(Kind.NOT_READY, key, prediction)
+        for key in () if observer.is_waiting() else missing:
+            yield Difference(Kind.NOT_READY, key, prediction)
+
+    def compare_rollback(self, prediction: Prediction, component: str) -> Iterator[Difference]:
+        if prediction.says_ready and self._observer.unready().get(component) != "RolledBack":
+            yield Difference(Kind.NOT_READY, component, prediction)
 
     def compare_question(self, plan: Prediction, question: Prediction) -> Iterator[Difference]:
         """A plan that succeeds must name all data that a confirmation then destroys."""

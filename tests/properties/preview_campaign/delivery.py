@@ -10,7 +10,7 @@ from hooks.aruba.planning.shadow_cluster import LAST_APPLIED
 from tests.properties.preview_campaign.environment import Environment
 from tests.properties.preview_campaign.history import Delivery, History
 from tests.properties.preview_campaign.manifests import LABEL, SOURCE, Manifests
-from tests.properties.preview_campaign.predictions import Prediction, read_dry_run, read_plan
+from tests.properties.preview_campaign.predictions import Prediction, read_plan, read_removal
 from tests.properties.preview_campaign.repository import ROOT, Entry, Repository, key_of, without
 from tests.support.artifacts import pack
 from tests.support.component.deploying import deploy_git
@@ -51,13 +51,13 @@ class GitDelivery:
         if not self._is_deployed:
             return Prediction("delete")  # with `confirm-deletion`, nothing is destroyed before the question
         output = await self._env.commands.run(f"component remove {ROOT} --dry-run")
-        return None if output.code else read_dry_run("remove", output.stdout)
+        return None if output.code else read_removal(output.stdout)
 
     async def delete(self, prediction: Prediction) -> None:
         if not self._is_deployed:
             await self._env.admin.delete("Component", ROOT)
             return
-        consent = "--delete-data" if prediction.losses | prediction.held else ""
+        consent = "--delete-data" if prediction.losses else ""
         await self._env.commands.run(f"component remove {ROOT} --timeout=1s {consent}")
 
     def _files(self, repository: Repository) -> dict[str, str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from itertools import count
 
 from hooks.common.clock import Random
@@ -34,6 +35,7 @@ class Editor:
         self._has_cloud = has_cloud
         self._has_components = has_components
         self._numbers = count(1)
+        self._versions: Counter[str] = Counter()
         self._may_adopt = True
 
     def named(self, *kinds: str, owner: str = "") -> list[str]:
@@ -65,7 +67,8 @@ class Editor:
     def edit(self) -> str:
         if not (name := self._choose("ConfigMap", "Deployment", "StatefulSet", "BlockStorage")):
             return ""
-        self._change(name, version=self.repository[name].version + 1)
+        self._versions[name] = self.repository[name].version + 1
+        self._change(name, version=self._versions[name])
         return f"edit {name}"
 
     def change_policy(self) -> str:
@@ -132,6 +135,12 @@ class Editor:
         for moved in sorted(with_dependents(self.repository, {name})):
             self._change(moved, owner=owner)
         return f"move {name} to {owner}"
+
+    def revert(self, commit: Repository) -> None:
+        """Without Components, it keeps the size of each volume, because kubectl would fail to reduce it."""
+        self.repository = dict(commit)
+        for name in () if self._has_components else self.named("BlockStorage"):
+            self._change(name, version=max(self._versions[name], commit[name].version))
 
     def change_nothing(self) -> str:
         return "nothing"

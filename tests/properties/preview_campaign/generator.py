@@ -29,6 +29,7 @@ ANSWERS = {Answer.YES: 70, Answer.KEEP: 15, Answer.NONE: 15}
 LATE_DATA = {LateData.NEVER: 55, LateData.AFTER_DRY_RUN: 15, LateData.BEFORE_WRITE: 30}
 PAUSES = (0.0, 0.5, 2.0, 6.0)
 """Seconds between two commits that do not wait for the system."""
+OUTAGE_TIME = 20.0
 
 
 def draw_history(seed: int) -> History:
@@ -88,7 +89,7 @@ class _Generator:
     def _revert(self) -> None:
         commits = [step.repository for step in self._steps if step.repository is not None]
         if len(commits) > 1:
-            self._editor.repository = dict(commits[-2])
+            self._editor.revert(commits[-2])
             self._add_commit("revert")
 
     def _drop_data_in_use(self) -> None:
@@ -103,12 +104,16 @@ class _Generator:
         self._rng.choice((self._commit, self._revert))()
 
     def _outage(self) -> None:
-        """Makes one commit during an outage, and often a second one."""
+        """An outage begins just before or after a commit, and the user makes another commit before it ends."""
         actions = [Action.OPERATOR_OUTAGE] if self._has_components else []
         if self._editor.named("Project"):
             actions += [Action.CLOUD_OUTAGE] * 3
-        self._add_step(self._rng.choice(actions), pause=0.0)
-        self._commit(pause=20.0)
+        if self._rng.random() < 0.5:
+            self._add_step(self._rng.choice(actions), pause=0.0)
+            self._commit(pause=OUTAGE_TIME)
+        else:
+            self._commit(pause=0.0)
+            self._add_step(self._rng.choice(actions), pause=OUTAGE_TIME)
         self._rng.choice((self._commit, self._revert))()
 
     def _suspend(self) -> None:

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any
 
 from hooks.common.clock import Clock
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.component.model.names import OWNER_ID
-from tests.properties.preview_campaign.repository import CLOUD_DATA_KINDS, CLOUD_KINDS, KINDS, PVC, key_of
+from tests.properties.preview_campaign.repository import CLOUD_DATA_KINDS, CLOUD_KINDS, KINDS, PVC, key_of, name_of
 from tests.support.types import Object
 
 
@@ -105,6 +106,13 @@ class Observer:
     def is_waiting(self) -> bool:
         """Whether anything waits, so that a part of a prediction may still come true."""
         return bool(self.unready() or self.questions() or self.suspended())
+
+    def with_owners(self, keys: Iterable[str]) -> set[str]:
+        """Returns the objects with the Components that have applied them, up to the root."""
+        found = set(keys)
+        annotations = (self.live[key]["metadata"].get("annotations") or {} for key in found if key in self.live)
+        owners = {key_of("Component", name_of(each[OWNER_ID])) for each in annotations if OWNER_ID in each}
+        return found if owners <= found else self.with_owners(found | owners)
 
     def message(self, key: str) -> str:
         return str(ready_condition(self.live.get(key, {})).get("message"))

@@ -6,11 +6,17 @@ import json
 import re
 from dataclasses import dataclass, field
 
+from hooks.cli.plan.output import Risk
+from tests.properties.driver.result import ViolationError
 from tests.properties.preview_campaign.repository import key_of
 from tests.support.component.commands import Output
 from tests.support.types import Object
 
 _KEYS = re.compile(r"\b([A-Z]\w+) (default/[\w-]+(?:, default/[\w-]+)*)")
+
+
+class NoPlanError(ViolationError):
+    pass
 
 
 @dataclass
@@ -49,9 +55,9 @@ class Prediction:
 
 
 def read_plan(output: Output) -> Prediction:
-    """Reads `plan -o json --detailed-exitcode`."""
+    """Reads `plan -o json --detailed-exitcode`. Raises `NoPlanError` if the command has printed only an error."""
     if not output.stdout:
-        return Prediction("plan", output.stderr)
+        raise NoPlanError(output.stderr.splitlines()[-1])
     plan = json.loads(output.stdout)
     risks = {name: find_keys("; ".join(subjects)) for name, subjects in plan["risks"].items()}
     components = plan.get("component", {}).get("components", ())
@@ -83,18 +89,32 @@ def read_keeping(review: Object) -> Prediction:
     return Prediction("keep", review["message"], kept=_keys_of(review["keeps"]))
 
 
-def read_dry_run(command: str, text: str) -> Prediction:
-    """Reads the text of `remove` or `rollback`, which have no other format. A remark applies to its whole entry."""
-    prediction = Prediction(command, text)
-    for entry in _split_entries(text):
-        keys = find_keys(entry)
-        if "DATA" in entry and "confirm" in entry:
-            prediction.held |= keys
-        elif "POSSIBLY WITH DATA" in entry:
-            prediction.possible |= keys
-        elif re.search(r"WITH (ITS|THEIR) DATA|^- .* this cannot be undone", entry):
-            prediction.certain |= keys
-    prediction.says_no_changes = "changes no object" in text
+def read_rollback(text: str) -> Prediction:
+    """Reads `rollback --dry-run`, which prints the text of a plan."""
+    lists = re.findall(r"^(\w.*):\n((?:  .*\n)+)", text, re.MULTILINE)
+    risks = {heading: find_keys(lines) for heading, lines in lists}
+    changes = re.findall(r"^(?:    [a-z-]+ +|[-+~=] )(\w+ default/[\w-]+)", text, re.MULTILINE)
+    return Prediction(
+        "rollback",
+        text,
+        certain=risks.get(Risk.DELETES_DATA, set()),
+        possible=risks.get(Risk.MAY_DELETE_DATA, set()) | risks.get(Risk.DELETES_DATA_LATER, set()),
+        held=risks.get(Risk.HOLDS_DATA, set()),
+        subjects=set(changes),
+        says_no_changes="\nno changes;" in text,
+        says_ready=True if "the rollback would finish" in text else None,
+    )
+
+
+def read_removal(text: str) -> Prediction:
+    """Reads `remove --dry-run`. A remark applies to all objects that its entry names."""
+    prediction = Prediction("remove", text)
+    for entry in re.split(r"\n(?!    )", text):
+        words = " ".join(entry.split())
+        if "POSSIBLY WITH DATA" in words:
+            prediction.possible |= find_keys(words)
+        elif "WITH ITS DATA" in words or (words.startswith("- ") and "this cannot be undone" in words):
+            prediction.certain |= find_keys(words)
     return prediction
 
 
@@ -105,15 +125,3 @@ def find_keys(text: str) -> set[str]:
 
 def _keys_of(items: list[Object]) -> set[str]:
     return {key_of(item["kind"], item["name"]) for item in items}
-
-
-def _split_entries(text: str) -> list[str]:
-    """Joins each line that begins with an object, or with an action and an object, and the lines that continue it."""
-    entries = [""]
-    for line in text.splitlines():
-        is_first = re.match(r" {0,4}([-+~=!] |[a-z-]+ {2,})?[A-Z]\w+ default/", line)
-        if is_first or not line.startswith("    "):
-            entries.append(line.strip())
-        else:
-            entries[-1] += f" {line.strip()}"
-    return entries

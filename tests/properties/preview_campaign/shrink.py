@@ -5,6 +5,7 @@ It prints the timeline of the smallest history that still has the seed's first p
 
 from __future__ import annotations
 
+import logging
 import sys
 from collections.abc import Callable, Iterator
 
@@ -61,4 +62,5 @@ def _without_policy(commit: Repository, name: str) -> Repository:
 
 
 if __name__ == "__main__":
+    logging.getLogger("hooks.fakes").setLevel(logging.ERROR)  # Metacontroller reports each lost watch
     print(shrink(int(sys.argv[1]), *sys.argv[2:]).report())  # noqa: T201 - the output of the command

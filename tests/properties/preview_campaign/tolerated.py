@@ -3,54 +3,92 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from tests.properties.preview_campaign.comparison import Difference, Kind
 from tests.properties.preview_campaign.history import Action, Step
 from tests.properties.preview_campaign.observer import Observer
 from tests.properties.preview_campaign.predictions import Prediction
-from tests.properties.preview_campaign.repository import Option, Repository, key_of, kind_of, name_of, with_contents
+from tests.properties.preview_campaign.repository import Option, key_of, kind_of
 
 
 class Situation(NamedTuple):
     steps: Sequence[Step]
     """The steps so far, with the current one."""
-    repository: Repository
     unfinished: Sequence[Prediction]
+    """The predictions since the system was last at rest, with the current one."""
     observer: Observer
 
 
 def broken_workload(difference: Difference, situation: Situation) -> bool:
-    """No preview can know that the Pods of a new manifest will not start. Later plans must say that it is not ready."""
-    repository = situation.repository
-    contents = with_contents(repository, {name_of(difference.subject)}) & repository.keys()
-    broken = {key_of("Deployment", name) for name in contents if repository[name].option is Option.BROKEN}
-    is_written = any(broken & (prediction.subjects or set()) for prediction in situation.unfinished)
-    return difference.kind is Kind.NOT_READY and is_written
+    """No preview can know that the Pods of a manifest will not start. Later plans must say that it is not ready."""
+    entries = (item for step in situation.steps for item in (step.repository or {}).items())
+    broken = {key_of(entry.kind, name) for name, entry in entries if entry.option is Option.BROKEN}
+    written = broken & _announced(situation.unfinished)
+    return difference.kind is Kind.NOT_READY and difference.subject in situation.observer.with_owners(written)
 
 
-def suspended_object(difference: Difference, situation: Situation) -> bool:
-    """A plan shows what a suspended object does when it is resumed. The step that resumes it is judged in full."""
-    return difference.kind is Kind.NOT_READY and difference.subject in situation.observer.suspended()
+def suspension(difference: Difference, situation: Situation) -> bool:
+    """A plan shows what happens after a resume, and says so. The step that resumes the object is judged in full."""
+    waiting = situation.observer.with_owners(situation.observer.suspended())
+    has_note = "suspended" in difference.prediction.text
+    return difference.kind is Kind.NOT_READY and difference.subject in waiting and has_note
 
 
 def cloud_question(difference: Difference, situation: Situation) -> bool:
     """The plan for the cloud shows a deletion as if it were confirmed. The Aruba operator may still ask first."""
     observer = situation.observer
     is_asking = any(kind_of(key) != "Component" for key in observer.questions())
-    is_deleting = "deletionTimestamp" in observer.live.get(difference.subject, {}).get("metadata", {})
-    return difference.kind is Kind.NOT_READY and is_asking and is_deleting
+    deleting = (key for key, obj in observer.live.items() if "deletionTimestamp" in obj["metadata"])
+    return difference.kind is Kind.NOT_READY and is_asking and difference.subject in observer.with_owners(deleting)
 
 
-def unchanged_cloud_object(difference: Difference, situation: Situation) -> bool:
-    """A plan of Components reads only the cloud resources whose manifests change, so it misses drift of the others."""
+def drift_of_unchanged_cloud_object(difference: Difference, situation: Situation) -> bool:
+    """A plan of Components compares only the changed cloud objects with the cloud, and says so."""
     edited = {step.target for step in situation.steps[-3:] if step.action is Action.CONSOLE_EDIT}
     has_note = "has not compared them with the cloud" in difference.prediction.text
     return difference.kind is Kind.UNEXPECTED_CHANGE and difference.subject in edited and has_note
 
 
-TOLERATED = (broken_workload, suspended_object, cloud_question, unchanged_cloud_object)
+def wait_for_earlier_commit(difference: Difference, situation: Situation) -> bool:
+    """A plan reports an object that is still starting, because it cannot know whether the object will become ready."""
+    return difference.kind is Kind.FALSE_ALARM and bool(_announced(situation.unfinished[:-1]))
+
+
+def deletion_by_earlier_commit(difference: Difference, situation: Situation) -> bool:
+    """A deletion for the earlier commit begins after the plan has read the cluster, and a revert cannot stop it."""
+    observer = situation.observer
+    announced = _announced(situation.unfinished[:-1]) & observer.live.keys()
+    deleting = (key for key in announced if "deletionTimestamp" in observer.live[key]["metadata"])
+    return difference.kind is Kind.NOT_READY and difference.subject in observer.with_owners(deleting)
+
+
+def move_between_components(difference: Difference, situation: Situation) -> bool:
+    """Which Component is first decides whether a moved object is taken over or created again. Data is still judged."""
+    commits = [step.repository for step in situation.steps if step.repository is not None]
+    moved = set()
+    for old, new in pairwise(commits):
+        names = (name for name in old.keys() & new.keys() if old[name].owner != new[name].owner)
+        moved |= {key_of(new[name].kind, name) for name in names}
+    is_affected = difference.subject in situation.observer.with_owners(moved)
+    return difference.kind in (Kind.NOT_READY, Kind.UNPLANNED_OBJECT) and is_affected
+
+
+TOLERATED = (
+    broken_workload,
+    suspension,
+    cloud_question,
+    drift_of_unchanged_cloud_object,
+    wait_for_earlier_commit,
+    deletion_by_earlier_commit,
+    move_between_components,
+)
 
 
 def find_tolerance(difference: Difference, situation: Situation) -> str | None:
     return next((applies.__name__ for applies in TOLERATED if applies(difference, situation)), None)
+
+
+def _announced(predictions: Sequence[Prediction]) -> set[str]:
+    return {key for prediction in predictions for key in prediction.subjects or ()}

@@ -13,7 +13,13 @@ from tests.properties.preview_campaign.environment import Environment
 from tests.properties.preview_campaign.history import Action, Answer, Delivery, History, LateData, Step
 from tests.properties.preview_campaign.manifests import Manifests
 from tests.properties.preview_campaign.observer import Effects
-from tests.properties.preview_campaign.predictions import Prediction, read_confirmation, read_dry_run, read_keeping
+from tests.properties.preview_campaign.predictions import (
+    NoPlanError,
+    Prediction,
+    read_confirmation,
+    read_keeping,
+    read_rollback,
+)
 from tests.properties.preview_campaign.repository import Repository, key_of, kind_of, name_of
 from tests.properties.preview_campaign.tolerated import Situation, find_tolerance
 from tests.support.types import Object
@@ -102,15 +108,25 @@ class PreviewingUser:
                 await self._env.admin.annotate(kind_of(step.target), name_of(step.target), request)
 
     async def _commit(self, repository: Repository) -> Prediction:
-        prediction = self._expect(await self._delivery.plan(repository))
+        prediction = self._expect(await self._plan(repository))
         await self._delivery.commit(repository)
         self._repository = repository
         return prediction
+
+    async def _plan(self, repository: Repository) -> Prediction:
+        """Without Components, a plan needs the cloud. The user then waits for the end of the outage."""
+        try:
+            return await self._delivery.plan(repository)
+        except NoPlanError as error:
+            self._result.log(str(error))
+        await self._disturbances.end_outages()
+        return await self._delivery.plan(repository)
 
     async def _delete(self) -> Prediction | None:
         prediction = await self._delivery.preview_deletion()
         if prediction:
             await self._delivery.delete(self._expect(prediction))
+            self._repository = {}
         return prediction
 
     async def _roll_back(self, key: str) -> Prediction | None:
@@ -118,7 +134,7 @@ class PreviewingUser:
         if output.code:
             self._result.log(f"refused: {output.stderr}")
             return None
-        prediction = self._expect(read_dry_run("rollback", output.stdout))
+        prediction = self._expect(read_rollback(output.stdout))
         await self._env.commands.run(f"component rollback {name_of(key)} --no-wait")
         return prediction
 
@@ -132,7 +148,10 @@ class PreviewingUser:
         effects = await self._wait_for_rest()
         self._compare_losses(prediction, effects)
         self._report(self._comparison.compare_changes(prediction, effects))
-        self._report(self._comparison.compare_readiness(prediction, self._repository))
+        if step.action is Action.ROLLBACK:
+            self._report(self._comparison.compare_rollback(prediction, step.target))
+        else:
+            self._report(self._comparison.compare_readiness(prediction, self._repository))
         if step.answer is not Answer.NONE:
             await self._answer_questions(step, prediction)
         self._report(self._comparison.finish_step())
@@ -235,7 +254,7 @@ class PreviewingUser:
         self._report(self._comparison.compare_losses(prediction, effects))
 
     def _report(self, differences: Iterable[Difference]) -> None:
-        situation = Situation(self._steps, self._repository, self._comparison.unfinished, self._observer)
+        situation = Situation(self._steps, self._comparison.unfinished, self._observer)
         for difference in differences:
             if tolerance := find_tolerance(difference, situation):
                 self._result.log(f"tolerated ({tolerance}): {difference}")
