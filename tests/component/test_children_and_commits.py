@@ -35,6 +35,19 @@ async def test_a_child_never_applies_the_new_files_with_its_old_values(held_back
         assert len([name for name, _, _ in pipeline.take_chat() if name == "shop"]) == 1
 
 
+async def test_a_child_does_not_prune_with_the_policy_of_an_unfinished_commit_that_is_reverted(tmp_path):
+    unfinished = {
+        "apps/shop.yaml": child("shop", prune="automatic"),
+        "shop/data.yaml": claim("data"),
+        "shop/web.yaml": deployment("web", ready_after="never"),
+    }
+    async with git_team(tmp_path, FILES, prune="confirm-data") as team:
+        await team.merge(FILES | unfinished)
+        await team.merge(FILES)
+        assert await team.user.get("Deployment", "web") is None
+        assert await team.user.get("PersistentVolumeClaim", "data")
+
+
 @pytest.mark.parametrize(("trouble", "within"), [("broken", 5), ("suspended", 5), ("stuck", 45)])
 async def test_a_parent_that_cannot_apply_the_commit_does_not_hold_up_its_children(trouble, within):
     async with running_pipeline(FILES) as pipeline:

@@ -9,7 +9,7 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.handover import has_handed_over_data, is_dropped
 from hooks.component.engine.report.outcome import RETRY_DELAY, Outcome, retrying
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Reason, State
+from hooks.component.model.status import OperationStage, Reason, State
 
 MIN_POLL_DELAY = 0.2
 """Seconds. A parent usually needs about this long, and its write of a new spec starts the next pass at once."""
@@ -21,7 +21,7 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
     A plan runs the parents first. If the parent cannot be read, the child does not wait.
     """
     status, name = component.status, parent_of(component.raw)
-    has_new_files = status.lastAttemptedDigest != status.lastAppliedDigest and not _has_started(component)
+    has_new_files = _may_have_other_files(component) and not _has_started(component)
     if name is None or not has_new_files or status.revisedAt is None:
         return None
     if is_dropped(component.raw) or ports.client.is_preview:
@@ -60,6 +60,13 @@ def explain_dropped(component: Component, outcome: Outcome) -> Outcome:
     cause = f"Component {name} no longer has this Component in its manifests, and has not deleted it yet"
     waiting = retrying(Message(cause, objects=(name.object_name,)), component.retry_after)
     return waiting._replace(attempt=outcome.attempt, waits_for_dependencies=True)
+
+
+def _may_have_other_files(component: Component) -> bool:
+    """The revert of a commit that has not succeeded brings back the files that were last applied."""
+    status, operation = component.status, component.status.operation
+    has_succeeded = operation is None or (operation.stage is OperationStage.DONE and not operation.rollback)
+    return status.lastAttemptedDigest != status.lastAppliedDigest or not has_succeeded
 
 
 def _has_started(component: Component) -> bool:
