@@ -48,6 +48,16 @@ async def test_a_child_does_not_prune_with_the_policy_of_an_unfinished_commit_th
         assert await team.user.get("PersistentVolumeClaim", "data")
 
 
+@pytest.mark.parametrize("depth", [1, 2])
+async def test_a_plan_fails_if_a_child_and_its_parent_would_wait_for_each_other(tmp_path, depth):
+    files = FILES | {"apps/a.yaml": config_map("other"), "shop/db.yaml": child("db"), "db/a.yaml": config_map("db")}
+    receiver = ("shop", "db")[depth - 1]
+    async with git_team(tmp_path, files | {"apps/moved.yaml": config_map("moved")}) as team:
+        planned = await team.commit(files | {f"{receiver}/moved.yaml": config_map("moved")})
+        assert (planned.code, planned.verbs) == (1, {})
+        assert planned.says("ConfigMap default/moved already exists and is owned by Component default/root")
+
+
 @pytest.mark.parametrize(("trouble", "within"), [("broken", 5), ("suspended", 5), ("stuck", 45)])
 async def test_a_parent_that_cannot_apply_the_commit_does_not_hold_up_its_children(trouble, within):
     async with running_pipeline(FILES) as pipeline:

@@ -55,8 +55,8 @@ class RefusedError(NoPlanError):
 class PassObservations:
     """What the passes over one Component have encountered."""
 
-    holds_parent: Callable[[ComponentName], bool] = lambda _: False
-    """Says whether the parent that has written a Component must wait for it."""
+    holds_parent: Callable[[ComponentName, bool], bool] = lambda *_: False
+    """Says whether a parent must wait for its child, given whether the plan has written the child."""
     awaits_child: bool = False
     target: ShadowCluster | None = None
     server: str = LOCAL
@@ -67,11 +67,12 @@ class PassObservations:
     def assume_ready(self, check: ReadinessCheck, live: Raw, now: datetime) -> ReadinessResult | HintFault:
         """Reports every object as ready, so that the plan reaches all waves, and records those that are not.
 
-        The exception is a child that the plan has written, because its own plan shows whether it becomes ready.
+        The exception is a child that the plan runs, because its own plan shows whether it becomes ready.
         """
         found = check(live, now)
-        is_written_child = Key.of(live)[:2] == COMPONENT_KIND and live["metadata"].get("resourceVersion") == PLANNED
-        if is_written_child and self.server == LOCAL and self.holds_parent(ComponentName.of(live)):
+        is_child = Key.of(live)[:2] == COMPONENT_KIND and self.server == LOCAL
+        is_written = live["metadata"].get("resourceVersion") == PLANNED
+        if is_child and self.holds_parent(ComponentName.of(live), is_written):
             self.awaits_child = True
             return in_progress("see its plan")
         if isinstance(found, HintFault) or found.ready:

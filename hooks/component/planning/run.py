@@ -61,8 +61,8 @@ class RunContext(NamedTuple):
     kube: PlannedKube
     is_unfinished: Callable[[ComponentName], bool]
     """Says whether the plan has still to find out what a Component does."""
-    holds_parent: Callable[[ComponentName], bool]
-    """Says whether the parent that has written a Component must wait for it."""
+    holds_parent: Callable[[ComponentName, bool], bool]
+    """Says whether a parent must wait for its child, given whether the plan has written the child."""
 
     def deadline(self) -> Deadline:
         return Deadline(self.kube.monotonic() + PASS_TIMEOUT)
@@ -118,6 +118,10 @@ class ComponentRun:
     @property
     def has_failed(self) -> bool:
         return self.outcome is not None and self.outcome.state is State.ERROR
+
+    @property
+    def is_held_by_child(self) -> bool:
+        return self.outcome is not None and self.outcome.waits_for_objects and self._observed.awaits_child
 
     @property
     def depends_on_others(self) -> bool:

@@ -237,9 +237,12 @@ class Schedule:
         run = self._runs.get(name)
         return run is not None and (run.is_outdated or run.is_waiting)
 
-    def _holds_parent(self, name: ComponentName) -> bool:
+    def _holds_parent(self, name: ComponentName, is_written: bool) -> bool:
+        """A child that the parent has just written gets its run only after the parent's passes."""
         run = self._runs.get(name)
-        return run is None or self._is_unfinished(name) or run.has_failed
+        if run is None:
+            return is_written
+        return self._is_unfinished(name) or run.has_failed or run.is_held_by_child
 
     def _is_explained(self, key: Key) -> bool:
         return self._find_run(key) is not None
