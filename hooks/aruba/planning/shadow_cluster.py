@@ -203,6 +203,10 @@ class ShadowObjects(KubePort):
             self._write(key, self._items[key], {"deletionTimestamp": now})
         return marked
 
+    def terminating(self) -> list[Raw]:
+        """Returns the objects whose deletion has begun and not ended, whether or not this plan has asked for it."""
+        return [item for item in self._items.values() if item["metadata"].get("deletionTimestamp")]
+
     def remove(self, key: ObjectKey) -> None:
         item = self._items.pop(key)
         self.names.pop(_resource_id(item), None)

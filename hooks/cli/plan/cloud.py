@@ -26,6 +26,7 @@ from hooks.cli.plan.admission import check_admission
 from hooks.cli.plan.aruba import build_report
 from hooks.cli.plan.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
 from hooks.cli.plan.output import Highlight, PlanReport, Risk, as_text, with_cluster_flags, wrap_line
+from hooks.cli.plan.pending_deletions import find_pending_losses, highlight_pending_losses, note_pending_losses
 from hooks.cli.plan.renames import warn_of_renames, with_blocked_successors
 from hooks.cli.plan.rendered import NOTHING_RENDERED, RenderedObjects
 from hooks.cli.plan.schedules import SchedulePlanner, split_schedules
@@ -169,7 +170,10 @@ async def plan_aruba(
     rendered: RenderedObjects = NOTHING_RENDERED,
 ) -> PlanReport:
     plan = await simulate_manifests(documents, cluster, cloud, settings, delete=delete, prune=prune, rendered=rendered)
-    return build_report(plan.actions, plan.outcomes, [*earlier_notes, *plan.notes], plan.refusals)
+    pending = find_pending_losses(plan.objects, plan.outcomes)
+    notes = [*earlier_notes, *plan.notes, *note_pending_losses(pending, plan.outcomes)]
+    report = build_report(plan.actions, plan.outcomes, notes, plan.refusals)
+    return report._replace(highlights=[*report.highlights, *highlight_pending_losses(pending)])
 
 
 async def simulate_manifests(
