@@ -160,6 +160,7 @@ async def test_a_broken_source_fails_with_the_first_answer(is_down, culprit, is_
         assert charts.requests == Counter(HelmRepository=1, HelmChart=int(not is_down))
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("repository", [{"type": "oci"}, {"suspend": True}])
 async def test_only_the_chart_is_requested_if_flux_would_not_answer_for_its_repository(repository):
     async with pipeline_with_charts() as (pipeline, charts):
@@ -177,6 +178,7 @@ async def test_a_repository_that_does_not_appear_ends_the_wait():
         assert "Flux cannot fetch HelmChart" in output
 
 
+@pytest.mark.quick
 async def test_a_user_who_may_not_ask_learns_that_the_failure_may_be_outdated():
     async with pipeline_with_charts() as (pipeline, _):
         await pipeline.merge(chart_files("9.0.0"))

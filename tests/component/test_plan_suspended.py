@@ -23,8 +23,6 @@ from tests.support.component.commands import Commands, fake_host
 from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.user import blueprint, component, config_map
 
-DAY = 86400
-
 
 class Team:
     def __init__(self, platform, file):
@@ -131,7 +129,7 @@ async def test_the_deletion_of_a_suspended_volume_names_its_data(new_team, manif
 async def test_the_retention_of_a_schedule_deletes_copies_after_the_resume(new_team, suspended):
     async with new_team() as team:
         await team.apply(PROJECT, disk(), schedule(keep=3))
-        await asyncio.sleep(2 * DAY)
+        await team.platform.run_schedule(times=2)
         await team.run(f"aruba suspend {suspended}")
         data, _ = await team.plan(schedule(keep=1))
         assert [item for item in cloud_changes(data) if item[1] == "Backup"] == [("destroy", "Backup", True)]
@@ -139,7 +137,7 @@ async def test_the_retention_of_a_schedule_deletes_copies_after_the_resume(new_t
         await team.apply(schedule(keep=1))
         assert (await team.platform.cloud_kinds()).count("Backup") == 2
         await team.run(f"aruba resume {suspended}")
-        await asyncio.sleep(3600)
+        await asyncio.sleep(600)
         assert (await team.platform.cloud_kinds()).count("Backup") == 1
 
 
@@ -186,6 +184,16 @@ async def test_a_component_prunes_a_suspended_volume_after_the_resume(new_team):
         await team.run("aruba resume blockstorage/data")
         await asyncio.sleep(900)
         assert await team.platform.cloud_kinds() == ["Project"]
+
+
+@pytest.mark.quick
+async def test_the_pruning_of_an_observed_volume_remains_blocked(new_team):
+    async with new_team() as team:
+        await team.apply(*app(PROJECT, disk()))
+        await team.platform.annotate("BlockStorage", "data", {MODE: "observe"})
+        data, text = await team.plan(*app(PROJECT), code=1)
+        assert "aruba" not in data
+        assert "BlockStorage default/data is paused" in text
 
 
 @pytest.mark.quick

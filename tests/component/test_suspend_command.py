@@ -27,7 +27,7 @@ def advised(output):
     return [line.removeprefix("kubectl ") for line in lines if line.startswith("kubectl ")]
 
 
-@pytest.mark.quick
+@pytest.mark.core
 async def test_the_advice_for_a_project_keeps_a_port_closed_that_was_closed_in_the_console():
     async with running_both_operators() as platform:
         await platform.user.apply(*NETWORK, security_rule(), cloud_manifest("Project", "other"))
@@ -50,7 +50,8 @@ async def test_the_advice_for_a_project_keeps_a_port_closed_that_was_closed_in_t
 async def test_a_schedule_is_named_with_its_volume_and_its_copies_are_not():
     async with running_both_operators() as platform:
         await platform.user.apply(PROJECT, disk(), schedule())
-        await asyncio.sleep(86400)
+        await asyncio.sleep(120)
+        await platform.run_schedule(times=1)
         assert "Backup" in await platform.cloud_kinds()
         run = Commands(platform.user)
         for line in ("aruba suspend blockstorage/data --no-wait", "aruba suspend project/shop"):
@@ -67,6 +68,8 @@ async def test_the_children_of_a_component_and_their_cloud_objects_are_named(mon
             "component suspend data -n default",
             "aruba suspend blockstorage/data project/shop -n default",
         ]
+        await run("component suspend data")
+        assert [line.split()[0] for line in advised(await run("component suspend app"))] == ["aruba"]
         monkeypatch.setattr(uncovered, "MAX_NAMED", 1)
         assert advised(await run("component suspend --all")) == ["aruba suspend --all -n default"]
 
@@ -74,6 +77,7 @@ async def test_the_children_of_a_component_and_their_cloud_objects_are_named(mon
         assert "Project default/shop" in " ".join((await run("component suspend app")).split())
 
 
+@pytest.mark.quick
 async def test_contents_in_other_namespaces_are_named_or_said_to_be_unknown():
     async with running_both_operators() as platform:
         volume = yaml.safe_load(disk())

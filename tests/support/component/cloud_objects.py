@@ -10,6 +10,7 @@ from typing import Any
 
 import yaml
 
+from hooks.aruba.model.annotations import RUN_AT
 from hooks.component.model.names import DELETE_POLICY, RECONCILE_AT, ROLLBACK
 from tests.support.component.app import AppUser
 from tests.support.component.running import ComponentSystem, running_components
@@ -114,6 +115,12 @@ class PlatformTeam:
 
     async def annotate(self, kind: str, name: str, annotations: dict[str, str | None]) -> None:
         await self.user.patch(kind, name, {"metadata": {"annotations": annotations}})
+
+    async def run_schedule(self, times: int) -> None:
+        """Lets the schedule `nightly` make copies now."""
+        for number in range(times):
+            await self.annotate("BackupSchedule", "nightly", {RUN_AT: str(number)})
+            await asyncio.sleep(120)
 
     async def annotations(self, kind: str, name: str) -> dict[str, str]:
         return (await self.user.live(kind, name))["metadata"].get("annotations", {})
