@@ -6,6 +6,9 @@ import json
 
 from tests.support.component.cloud_objects import BOOT_DISK, NETWORK, PROTECTED, disk, running_both_operators, server
 from tests.support.component.commands import Commands, fake_host
+from tests.support.component.git_team import folder, git_team
+from tests.support.component.rollbacks import claim
+from tests.support.component.user import config_map
 
 DISK = "BlockStorage default/data"
 
@@ -40,3 +43,14 @@ async def test_a_plan_names_the_data_of_a_deletion_that_it_cannot_finish(tmp_pat
         plan = await plan_files(platform, tmp_path, disk("data", PROTECTED), options="--delete")
 
         assert (plan["succeeds"], plan["risks"]) == (False, {"mayDeleteData": [DISK]})
+
+
+async def test_a_plan_names_the_data_that_already_waits_for_a_confirmation(tmp_path):
+    without_data = folder("apps", config_map("settings"))
+    async with git_team(tmp_path, folder("apps", config_map("settings"), claim("data")), "confirm-data") as team:
+        await team.merge(without_data)
+
+        output = await team.plan(without_data)
+
+        assert (output.code, output.changes) == (0, [])
+        assert json.loads(output.json)["risks"] == {"holdsData": ["PersistentVolumeClaim default/data"]}

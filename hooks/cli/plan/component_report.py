@@ -97,6 +97,8 @@ def _has_news(plan: ComponentPlan, edits: LiveEdits) -> bool:
 def _find_highlights(plan: ComponentPlan) -> Iterator[Highlight]:
     for change in plan.changes:
         yield from _highlight_change(change)
+    for key, loss in plan.data_held.items():
+        yield from _highlight_loss(Risk.HOLDS_DATA, key, loss)
     for key, loss in plan.data_pruned_later.items():
         yield from _highlight_loss(Risk.DELETES_DATA_LATER, key, loss)
     for key in plan.returns_without_data:

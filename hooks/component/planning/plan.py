@@ -21,6 +21,8 @@ class ComponentPlan:
     obstacles: list[Message] = field(default_factory=list)
     data_pruned_later: dict[Key, DataLoss] = field(default_factory=dict)
     """The objects with data that the manifests drop, if an obstacle comes before their pruning."""
+    data_held: dict[Key, DataLoss] = field(default_factory=dict)
+    """The objects with data that an earlier change has dropped, and that still wait for a confirmation."""
     unknown: Message | None = None
     """Why it cannot be predicted what the Component does. That counts as a change."""
     is_local: bool = True

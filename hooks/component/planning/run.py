@@ -16,7 +16,7 @@ from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
-from hooks.component.engine.decide.data_loss import NO_LOSS
+from hooks.component.engine.decide.data_loss import NO_LOSS, DataLoss
 from hooks.component.engine.decide.deletions import find_verdicts
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
 from hooks.component.engine.decide.protection import Deletion, Verdict, consent_token, delete_policies
@@ -273,6 +273,7 @@ class ComponentRun:
         planned.changes += summarize_writes(self.writes, self._records, unchecked, deletions, kinds)
         if outcome.state is State.READY or outcome is DELETED:
             planned.changes += self._describe_remaining(outcome, remaining, deletions)
+            planned.data_held = _find_held_data(outcome, deletions, planned.changes)
         planned.changes = self._mark_delayed(planned.changes)
         planned.notes += self._rollback_notes(planned)
         if self.is_deleted:
@@ -456,6 +457,14 @@ class ComponentRun:
         elif self._context.own.has_fake_key:
             secret = f"Secret {self._context.ports.releases.key.namespace}/{KEY_SECRET}"
             yield f"you have no permission to read {secret}, so generated values may wrongly appear as changed"
+
+
+def _find_held_data(
+    outcome: Outcome, deletions: Mapping[Key, Deletion], changes: Iterable[ObjectChange]
+) -> dict[Key, DataLoss]:
+    """Returns the data that was already waiting. It is no change, but a reviewer must not overlook it."""
+    waiting = {item.key for item in outcome.inventory or () if item.since} - {change.key for change in changes}
+    return {key: found.loss for key, found in deletions.items() if key in waiting and found.loses_data}
 
 
 def _as_if_confirmed(snapshot: Snapshot, records: Iterable[Item], remaining: Container[Key]) -> Snapshot:
