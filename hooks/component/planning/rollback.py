@@ -154,9 +154,13 @@ class RollbackRun(ReachedRun):
         return planned
 
     def _report_waits(self, planned: ComponentPlan, unready: dict[Key, str]) -> None:
-        """A rollback finishes although an object that it leaves unchanged is not ready."""
+        """A rollback finishes although an object that it leaves unchanged is not ready, unless that was dropped."""
+        was_needed = {item.key for item in self._first_inventory() if item.is_needed}
         for key, text in unready.items():
-            planned.notes.append(f"{key} is not ready, and the rollback does not change it: {text}")
+            if key in was_needed:
+                planned.notes.append(f"{key} is not ready, and the rollback does not change it: {text}")
+            else:
+                super()._report_waits(planned, {key: text})
 
     def _pruned_later(self, outcome: Outcome) -> list[Item]:
         return [] if outcome.state is State.READY else super()._pruned_later(outcome)
