@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import asyncio
+import json
 
 import pytest
 
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
+from tests.support.component.commands import Commands, fake_host
 from tests.support.component.faults import refuse
 from tests.support.component.git_team import child, git_team
 from tests.support.component.pipeline import running_pipeline
@@ -58,6 +60,20 @@ async def test_a_plan_fails_if_a_child_and_its_parent_would_wait_for_each_other(
         assert planned.says("ConfigMap default/moved already exists and is owned by Component default/root")
 
 
+async def test_the_preview_of_a_rollback_waits_for_a_broken_child_that_it_takes_back(tmp_path):
+    files = FILES | {"apps/shop.yaml": child("shop", rollback={"history": 3, "automatic": False}, prune="confirm-data")}
+    async with git_team(tmp_path, files | {"shop/db.yaml": child("db"), "db/a.yaml": config_map("db")}) as team:
+        await team.merge(files)
+        kubectl = Commands(team.user, fake_host(team.cluster.net))
+
+        preview = await kubectl.run("component rollback shop --dry-run")
+
+        assert "Would wait for Component default/db" in preview.stdout
+        await kubectl("component rollback shop --no-wait")
+        await asyncio.sleep(120)
+        assert (await team.states())["shop"] == "RollingBack"
+
+
 @pytest.mark.parametrize(("trouble", "within"), [("broken", 5), ("suspended", 5), ("stuck", 45)])
 async def test_a_parent_that_cannot_apply_the_commit_does_not_hold_up_its_children(trouble, within):
     async with running_pipeline(FILES) as pipeline:
@@ -88,8 +104,10 @@ async def test_a_plan_says_that_a_child_has_data_only_if_it_would_delete_some(tm
         planned = await team.plan(
             {name: text for name, text in files.items() if name not in ("apps/shop.yaml", "apps/db.yaml")}
         )
-        held = {change.key.name: change.endangers_data for change in planned.changes if change.verb == "hold"}
-        assert held == {"shop": False, "db": True}
+        assert planned.verbs == {"shop": "hold", "db": "hold"}
+        assert json.loads(planned.json)["risks"] == {
+            "holdsData": ["Component default/db", "PersistentVolumeClaim default/data"]
+        }
 
 
 async def test_why_for_a_dropped_child_does_not_print_the_command_that_deletes_the_data_of_a_sibling():

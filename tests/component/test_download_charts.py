@@ -8,6 +8,7 @@ from http.server import HTTPServer, SimpleHTTPRequestHandler
 import pytest
 import yaml
 
+from hooks.cli.shared.charts.downloads import ChartDownloads
 from hooks.component.planning.remote_charts import ChartAddress, ChartDownloadError, find_chart_address
 from tests.component.test_plan_checkout import SHOP, VENDOR, source
 from tests.support.artifacts import GROUP, pack
@@ -56,8 +57,8 @@ def test_the_address_of_a_helm_chart():
     assert find_chart_address(chart, repository) is None
 
 
-async def test_a_new_chart_version_has_a_diff_on_request(tmp_path):
-    async def download(address):
+async def test_a_new_chart_version_has_a_diff_on_request(tmp_path, monkeypatch):
+    async def download(_downloads, address):
         if address not in (ChartAddress("app", URL, "1.0.0"), ChartAddress("app", URL, "2.0.0")):
             raise ChartDownloadError(f"{address.version} was not found")
         return {name: text.encode() for name, text in chart_files(address.version).items()}
@@ -65,6 +66,7 @@ async def test_a_new_chart_version_has_a_diff_on_request(tmp_path):
     def files(version, **spec):
         return SHOP | folder("apps", child("shop"), *vendor_objects(version, **spec))
 
+    monkeypatch.setattr(ChartDownloads, "download", download)
     async with git_team(tmp_path, SHOP) as team:
         await team.user.apply(crd_manifest(GROUP, "HelmRepository"))
         await team.flux.publish("vendor", pack(chart_files("1.0.0")), kind="HelmChart")
@@ -72,12 +74,12 @@ async def test_a_new_chart_version_has_a_diff_on_request(tmp_path):
         await team.flux.fetch(VENDOR)
         await team.user.until_state("Ready", "vendor", within=600)
         assert (await team.plan(files("2.0.0"))).says("run plan with --download-charts")
-        output = await team.plan(files("2.0.0"), download=download)
+        output = await team.plan(files("2.0.0"), options="--download-charts")
         assert "Cannot be predicted" not in output.text
         assert output.says('"1.0.0" → "2.0.0"')
-        assert (await team.plan(files("3.0.0"), download=download)).says("3.0.0 was not found")
+        assert (await team.plan(files("3.0.0"), options="--download-charts")).says("3.0.0 was not found")
         del team.cluster.net.hosts["artifacts.test"]  # Flux's artifacts are reachable only from the cluster
-        output = await team.plan(files("*", values={"unused": 1}), download=download)
+        output = await team.plan(files("*", values={"unused": 1}), options="--download-charts")
         assert output.text.endswith("3 of 3 Components would be Ready"), "it downloads the version that Flux has"
 
 

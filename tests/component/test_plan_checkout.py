@@ -7,7 +7,6 @@ import json
 import pytest
 import yaml
 
-from hooks.cli.plan.manifests import CannotPlan
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
 from hooks.component.engine.read.gitops_annotations import FLUX_PRUNE
 from hooks.component.model.flux import KUSTOMIZATION
@@ -131,7 +130,7 @@ async def test_a_checkout_without_components_is_planned_with_the_component_that_
     async with git_team(tmp_path, folder("apps", SETTINGS, claim("data"))) as team:
         team.root = {}  # somebody has applied the only Component by hand
         assert (await team.plan(folder("apps", SETTINGS))).verbs == {"data": "delete"}
-        assert (await team.plan(folder("apps", config_map("of-another-repository")))).verbs == {}
+        assert (await team.plan(folder("apps", config_map("of-another-repository")))).says("and no Component")
 
 
 async def test_a_root_that_flux_would_prune_is_not_overlooked(tmp_path):
@@ -253,5 +252,6 @@ async def test_a_suspended_child_is_named_and_a_broken_root_file_ends_the_plan(t
     async with git_team(tmp_path, SHOP) as team:
         await team.user.patch("Component", "shop", {"spec": {"suspend": True}})
         assert (await team.plan(SHOP)).says("Note: it is suspended")
-        with pytest.raises(CannotPlan, match=r"extra\.yaml"):
-            await team.plan(SHOP | {"extra.yaml": f"{SETTINGS}\n  broken: ["})
+        broken = await team.plan(SHOP | {"extra.yaml": f"{SETTINGS}\n  broken: ["})
+        assert (broken.code, broken.json) == (1, "")
+        assert broken.says("plan: extra.yaml, document 1")

@@ -5,33 +5,24 @@ from __future__ import annotations
 import asyncio
 import json
 import shutil
-from argparse import Namespace
 from collections.abc import AsyncIterator
-from contextlib import aclosing, asynccontextmanager
+from contextlib import asynccontextmanager
 from itertools import count
 from pathlib import Path
 from typing import Any
 
 import yaml
 
-from hooks.cli.plan.checkout import read_checkout
-from hooks.cli.plan.component_report import build_report
-from hooks.cli.plan.components import find_planned_edits, plan_inputs
-from hooks.cli.plan.output import as_json, exit_code, render
-from hooks.cli.shared.cluster import ApiClient
-from hooks.common.http import AsyncClient
 from hooks.component.engine.report.diff import comparable_content
 from hooks.component.model.names import DROPPED, OWNER_ID
 from hooks.component.model.status import Key
-from hooks.component.planning.planner import ComponentPlanner
-from hooks.component.planning.remote_charts import DownloadChart
-from hooks.component.render.pool import WorkerPool
+from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
 from hooks.component.settings import Settings
 from tests.support.artifacts import ArtifactServer, FakeSourceController, Repository, pack
+from tests.support.component.commands import Commands, fake_host
 from tests.support.component.plans import PlanOutput
 from tests.support.component.running import ComponentSystem, controllers_with_flux, running_components
 from tests.support.component.user import component, operator_annotations, whole_message
-from tests.support.rendering import InProcessWorker
 from tests.support.types import Object
 
 Files = dict[str, str]
@@ -42,6 +33,7 @@ _LISTS = (
     "/apis/core.cs.sap.com/v1alpha1/components",
     "/apis/arubacloud.com/v1alpha1/blockstorages",
 )
+_GROUPS = {"Deployment": "apps", "Component": "core.cs.sap.com", "BlockStorage": "arubacloud.com"}
 
 
 def child(name: str, path: str = "", namespace: str = "default", prune: str = "", **spec: Any) -> str:
@@ -65,7 +57,8 @@ class GitTeam:
         self.cluster, self.user, self.checkout = cluster, cluster.user(), checkout
         self.flux = FakeSourceController(self.user, ArtifactServer(cluster.net))
         self.root = {"cluster.yaml": child("root", "apps", prune=root_prune)}
-        self._settings = settings
+        environ = {Settings.variable(name): str(value) for name, value in settings.items()}
+        self._commands = Commands(self.user, fake_host(cluster.net, environ))
         self._commits = count(1)
 
     async def start(self, files: Files) -> None:
@@ -82,23 +75,17 @@ class GitTeam:
             (self.checkout / name).parent.mkdir(parents=True, exist_ok=True)
             (self.checkout / name).write_text(text)
 
-    async def plan(self, files: Files, only: str = "", download: DownloadChart | None = None) -> PlanOutput:
+    async def plan(self, files: Files, only: str = "", options: str = "") -> PlanOutput:
         """Returns what `plan .` shows, or with `only`, what `plan -f FILE --files .` shows."""
         self.save(files)
-        inputs: Any = await read_checkout(self.checkout, None, "default", InProcessWorker())
-        if only:
-            inputs = [(only, raw) for raw in yaml.safe_load_all((self.checkout / only).read_text())]
-        http, workers = AsyncClient(transport=self.cluster.net), WorkerPool([InProcessWorker()])
-        planner = ComponentPlanner(
-            Settings(**self._settings), self.user.client, http, None, workers, self.user.clock, download
-        )
-        async with aclosing(planner):
-            plans = (await plan_inputs(planner, inputs, self.checkout, "default")).plans
-        edits = await find_planned_edits(ApiClient(self.user.client, self.user.clock), plans)
-        reports = {"component": build_report(plans, planner.notes, planner.redactor, edits, planner.direct_changes)}
-        text = render(reports, Namespace(local=False, kubeconfig=None, context=None))
-        changes = [change for plan in plans for change in plan.changes]
-        return PlanOutput(exit_code(list(reports.values()), detailed=True), text, changes, as_json(reports))
+        inputs = f"-f {self.checkout / only} --files {self.checkout}" if only else self.checkout
+        line = f"component plan {inputs} --detailed-exitcode {options}"
+        text = await self._commands.run(line)
+        data = await self._commands.run(f"{line} -o json")
+        assert text.code == data.code
+        if not data.stdout:
+            return PlanOutput(text.code, text.stderr, [], "")
+        return PlanOutput(text.code, text.stdout.rstrip(), _read_changes(json.loads(data.stdout)), data.stdout)
 
     async def merge(self, files: Files) -> None:
         """Publishes a commit, and waits until every Component has come to a result."""
@@ -160,6 +147,19 @@ class GitTeam:
 
 
 _LOSSES = ("delete", "re-create")
+
+
+def _read_changes(plan: Object) -> list[ObjectChange]:
+    """Returns the changes of the Components, as far as the JSON describes them."""
+    changes = []
+    for item in (item for entry in plan["component"]["components"] for item in entry["changes"]):
+        key = Key(_GROUPS.get(item["kind"], ""), item["kind"], item["namespace"], item["name"])
+        changes.append(
+            ObjectChange(
+                Wave(False, item["wave"]), ChangeVerb(item["action"]), key, after_resume=item.get("afterResume", False)
+            )
+        )
+    return changes
 
 
 def _planned_verbs(output: PlanOutput) -> dict[Key, str]:
