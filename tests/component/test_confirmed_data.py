@@ -38,6 +38,7 @@ from tests.support.component.user import blueprint, component, config_map, secre
 pytestmark = pytest.mark.core
 ASKING = {"prune": "confirm-deletion", "environ": {"ARUBA_CONFIRM_DELETION": "true"}}
 ORPHAN = {"arubacloud.com/delete-policy": "orphan"}
+ADOPT = {"arubacloud.com/adoption-policy": "always"}
 SETTINGS = config_map("a")
 DATABASE = stateful_set("db", replicas=1, whenDeleted="Delete")
 
@@ -328,4 +329,18 @@ async def test_one_printed_command_deletes_all_copies_that_are_in_the_way():
         await asyncio.sleep(30)
         assert len((await confirm(user))["losses"]) == len(copies) + 1
         await user.until_gone("BlockStorage", "data", within=900)
+        assert await platform.cloud_kinds() == ["Project"]
+
+
+@pytest.mark.quick
+async def test_one_answer_is_enough_for_an_adopted_project_with_a_disk():
+    async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
+        await platform.deploy(SETTINGS, cloud_manifest("Project", "shop", ORPHAN))
+        await platform.deploy(SETTINGS)
+        await platform.user.until_gone("Project", "shop", within=300)
+        await platform.deploy(SETTINGS, cloud_manifest("Project", "shop", ADOPT), disk())
+        await platform.deploy(SETTINGS)
+        await until_asked(platform.user)
+        assert names((await confirm(platform.user))["losses"]) == ["data"]
+        await platform.system.until(platform.system.all_gone, within=600)
         assert await platform.cloud_kinds() == ["Project"]

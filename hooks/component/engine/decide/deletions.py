@@ -69,7 +69,8 @@ def decide_deletions(records: Mapping[Key, Item], snapshot: Snapshot) -> Deletio
 def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], snapshot: Snapshot) -> frozenset[Key]:
     """Returns the objects that would ask for a confirmation, although a confirmation would destroy nothing of them.
 
-    An adopted container keeps its own resource, but not those of its parts.
+    An adopted container keeps its own resource, but not those of its parts. So it asks together with any resource
+    that is destroyed, and gets the same consent.
     """
     kinds = snapshot.policies.kinds
     verdicts = {key: found.verdict for key, found in alone.items() if not is_deleting(snapshot.live[key])}
@@ -77,8 +78,9 @@ def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], s
     if not asking or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS:
         return frozenset()
     removal = plan_removal(verdicts | dict.fromkeys(asking, Verdict.YES), records, snapshot)
-    lost_parts = [part for part in removal.parts - removal.orphaned if kinds[part[:2]].data]
-    may_lose_parts = bool(lost_parts or removal.obstacles)
+    destroyed = {*asking, *removal.parts} - removal.orphaned - removal.kept.keys()
+    loses_resource = any(kinds[key[:2]].data and kinds[key[:2]].external for key in destroyed)
+    may_lose_parts = loses_resource or bool(removal.obstacles)
     harmless = set()
     for key in asking:
         keeps_resource = key in removal.orphaned or alone[key].loss == RESOURCE_IS_KEPT
