@@ -298,19 +298,21 @@ async def test_an_answer_that_another_obstacle_would_leave_without_effect_is_not
 @pytest.mark.quick
 async def test_the_list_of_an_adopted_project_leaves_out_what_is_kept(capsys):
     kept = shop.renamed(VOLUME, "kept", delete_policy="orphan")
-    async with running_system(environ=ASKING, kinds=("BlockStorage",)) as system:
+    contents = VOLUME, kept, *shop.key_store(delete_policy="orphan")  # the key is kept with its owner
+    async with running_system(environ=ASKING, kinds=("BlockStorage", "KMSKey")) as system:
         await shop.apply_and_wait(system, PROJECT)
         await system.annotate("Project", "shop", delete_policy="orphan")
         await system.delete_and_wait("Project", "shop")
-        await shop.apply_and_wait(system, shop.renamed(PROJECT, "shop", adoption_policy="always"), VOLUME, kept)
+        await shop.apply_and_wait(system, shop.renamed(PROJECT, "shop", adoption_policy="always"), *contents)
         await system.delete("Project", "shop")
         await system.until_reason("Project", "shop", ASKS)
         await run_command(system, "confirm project/shop --yes -o json")
         [shown] = json.loads(capsys.readouterr().out)["waiting"]
-        assert [loss["name"] for loss in shown["losses"]] == ["shop"]
-        assert [item["name"] for item in shown["keeps"]] == ["kept", "shop"]
+        assert [(loss["kind"], loss["name"]) for loss in shown["losses"]] == [("BlockStorage", "shop")]
+        assert [item["name"] for item in shown["keeps"]] == ["kept", "shop", "shop"]
         await system.until(system.all_gone, within=600)
         assert [row["name"] for row in await system.resources("BlockStorage")] == ["kept"]
+        assert len(await system.resources("KMSKey")) == 1
 
 
 def parse(line):

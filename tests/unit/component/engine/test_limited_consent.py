@@ -5,7 +5,7 @@ import pytest
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
 from hooks.component.engine.decide.consent import annotate_after_deletion, annotate_before_deletion, unlisted_tokens
-from hooks.component.engine.decide.deletions import decide_deletions
+from hooks.component.engine.decide.deletions import decide_deletions, find_mounting
 from hooks.component.engine.decide.operation import RULES_VERSION
 from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, decide_deletion
 from hooks.component.engine.decide.steps import RelatedState
@@ -180,3 +180,25 @@ def test_an_object_with_a_kept_resource_still_asks_for_other_reasons(annotations
     rules = policies(confirms_pruning=True, rules_version=version)
     found = decide(obj, policies=rules, owned_pvcs={Key.of(obj): pvcs} if pvcs else {})
     assert verdicts(found) == {"database": Verdict.AFTER_CONSENT}
+
+
+def mounting(kind="Deployment", claim="volume", replicas=1, **metadata):
+    pod = {"volumes": [{"persistentVolumeClaim": {"claimName": claim}}]}
+    workload = live(kind, "web", spec={"replicas": replicas, "template": {"spec": pod}})
+    workload["metadata"] |= metadata
+    return workload
+
+
+@pytest.mark.parametrize(
+    ("workload", "is_mounted"),
+    [
+        (mounting(), True),
+        (mounting("Job"), False),
+        (mounting(claim="other"), False),
+        (mounting(replicas=0), False),
+        (mounting(namespace="other"), False),
+    ],
+)
+def test_only_a_running_workload_keeps_an_answer_from_taking_effect(workload, is_mounted):
+    found = find_mounting(Key.of(VOLUME), snapshot([VOLUME], [workload]))
+    assert found == (Key.of(workload) if is_mounted else None)
