@@ -48,7 +48,8 @@ VARIANTS = {
     "transitions": Variant("component_campaign.transitions.seeds", "component_campaign.planted:TRANSITION_FAULTS"),
     "releases": Variant("component_campaign.releases.seeds", "component_campaign.planted:RELEASE_FAULTS"),
     "incidents": Variant("component_campaign.incidents.seeds", "component_campaign.planted:INCIDENT_FAULTS"),
-    "previews": Variant("preview_campaign.seeds"),
+    "previews": Variant("preview_campaign.seeds", "preview_campaign.planted:FAULTS", range(1, 161)),
+    "omissions": Variant("preview_campaign.omissions", "preview_campaign.planted:OMISSION_FAULTS", range(1, 41)),
 }
 
 

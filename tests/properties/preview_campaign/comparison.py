@@ -91,16 +91,17 @@ class Comparison:
             if is_deleted or name_of(key) in (ROOT, *repository):
                 yield Difference(Kind.NOT_READY, key, prediction)
         for key in () if observer.is_waiting() else missing:
-            yield Difference(Kind.NOT_READY, key, prediction)
+            if key not in prediction.losses:  # it may be deleted with its owner
+                yield Difference(Kind.NOT_READY, key, prediction)
 
     def compare_rollback(self, prediction: Prediction, component: str) -> Iterator[Difference]:
         if prediction.says_ready and self._observer.unready().get(component) != "RolledBack":
             yield Difference(Kind.NOT_READY, component, prediction)
 
-    def compare_question(self, plan: Prediction, question: Prediction) -> Iterator[Difference]:
-        """A plan that succeeds must name all data that a confirmation then destroys."""
+    def compare_question(self, plan: Prediction, question: Prediction, late_data: set[str]) -> Iterator[Difference]:
+        """A plan that succeeds must name all data that a confirmation then destroys, except the `late_data`."""
         listed = question.certain & self._observer.existing_data()
-        for key in sorted(listed - plan.losses - plan.held) if plan.says_ready else ():
+        for key in sorted(listed - plan.losses - plan.held - late_data) if plan.says_ready else ():
             yield Difference(Kind.UNANNOUNCED_QUESTION, key, plan)
 
     def finish_step(self) -> Iterator[Difference]:

@@ -160,8 +160,7 @@ class PreviewingUser:
         declined: set[str] = set()
         late_data = step.late_data
         for _ in range(MAX_QUESTIONS):
-            waiting = [key_of(item["kind"], item["name"]) for item in await self._confirm("")]
-            key = next((key for key in waiting if key not in declined), None)
+            key = next((key for key in await self._list_waiting() if key not in declined), None)
             if key is None:
                 return
             if not await self._answer(key, step.answer, late_data, plan):
@@ -175,7 +174,7 @@ class PreviewingUser:
             return False
         question = read_confirmation(reviews[0])
         if not reviews[0]["obstacle"]:
-            self._report(self._comparison.compare_question(plan, question))
+            self._report(self._comparison.compare_question(plan, question, self._disturbances.late_data))
         keeps = answer is Answer.KEEP and reviews[0]["canKeep"]
         message = self._observer.message(key)
 
@@ -202,10 +201,25 @@ class PreviewingUser:
         effects = await self._wait_for_rest()
         self._compare_losses(prediction, effects)
         is_released = keeps and message != self._observer.message(key)
-        if not (effects.subjects or is_released):
-            self._report([Difference(Kind.NO_EFFECT, key, prediction)])
-            return False
-        return True
+        if effects.subjects or is_released or await self._has_progressed(key, prediction):
+            return True
+        self._report([Difference(Kind.NO_EFFECT, key, prediction)])
+        return False
+
+    async def _has_progressed(self, key: str, answered: Prediction) -> bool:
+        """Whether an answer without deletions has ended an obstacle, or has led to a question about more data."""
+        if not answered.losses:
+            return self._observer.unready().get(key) in (None, "RolledBack")
+        for other in await self._list_waiting():
+            for review in await self._confirm(f"{_argument(other)} --dry-run"):
+                losses = read_confirmation(review).losses
+                is_new = other != key or losses - answered.losses
+                if losses and is_new and not review["obstacle"]:
+                    return True
+        return False
+
+    async def _list_waiting(self) -> list[str]:
+        return [key_of(item["kind"], item["name"]) for item in await self._confirm("")]
 
     async def _confirm(self, arguments: str) -> list[Object]:
         """Returns what `confirm` lists, or nothing if it fails."""

@@ -1,0 +1,54 @@
+"""Faults that the variants `previews` and `omissions` must notice. Most make a preview lie."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from hooks.cli.plan.output import Highlight, Risk
+from hooks.common.advice import Message
+from tests.properties.driver.planted import PlantedFault, always, wrong_result
+from tests.properties.preview_campaign.comparison import Kind
+
+
+def _without_changes(report: Any, *_: Any) -> Any:
+    components = [component | {"changes": []} for component in report.data["components"]]
+    return report._replace(has_changes=False, data=report.data | {"components": components})
+
+
+def _as_success(report: Any, *_: Any) -> Any:
+    return report._replace(succeeds=True)
+
+
+def _with_all_as_lost(highlights: Any, planned: Any) -> Any:
+    return [*highlights, *(Highlight(Risk.DELETES_DATA, f"{step.kind} {step.path}") for step in planned)]
+
+
+def _without_obstacles(losses: Any, *_: Any) -> Any:
+    return losses._replace(obstacles=Message())
+
+
+FAULTS = {
+    "a plan has no risks": PlantedFault(
+        "cli.plan.output:_group_highlights", always({}), 8, f"plan: {Kind.UNNAMED_LOSS}"
+    ),
+    "a plan has no changes": PlantedFault(
+        "cli.plan.component_report:build_report", wrong_result(_without_changes), 1, f"plan: {Kind.UNEXPECTED_CHANGE}"
+    ),
+    "every plan succeeds": PlantedFault(
+        "cli.plan.component_report:build_report", wrong_result(_as_success), 72, f"plan: {Kind.NOT_READY}"
+    ),
+    "a plan calls every changed resource lost": PlantedFault(
+        "cli.plan.aruba:_find_highlights", wrong_result(_with_all_as_lost), 30, f"plan: {Kind.SURVIVAL}"
+    ),
+    "confirm sees no obstacle": PlantedFault(
+        "cli.confirm.component:find_component_losses",
+        wrong_result(_without_obstacles),
+        67,
+        f"confirm: {Kind.NO_EFFECT}",
+    ),
+}
+OMISSION_FAULTS = {
+    "a consent covers everything": PlantedFault(
+        "common.kube_types.confirmed_data:ConfirmedData.covers", always(True), 6, f"confirm: {Kind.UNNAMED_LOSS}"
+    ),
+}
