@@ -305,6 +305,49 @@ async def test_a_service_is_retired_with_one_answer_while_its_last_backup_is_kep
         await platform.user.until(is_retired, within=900)
 
 
+@asynccontextmanager
+async def child_with_last_backup_waits(step):
+    async with running_both_operators(**ASKING, kinds=("Backup",)) as platform:
+        backup = cloud_manifest("Backup", "last", ORPHAN, volumeReference="data")
+        await platform.user.apply(blueprint("shop", PROJECT, disk(), backup, claim("cache")))
+        await platform.deploy(SETTINGS, child("shop"))
+        await (platform.deploy(SETTINGS) if step == "prune" else platform.user.delete("Component", "app"))
+        await until_asked(platform.user)
+        yield platform
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize(
+    ("step", "lost", "remaining"),
+    [("prune", ["cache", "data", "last"], ["last"]), ("delete", ["cache"], ["data", "last"])],
+)
+async def test_confirm_says_whether_the_source_of_a_childs_last_backup_remains(step, lost, remaining):
+    async with child_with_last_backup_waits(step) as platform:
+        shown = await confirm(platform.user)
+        assert (names(shown["losses"]), names(shown["remains"])) == (lost, remaining)
+        assert names(shown["keeps"]) == ["data", "last"]
+        await platform.user.until_gone("Component", "shop", within=900)
+        assert await platform.cloud_kinds() == ["Backup", *(["BlockStorage"] if "data" in remaining else []), "Project"]
+
+
+@pytest.mark.quick
+async def test_a_consent_that_is_written_by_hand_leaves_the_source_of_a_childs_last_backup():
+    async with child_with_last_backup_waits("prune") as platform:
+        user = platform.user
+        await user.annotate("Component", "app", {CONFIRM: ",".join((await user.status())["unconfirmed"])})
+        await user.until_gone("Component", "shop", within=900)
+        assert await platform.cloud_kinds() == ["Backup", "BlockStorage", "Project"]
+
+
+@pytest.mark.quick
+async def test_nothing_asks_about_a_disk_that_was_refused_before_it_got_a_resource():
+    async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
+        await platform.user.deploy(PROJECT, disk("lv"))
+        await platform.user.until_status("Processing", "Nothing was sent to the cloud")
+        await platform.deploy(PROJECT, disk("longer-name"))
+        await platform.user.until_gone("BlockStorage", "lv", within=120)
+
+
 @pytest.mark.quick
 async def test_without_a_question_a_kept_backup_still_keeps_its_source():
     async with running_both_operators(kinds=("Backup",)) as platform:

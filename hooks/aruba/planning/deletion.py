@@ -6,7 +6,7 @@ It asks the engine, with the objects of the cluster alone, because the person wh
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from hooks.aruba.engine.decide.confirmation import find_lost_data
+from hooks.aruba.engine.decide.confirmation import find_deleted_resources, find_lost_data
 from hooks.aruba.engine.decide.deletion_guards import find_objections
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.observe.claimants import CandidateCache
@@ -43,6 +43,8 @@ class DeletionForecast(NamedTuple):
     """The objects that go on using it. The deletion waits for these."""
     obstacles: Message = Message()
     """What blocks the deletion whatever a person confirms."""
+    kept: tuple[OtherObject, ...] = ()
+    """Those of the contents whose resources remain."""
 
 
 async def forecast_deletion(item: Raw, catalog: Catalog, objects: ShadowObjects, now: datetime) -> DeletionForecast:
@@ -57,12 +59,14 @@ async def forecast_deletion(item: Raw, catalog: Catalog, objects: ShadowObjects,
     descendants = (descendant.object for descendant in found.descendants if descendant.has_resource)
     contents = (*([ctx.as_object] if may_exist else []), *descendants)
     if any(objection.effect is ObjectionEffect.ORPHAN for objection in objections):
-        return DeletionForecast(contents=contents)
+        return DeletionForecast(contents=contents, kept=contents)
     copies = tuple(copy.object for copy in found.copies if copy.object.deleting and copy.loses_resource)
     blocks = (objection for objection in objections if objection.effect is ObjectionEffect.BLOCK)
     obstacles = Message.join(objection.message for objection in blocks if not objection.needs_consent)
     users = tuple(user for user in found.remaining_users if user.namespace == ctx.as_object.namespace or user.id)
-    return DeletionForecast(tuple(find_lost_data(ctx, found)), contents, copies, users, obstacles)
+    deleted = {other.uid for other in find_deleted_resources(ctx, found)}
+    kept = tuple(other for other in contents if other.uid not in deleted)
+    return DeletionForecast(tuple(find_lost_data(ctx, found)), contents, copies, users, obstacles, kept)
 
 
 async def _build_context(item: Raw, catalog: Catalog, objects: ShadowObjects, now: datetime) -> Context:

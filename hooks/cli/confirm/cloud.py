@@ -39,6 +39,7 @@ async def find_cloud_losses(
         lost=tuple(_describe(other, catalog) for other in lost),
         copies=tuple(ObjectKey(str(copy.kind), copy.namespace, copy.name) for copy in forecast.copies),
         billed=list_billed(map(_as_raw, (*forecast.contents, *forecast.copies)), catalog),
+        remaining=list_billed((_as_raw(other) for other in forecast.kept), catalog),
         obstacles=forecast.obstacles or (_describe_users(target.key, forecast) if waits_for_users else Message()),
         notes=notes,
     )

@@ -55,7 +55,13 @@ async def find_component_losses(reader: CachedReader, obj: ObjectView, tokens: C
     kept = await _find_kept(reader, request, confirmed, preview)
     obstacles = await find_obstacles(component, preview) or _describe_mounted(preview, confirmed)
     copy_keys = tuple(ObjectKey(item.key.kind, item.key.namespace, item.key.name, item.key.group) for item in copies)
-    return Losses(tuple(dict.fromkeys(lost)), copy_keys, list_billed(kept, catalog), obstacles)
+    return Losses(
+        lost=tuple(dict.fromkeys(lost)),
+        copies=copy_keys,
+        billed=list_billed(kept, catalog),
+        remaining=list_billed(_find_remaining(preview, preview), catalog),
+        obstacles=obstacles,
+    )
 
 
 def _build_request(component: Component, confirmed: Collection[Key], tokens: Collection[str]) -> DeletionRequest:
@@ -143,17 +149,29 @@ async def _find_kept(
     reader: CachedReader, request: DeletionRequest, confirmed: Collection[Key], preview: DeletionPreview
 ) -> list[Raw]:
     """Returns the objects whose resources remain after the answer `keep`, together with all that they need."""
-    snapshot = preview.forecast.snapshot
-    candidates = {obj.key: obj.live for obj in preview.deleted}
-    candidates |= {key: snapshot.live[key] for key in preview.forecast.deletions.objects}
-    if not any(snapshot.policies.kinds[key[:2]].external for key in candidates):
+    kinds = preview.forecast.snapshot.policies.kinds
+    if not any(kinds[key[:2]].external for key in _find_concerned(preview)):
         return []
     orphan = {"deletePolicy": DeletePolicy.ORPHAN}
     keeps_all = not confirmed
     items = [item.model_copy(update=orphan) if keeps_all or item.key in confirmed else item for item in request.items]
     answered = await preview_deletions(reader.objects.cluster, request._replace(items=items))
-    destroyed = {obj.key for obj in answered.deleted if obj.loss != RESOURCE_IS_KEPT}
-    return [live for key, live in candidates.items() if key not in destroyed]
+    return _find_remaining(preview, answered)
+
+
+def _find_remaining(preview: DeletionPreview, result: DeletionPreview) -> list[Raw]:
+    """Returns those of the objects of the preview whose resources survive the result of an answer."""
+    destroyed = {obj.key for obj in result.deleted if obj.loss != RESOURCE_IS_KEPT}
+    return [live for key, live in _find_concerned(preview).items() if key not in destroyed]
+
+
+def _find_concerned(preview: DeletionPreview) -> dict[Key, Raw]:
+    """Returns the objects that the Component and its removed children no longer need, whatever happens to them."""
+    snapshot = preview.forecast.snapshot
+    relatives = snapshot.related.relatives or Relatives()
+    of_children = {key: live for key, live in relatives.objects.items() if key in relatives.members}
+    own = {key: snapshot.live[key] for key in preview.forecast.deletions.objects}
+    return of_children | {obj.key: obj.live for obj in preview.deleted} | own
 
 
 def _describe_mounted(preview: DeletionPreview, confirmed: Collection[Key]) -> Message:

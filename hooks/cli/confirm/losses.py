@@ -13,7 +13,7 @@ from hooks.cli.shared.facts import read_facts
 from hooks.cli.shared.views import ObjectKey, parse_cloud_object
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity, resource_entry
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 
 
 class Listed(NamedTuple):
@@ -39,6 +39,8 @@ class Losses(NamedTuple):
     """The backups and snapshots that were deleted together with the data, and would otherwise ask again."""
     billed: tuple[Listed, ...] = ()
     """What the answer `keep` leaves in the cloud."""
+    remaining: tuple[Listed, ...] = ()
+    """Those of them that a confirmation leaves too."""
     obstacles: Message = Message()
     """Why the deletion would not start despite a confirmation."""
     notes: tuple[str, ...] = ()
@@ -49,6 +51,7 @@ class Losses(NamedTuple):
             lost=tuple(dict.fromkeys(item for part in parts for item in part.lost)),
             copies=tuple(dict.fromkeys(key for part in parts for key in part.copies)),
             billed=tuple(dict.fromkeys(item for part in parts for item in part.billed)),
+            remaining=tuple(dict.fromkeys(item for part in parts for item in part.remaining)),
             obstacles=Message.join(part.obstacles for part in parts),
             notes=tuple(dict.fromkeys(note for part in parts for note in part.notes)),
         )
@@ -71,7 +74,7 @@ def list_billed(objects: Iterable[Raw], catalog: Catalog) -> tuple[Listed, ...]:
     for live in filter(_is_cloud_object, objects):
         if live["kind"] == SCHEDULE.kind:
             billed.append(Listed(Identity.of(live), "it goes on making copies"))
-        elif is_billable(live["kind"]):
+        elif is_billable(live["kind"]) and (dig(live, "status", "resourceID") or not live.get("status")):
             billed.append(Listed(Identity.of(live), describe_resource(live, catalog)))
     return tuple(sorted(set(billed)))
 

@@ -40,9 +40,9 @@ def print_review(review: Review, args: Namespace) -> None:
             lines += wrap_message(for_cluster(Message("", (advice,)), args))
     if review.keeping and not obj.deleting:
         lines += wrap_message("If the manifests were removed by mistake, do not answer, but restore them.")
-    if review.keeping:
+    if review.keeping and (obstacles or not args.yes):
         lines += wrap_message("To keep the data and stop managing it, answer keep, or pass --keep.")
-        lines += _format_list("These resources then remain in the cloud, and are still billed:", review.losses.billed)
+        lines += _format_list("With keep, these resources remain and are still billed:", review.losses.billed)
     print(*lines, sep="\n", flush=True)
 
 
@@ -54,6 +54,9 @@ def _describe_losses(review: Review) -> Iterator[str]:
     yield from _format_list("It keeps these backups, which are still billed, but THEY MAY BE LOST:", endangered)
     if review.keeping and not (losses.lost or losses.obstacles):
         yield "  A confirmation destroys no data."
+    others = [item for item in losses.remaining if item.identity not in {backup.identity for backup in endangered}]
+    if not losses.obstacles:
+        yield from _format_list("After a confirmation, these resources remain and are still billed:", others)
     for note in losses.notes:
         yield from wrap_message(note)
 
@@ -86,6 +89,7 @@ def _review_as_json(review: Review) -> Raw:
         "canKeep": bool(review.keeping),
         "obstacle": review.losses.obstacles.cause or None,
         "losses": [_loss_as_json(item) for item in review.losses.lost],
+        "remains": [_identity_as_json(item.identity) for item in review.losses.remaining],
         "keeps": [_identity_as_json(item.identity) for item in review.losses.billed] if review.keeping else [],
     }
 

@@ -64,7 +64,8 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
     """Raises `CommandError` if the object needs no consent, or if its losses cannot be found."""
     annotations = [annotation for advice in obj.message.advice for annotation in consent_annotations(advice)]
     if not annotations:
-        raise CommandError(f"{obj.key} does not wait for a confirmation", obj.key.advise(EXPLAIN))
+        state = f". {obj.message.cause}" if obj.deleting and obj.message.cause else ""
+        raise CommandError(f"{obj.key} does not wait for a confirmation{state}", obj.key.advise(EXPLAIN))
     answers = [await _limit_consent(reader, obj, change) for change in await _as_changes(reader, annotations)]
     losses = Losses.join([found for _, found in answers])
     copies = await _as_changes(reader, map(_allow_deletion, losses.copies))
@@ -88,7 +89,7 @@ async def _limit_consent(reader: CachedReader, waiting: ObjectView, change: Chan
         is_plain = waiting.reason == CONFIRMATION_REQUIRED
         if is_plain:  # allow-delete would also override the guards that object only later, such as for a new backup
             annotations = {DELETION_CONFIRMED: target.uid}
-        losses = await find_cloud_losses(reader, target, annotations, waits_for_users=is_plain)
+        losses = await find_cloud_losses(reader, target, annotations, waits_for_users=target.uid == waiting.uid)
         annotations[CONFIRMED_DATA] = _limit_cloud_consent(target, annotations, losses.confirmed_data)
     else:
         return change, Losses()

@@ -285,6 +285,30 @@ async def test_a_volume_that_is_still_used_is_not_confirmed():
 
 
 @pytest.mark.quick
+async def test_the_risk_to_a_kept_backup_is_not_confirmed_while_other_copies_are_in_the_way():
+    async with asking_with(PROJECT, VOLUME, BACKUP, shop.renamed(BACKUP, "last", delete_policy="orphan")) as system:
+        await system.delete_and_wait("Backup", "last")
+        await system.delete("BlockStorage", "shop")
+        await asyncio.sleep(120)
+        with pytest.raises(CommandError, match=r"[Ss]till used by Backup default/shop"):
+            await run_command(system, "confirm blockstorage/shop --yes")
+        assert await confirmed_objects(system) == set()
+
+
+@pytest.mark.quick
+async def test_the_status_has_one_command_for_the_copies_that_keep_a_volume_in_use():
+    async with running_system(kinds=("Backup",)) as system:
+        await shop.apply_and_wait(system, PROJECT, VOLUME, BACKUP, shop.renamed(BACKUP, "older"))
+        await system.delete("BlockStorage", "shop")
+        await system.until_reason("BlockStorage", "shop", "InUse")
+        with pytest.raises(CommandError, match=r"does not wait for a confirmation. Still used by Backup default/older"):
+            await run_command(system, "confirm blockstorage/shop --yes")
+        [advice] = read_message(status := await system.status("BlockStorage", "shop"), status["message"]).advice
+        await run_line(advice.command_line, system.kube)
+        await system.until_gone("BlockStorage", "shop", within=600)
+
+
+@pytest.mark.quick
 async def test_an_answer_that_another_obstacle_would_leave_without_effect_is_not_recorded():
     async with asking_with(PROJECT, VOLUME) as system:
         await system.delete("Project", "shop")
@@ -310,6 +334,7 @@ async def test_the_list_of_an_adopted_project_leaves_out_what_is_kept(capsys):
         [shown] = json.loads(capsys.readouterr().out)["waiting"]
         assert [(loss["kind"], loss["name"]) for loss in shown["losses"]] == [("BlockStorage", "shop")]
         assert [item["name"] for item in shown["keeps"]] == ["kept", "shop", "shop"]
+        assert [item["kind"] for item in shown["remains"]] == ["BlockStorage", "KMS"]
         await system.until(system.all_gone, within=600)
         assert [row["name"] for row in await system.resources("BlockStorage")] == ["kept"]
         assert len(await system.resources("KMSKey")) == 1

@@ -67,9 +67,9 @@ async def test_a_volume_deletion_waits_for_copies_and_needs_consent_if_an_orphan
     async with running_system() as system:
         await create_volume_with_copies(system)
         await system.delete(*VOLUME)
-        assert await until_object_has_reason(system, VOLUME, "InUse") == (
+        assert (await until_object_has_reason(system, VOLUME, "InUse")).startswith(
             "Still used by Backup default/year-end, Snapshot default/before-upgrade. "
-            "Delete these first, if you no longer need their data"
+            "Delete these first, if you no longer need their data. To delete the copies"
         )
         await system.delete(*SNAPSHOT)
         await asyncio.sleep(60)

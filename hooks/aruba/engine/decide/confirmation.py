@@ -44,7 +44,11 @@ def check_confirmation(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
 
 
 def find_lost_data(ctx: Context, facts: DeletionFacts) -> list[OtherObject]:
-    """Returns the objects with data whose resources the deletion destroys. An orphaned owner keeps its contents."""
+    return [other for other in find_deleted_resources(ctx, facts) if other.kind.holds_data]
+
+
+def find_deleted_resources(ctx: Context, facts: DeletionFacts) -> list[OtherObject]:
+    """Returns the objects whose resources the deletion destroys. An orphaned owner keeps its contents."""
     orphaned = {item.object.id.lower() for item in facts.descendants if item.policies.deletion == "orphan"}
     lost = [ctx.as_object] if facts.deletes_resource and facts.may_exist else []
     for descendant in facts.descendants:
@@ -53,7 +57,7 @@ def find_lost_data(ctx: Context, facts: DeletionFacts) -> list[OtherObject]:
         is_kept_with_owner = not (orphaned.isdisjoint(owner_ids) or other.allows_deletion)
         if descendant.loses_resource and not is_kept_with_owner:
             lost.append(other)
-    return [other for other in lost if other.kind.holds_data]
+    return lost
 
 
 def _has_confirmation(other: OtherObject) -> bool:

@@ -32,6 +32,7 @@ from hooks.aruba.model.phases import Phase, Reason
 from hooks.aruba.model.remedies import advise_step
 from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
 from hooks.common.advice import Advice, Message, Tool
+from hooks.common.advice.remedies import advise_deleting_copies
 from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
@@ -146,6 +147,8 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
         step = USERS_ADVICE if len(users) > 1 else ONE_USER_ADVICE
         if all(user.kind.source is not None for user in users):
             step = COPIES_ADVICE
+            own = [user.object_name for user in users if user.namespace == assessment.parent.metadata.namespace]
+            report = report._replace(advice=(advise_deleting_copies(own),) if own else ())
         elif all(user.kind.source or user.kind.invocation for user in users):
             step = RESTORES_ADVICE
         return _warn_of_data_loss(assessment, report._replace(message=f"{report.message}. {step}"))

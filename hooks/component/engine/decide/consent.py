@@ -36,8 +36,8 @@ def unlisted_tokens(unlisted: Iterable[Identity]) -> list[str]:
 def annotate_before_deletion(live: Raw, policies: DeletePolicies, *, keeps_resource: bool) -> Annotations:
     """Returns the annotations to change before an object is deleted.
 
-    If nobody was asked because the object's resource is kept, the list is empty. The object's operator then asks if it
-    would destroy something after all.
+    If nobody was asked because the object's resource is kept or absent, the list is empty. The object's operator then
+    asks if it would destroy something after all.
     """
     if not _may_ask(live, policies):
         return {}

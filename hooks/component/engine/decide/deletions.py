@@ -28,6 +28,7 @@ from hooks.component.engine.decide.protection import (
 from hooks.component.engine.decide.removal import Removal, plan_removal
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
+from hooks.component.engine.read.described import lacks_resource
 from hooks.component.engine.read.workloads import claim_names
 from hooks.component.model.kinds import CONFIG_MAP, CRD, JOB, NAMESPACE, PVC, SECRET, SERVING_KINDS, covers_kind
 from hooks.component.model.status import Item, Key
@@ -45,7 +46,7 @@ class Deletions(NamedTuple):
     removal: Removal = Removal()
     """With an obstacle in it, nothing is deleted."""
     harmless: frozenset[Key] = frozenset()
-    """The objects that need no confirmation only because their external resources are kept."""
+    """The objects that need no confirmation only because their external resources are kept, or were never created."""
 
     @property
     def with_loss(self) -> list[Key]:
@@ -78,12 +79,13 @@ def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], s
     if not asking or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS:
         return frozenset()
     removal = plan_removal(verdicts | dict.fromkeys(asking, Verdict.YES), records, snapshot)
-    destroyed = {*asking, *removal.parts} - removal.orphaned - removal.kept.keys()
+    uncreated = {key for key in asking if lacks_resource(key, snapshot.live[key], kinds)}
+    destroyed = {*asking, *removal.parts} - removal.orphaned - removal.kept.keys() - uncreated
     loses_resource = any(kinds[key[:2]].data and kinds[key[:2]].external for key in destroyed)
     may_lose_parts = loses_resource or bool(removal.obstacles)
     harmless = set()
     for key in asking:
-        keeps_resource = key in removal.orphaned or alone[key].loss == RESOURCE_IS_KEPT
+        keeps_resource = key in removal.orphaned | uncreated or alone[key].loss == RESOURCE_IS_KEPT
         loses_other_data = bool(snapshot.pvcs_of(key).items) or (may_lose_parts and key[:2] in kinds.data_containers)
         if keeps_resource and not loses_other_data:
             harmless.add(key)

@@ -153,7 +153,7 @@ class DeletePolicies(NamedTuple):
     token_limit: ConfirmedData | None = None
     """The same for the deletions that `tokens` confirm."""
     harmless: frozenset[Key] = frozenset()
-    """The objects whose external resources are kept, so that the rules for data ask no question about them."""
+    """The objects whose external resources are kept or absent, so that no rule for data asks about them."""
 
 
 def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:

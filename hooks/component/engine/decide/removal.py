@@ -12,6 +12,7 @@ from enum import Enum, auto
 from types import MappingProxyType
 from typing import NamedTuple
 
+from hooks.common.kube_types.confirmed_data import resource_entry
 from hooks.common.kube_types.kind_description import ObjectSwitch
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.protection import Verdict, consent_token
@@ -19,7 +20,7 @@ from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import has_owner, have_same_owner, is_deleting, is_foreign, owner_of
 from hooks.component.engine.observe.relations import Relations
 from hooks.component.engine.read.annotations import own_delete_policy
-from hooks.component.engine.read.described import content_parents, copied_keys, find_switch
+from hooks.component.engine.read.described import content_parents, copied_keys, find_switch, resource_id
 from hooks.component.engine.read.digest import digest
 from hooks.component.model.descriptions import GroupKind
 from hooks.component.model.helm import annotations_of
@@ -247,10 +248,28 @@ class _RemovalPlanner:
 
     def _may_outlive(self, copy: Key, source: Key) -> bool:
         """Says whether a copy is kept without its source. The copy may be lost then, so a person must decide that."""
-        if source not in self._verdicts or source not in copied_keys(copy, self._objects[copy], self._kinds):
+        if source not in copied_keys(copy, self._objects[copy], self._kinds):
             return False
-        is_confirmed = consent_token(self._objects[source]) in self._snapshot.policies.tokens
-        return is_confirmed or self._verdicts[source] is Verdict.AFTER_CONSENT or self._has_release(source)
+        if self._is_risk_listed(copy):
+            return True
+        asking = self._find_asking(source)
+        if asking not in self._verdicts:
+            return False
+        is_confirmed = consent_token(self._objects[asking]) in self._snapshot.policies.tokens
+        return is_confirmed or self._verdicts[asking] is Verdict.AFTER_CONSENT or self._has_release(asking)
+
+    def _is_risk_listed(self, copy: Key) -> bool:
+        """Says whether `confirm` has shown that the copy may be lost, here or for the pruning of a parent."""
+        policies = self._snapshot.policies
+        entry = resource_entry(resource_id(copy, self._objects[copy], self._kinds))
+        return any(entry in limit.entries for limit in (policies.token_limit, policies.deletion_limit) if limit)
+
+    def _find_asking(self, key: Key) -> Key:
+        """Returns the object whose confirmation decides about this one. The preview of a pruning includes children."""
+        members = self._relatives.members
+        while self._relatives.is_preview and not self._snapshot.deleting and key in members:
+            key = members[key]
+        return key
 
     def _is_deleted_earlier(self, key: Key, other: Key) -> bool:
         records = self._records

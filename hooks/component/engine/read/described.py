@@ -4,7 +4,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import Any
 
 from hooks.common.kube_types.kind_description import ObjectSwitch, Reference
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import Kinds, target_kind
 from hooks.component.model.helm import annotations_of
@@ -77,6 +77,12 @@ def resource_id(key: Key, obj: Raw, kinds: Kinds) -> str:
     """Returns the ID of the object's resource in lower case, or an empty string."""
     path = kinds[key[:2]].idField
     return str(next(field_values(obj, path), None) or "").lower() if path else ""
+
+
+def lacks_resource(key: Key, obj: Raw, kinds: Kinds) -> bool:
+    """Says whether the object's operator has seen it, and reports no resource. Without a status, that is unknown."""
+    is_observed = dig(obj, "status", "observedGeneration") is not None
+    return is_observed and bool(kinds[key[:2]].idField) and not resource_id(key, obj, kinds)
 
 
 def has_handed_over(key: Key, obj: Raw, kinds: Kinds) -> bool:
