@@ -66,12 +66,13 @@ class RealSystem(RealTimeSystem):
 
 
 @asynccontextmanager
-async def real_system(cluster: ControlPlane, folder: Path) -> AsyncIterator[RealSystem]:
-    """Starts everything for the cluster, and stops it in order at the end."""
+async def real_system(cluster: ControlPlane, folder: Path, **variables: str) -> AsyncIterator[RealSystem]:
+    """Starts everything for the cluster, and stops it in order at the end. `variables` are further settings."""
     async with AsyncExitStack() as stack:
         cloud = await serve_app(stack, Simulator(SystemClock(), timings=FAST).app)
         kube = await stack.enter_async_context(cluster.client())
         system = RealSystem(cluster, cloud, kube)
+        system.environ |= variables
         stack.push_async_callback(system.cloud.aclose)
         await install(kube)
         hooks = await _start_webhooks(stack, system)

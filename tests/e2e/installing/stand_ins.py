@@ -31,7 +31,7 @@ async def running_stand_ins(cluster: ControlPlane) -> AsyncIterator[None]:
     server = EmptyApi()
     async with cluster.client() as kube:
         with closing(await asyncio.start_unix_server(server.serve, cluster.egress)):
-            tasks = asyncio.gather(_bind_claims(kube), server.inject_ca(kube))
+            tasks = asyncio.gather(bind_claims(kube), server.inject_ca(kube))
             try:
                 yield
             finally:
@@ -77,7 +77,7 @@ class EmptyApi:
         return context
 
 
-async def _bind_claims(kube: AsyncClient) -> None:
+async def bind_claims(kube: AsyncClient) -> None:
     async for change, claim in changes(kube, "/api/v1/persistentvolumeclaims"):
         if change == "ADDED":
             path = "/api/v1/namespaces/{namespace}/persistentvolumeclaims/{name}/status".format(**claim["metadata"])
