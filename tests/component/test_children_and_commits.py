@@ -74,6 +74,16 @@ async def test_the_preview_of_a_rollback_waits_for_a_broken_child_that_it_takes_
         assert (await team.states())["shop"] == "RollingBack"
 
 
+async def test_a_plan_knows_that_the_setting_prune_makes_a_deleted_child_ask(tmp_path):
+    database = {"apps/db.yaml": child("db"), "db/a.yaml": claim("data")}
+    async with git_team(tmp_path, FILES | database, root_prune="automatic", prune="confirm-deletion") as team:
+        planned = await team.plan(FILES)
+        assert planned.code == 1
+        assert planned.says("it needs a confirmation, because it would delete PersistentVolumeClaim default/data")
+        await team.merge(FILES)
+        assert (await team.states())["db"] == "DeletionBlocked"
+
+
 @pytest.mark.parametrize(("trouble", "within"), [("broken", 5), ("suspended", 5), ("stuck", 45)])
 async def test_a_parent_that_cannot_apply_the_commit_does_not_hold_up_its_children(trouble, within):
     async with running_pipeline(FILES) as pipeline:

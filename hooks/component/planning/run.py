@@ -216,6 +216,7 @@ class ComponentRun:
             raise NoPlanError("the Component is being deleted: wait until it is gone")
         try:
             if self.is_deleted:
+                component = component._replace(default_prune=ports.options().prune)
                 return await delete_inventory(component, Propagation.DELETE, ports, deadline)
             return await apply_component(component, ports, deadline)
         except RequestFailed as error:
