@@ -75,6 +75,12 @@ def move_between_components(difference: Difference, situation: Situation) -> boo
     return difference.kind in (Kind.NOT_READY, Kind.UNPLANNED_OBJECT) and is_affected
 
 
+def guard_of_a_cloud_child(difference: Difference, situation: Situation) -> bool:
+    """An answer without data ends the guard of one cloud object. Its children then report their own guards."""
+    has_passed_guard = situation.observer.unready().get(difference.subject) == "ChildrenExist"
+    return difference.kind is Kind.NO_EFFECT and has_passed_guard and not difference.prediction.losses
+
+
 TOLERATED = (
     broken_workload,
     suspension,
@@ -83,6 +89,7 @@ TOLERATED = (
     wait_for_earlier_commit,
     deletion_by_earlier_commit,
     move_between_components,
+    guard_of_a_cloud_child,
 )
 
 
