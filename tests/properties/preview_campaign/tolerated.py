@@ -10,7 +10,7 @@ from tests.properties.preview_campaign.comparison import Difference, Kind
 from tests.properties.preview_campaign.history import Action, Step
 from tests.properties.preview_campaign.observer import Observer
 from tests.properties.preview_campaign.predictions import Prediction
-from tests.properties.preview_campaign.repository import Option, key_of, kind_of
+from tests.properties.preview_campaign.repository import Option, key_of, kind_of, name_of
 
 
 class Situation(NamedTuple):
@@ -18,6 +18,8 @@ class Situation(NamedTuple):
     """The steps so far, with the current one."""
     unfinished: Sequence[Prediction]
     """The predictions since the system was last at rest, with the current one."""
+    objects_at_preview: set[str]
+    """The objects that existed when the current step was previewed."""
     observer: Observer
 
 
@@ -57,7 +59,7 @@ def wait_for_earlier_commit(difference: Difference, situation: Situation) -> boo
 
 
 def deletion_by_earlier_commit(difference: Difference, situation: Situation) -> bool:
-    """A deletion for the earlier commit begins after the plan has read the cluster, and a revert cannot stop it."""
+    """The operator acts on the earlier commit only after the plan, and a deletion that follows from it then waits."""
     observer = situation.observer
     announced = _announced(situation.unfinished[:-1]) & observer.live.keys()
     deleting = (key for key in announced if "deletionTimestamp" in observer.live[key]["metadata"])
@@ -81,6 +83,15 @@ def guard_of_a_cloud_child(difference: Difference, situation: Situation) -> bool
     return difference.kind is Kind.NO_EFFECT and has_passed_guard and not difference.prediction.losses
 
 
+def data_created_after_the_plan(difference: Difference, situation: Situation) -> bool:
+    """The operator creates an object for the earlier commit after the plan of the commit that drops it again."""
+    stateful_set = key_of("StatefulSet", name_of(difference.subject).removeprefix("data-").removesuffix("-0"))
+    is_announced = not _announced(situation.unfinished[:-1]).isdisjoint((difference.subject, stateful_set))
+    is_new = difference.prediction.command == "plan" and difference.subject not in situation.objects_at_preview
+    kinds = (Kind.UNNAMED_LOSS, Kind.UNANNOUNCED_QUESTION, Kind.UNPLANNED_OBJECT, Kind.UNEXPECTED_CHANGE)
+    return difference.kind in kinds and is_announced and is_new
+
+
 TOLERATED = (
     broken_workload,
     suspension,
@@ -88,6 +99,7 @@ TOLERATED = (
     drift_of_unchanged_cloud_object,
     wait_for_earlier_commit,
     deletion_by_earlier_commit,
+    data_created_after_the_plan,
     move_between_components,
     guard_of_a_cloud_child,
 )

@@ -51,6 +51,7 @@ class PreviewingUser:
         self._disturbances = Disturbances(env)
         self._steps: list[Step] = []
         self._repository: Repository = {}
+        self._objects_at_preview: set[str] = set()
         self._is_disturbed = False
         self._has_destroyed = False
 
@@ -63,6 +64,7 @@ class PreviewingUser:
         self._steps.append(step)
         self._is_disturbed |= step.action in _DISTURBING
         self._has_destroyed = False
+        self._objects_at_preview = set(self._observer.live)
         prediction = await self._preview_and_act(step)
         if prediction is None:
             self._result.log("skipped")
@@ -268,7 +270,7 @@ class PreviewingUser:
         self._report(self._comparison.compare_losses(prediction, effects))
 
     def _report(self, differences: Iterable[Difference]) -> None:
-        situation = Situation(self._steps, self._comparison.unfinished, self._observer)
+        situation = Situation(self._steps, self._comparison.unfinished, self._objects_at_preview, self._observer)
         for difference in differences:
             if tolerance := find_tolerance(difference, situation):
                 self._result.log(f"tolerated ({tolerance}): {difference}")
