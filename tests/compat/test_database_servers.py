@@ -1,13 +1,15 @@
-"""The release changes neither flavor, address nor billing period of a DBaaS. The upgrade must not begin to do so."""
+"""An older release changes neither flavor, address nor billing period of a DBaaS. An upgrade must not begin that."""
 
 import pytest
 
 from tests.compat.cloud_state import find_writes, reconcile_now
+from tests.compat.trees import Tree
 from tests.compat.upgrade import upgrade_cluster
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.manifests import cloud_object, ref
+from tests.support.releases import BEFORE_DATABASE_SERVER_EDITS, extract_release
 
 pytestmark = [pytest.mark.sweep, pytest.mark.real_time, pytest.mark.kinds("DBaaS", "ElasticIP")]
 DBAAS = "DBaaS"
@@ -21,7 +23,8 @@ REASONS = {
 }
 
 
-async def test_differences_that_the_release_has_left_cause_no_write_until_an_edit(release, checkout, tmp_path):
+async def test_differences_that_the_release_has_left_cause_no_write_until_an_edit(home, checkout, tmp_path):
+    release = Tree(extract_release(BEFORE_DATABASE_SERVER_EDITS, tmp_path / "release", ".", ":!tests"), home)
     async with upgrade_cluster("aruba", tmp_path) as cluster:
         async with cluster.running(release):
             ids = await create_servers(cluster)
