@@ -1,4 +1,4 @@
-"""`rollback` does not replace a working revision unasked if the failed change has not written anything."""
+"""`rollback` needs `--to-revision` to replace a working revision if the failed change has not written anything."""
 
 import pytest
 
@@ -79,7 +79,7 @@ async def suspended_after_missing_source(user) -> str:
         *(suspended_after_template_error, suspended_after_missing_source),
     ],
 )
-async def test_a_change_that_has_written_nothing_is_not_rolled_back_unasked(user, fail) -> None:
+async def test_a_change_that_has_written_nothing_is_not_rolled_back_by_default(user, fail) -> None:
     kubectl = await install_versions(user)
     cause = await fail(user)
     for flags in ("", "--dry-run"):
