@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.confirmation import find_deleted_resources, find_lost_data
-from hooks.aruba.engine.decide.deletion_guards import find_objections
+from hooks.aruba.engine.decide.deletion_guards import check_protected_descendants, find_objections
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.observe.claimants import CandidateCache
 from hooks.aruba.engine.observe.deletion import observe_objects
@@ -60,7 +60,9 @@ async def forecast_deletion(item: Raw, catalog: Catalog, objects: ShadowObjects,
     contents = (*([ctx.as_object] if may_exist else []), *descendants)
     if any(objection.effect is ObjectionEffect.ORPHAN for objection in objections):
         return DeletionForecast(contents=contents, kept=contents)
-    copies = tuple(copy.object for copy in found.copies if copy.object.deleting and copy.loses_resource)
+    deleted_copies = tuple(copy for copy in found.copies if copy.object.deleting and copy.loses_resource)
+    copies = tuple(copy.object for copy in deleted_copies)
+    objections += tuple(check_protected_descendants(ctx, found._replace(descendants=deleted_copies)))
     blocks = (objection for objection in objections if objection.effect is ObjectionEffect.BLOCK)
     obstacles = Message.join(objection.message for objection in blocks if not objection.needs_consent)
     users = tuple(user for user in found.remaining_users if user.namespace == ctx.as_object.namespace or user.id)

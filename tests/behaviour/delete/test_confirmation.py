@@ -309,6 +309,16 @@ async def test_the_status_has_one_command_for_the_copies_that_keep_a_volume_in_u
 
 
 @pytest.mark.quick
+async def test_a_protected_backup_that_was_deleted_with_its_volume_is_an_obstacle():
+    async with asking_with(PROJECT, VOLUME, BACKUP) as system:
+        await shop.delete_objects(system, [BACKUP, VOLUME])
+        await system.until_reason("BlockStorage", "shop", ASKS)
+        await system.annotate("Backup", "shop", deletion_protection="true")
+        with pytest.raises(CommandError, match="nothing was confirmed, because Backup default/shop is protected"):
+            await run_command(system, "confirm blockstorage/shop --yes")
+
+
+@pytest.mark.quick
 async def test_an_answer_that_another_obstacle_would_leave_without_effect_is_not_recorded():
     async with asking_with(PROJECT, VOLUME) as system:
         await system.delete("Project", "shop")

@@ -10,7 +10,7 @@ from tests.properties.preview_campaign.comparison import Difference, Kind
 from tests.properties.preview_campaign.history import Action, Step
 from tests.properties.preview_campaign.observer import Observer
 from tests.properties.preview_campaign.predictions import Prediction
-from tests.properties.preview_campaign.repository import Option, key_of, kind_of, name_of
+from tests.properties.preview_campaign.repository import Option, key_of, kind_of, name_of, with_dependents
 
 
 class Situation(NamedTuple):
@@ -33,7 +33,13 @@ def broken_workload(difference: Difference, situation: Situation) -> bool:
 
 def suspension(difference: Difference, situation: Situation) -> bool:
     """A plan shows what happens after a resume, and says so. The step that resumes the object is judged in full."""
-    waiting = situation.observer.with_owners(situation.observer.suspended())
+    observer = situation.observer
+    suspended = set(observer.suspended())
+    repository = next((step.repository for step in reversed(situation.steps) if step.repository is not None), {})
+    unapplied = {name for name, entry in repository.items() if key_of(entry.kind, name) not in observer.live}
+    held = {name for name in unapplied if key_of("Component", repository[name].owner) in suspended}
+    users = {key_of(repository[name].kind, name) for name in with_dependents(repository, held)}
+    waiting = observer.with_owners(suspended | users)
     has_note = "suspended" in difference.prediction.text
     return difference.kind is Kind.NOT_READY and difference.subject in waiting and has_note
 
