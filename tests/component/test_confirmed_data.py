@@ -349,6 +349,18 @@ async def test_nothing_asks_about_a_disk_that_was_refused_before_it_got_a_resour
 
 
 @pytest.mark.quick
+async def test_an_obstacle_does_not_hide_the_data_that_is_deleted_with_a_project():
+    async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
+        await platform.deploy(SETTINGS, PROJECT)
+        await platform.user.apply(disk("protected", PROTECTED), disk("by-hand"))
+        await platform.system.until(platform.system.all_active, within=900)
+        await platform.deploy(SETTINGS)
+        shown = await confirm(platform.user, "app --dry-run")
+        assert "is protected" in shown["obstacle"]
+        assert names(shown["losses"]) == ["by-hand", "protected", "shop"]
+
+
+@pytest.mark.quick
 async def test_without_a_question_a_kept_backup_still_keeps_its_source():
     async with running_both_operators(kinds=("Backup",)) as platform:
         await platform.deploy(PROJECT, disk(), cloud_manifest("Backup", "last", ORPHAN, volumeReference="data"))

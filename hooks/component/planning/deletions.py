@@ -13,7 +13,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal, forecast_without_reading, read_pvcs
-from hooks.component.engine.decide.data_loss import CHILD_DECIDES, NO_LOSS, RESOURCE_IS_KEPT, DataLoss
+from hooks.component.engine.decide.data_loss import CHILD_DECIDES, NO_LOSS, RESOURCE_IS_KEPT, DataLoss, find_loss
 from hooks.component.engine.decide.protection import DeletePolicies, Deletion, delete_policies
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.concurrency import run_concurrently
@@ -191,11 +191,13 @@ def _list_deleted(forecast: RemovalForecast, unread: Mapping[Key, str]) -> Itera
 
 def _list_parts(forecast: RemovalForecast) -> Iterator[DeletedObject]:
     """Yields the objects without a Component that are deleted with their parents."""
-    snapshot, deleted_with = forecast.snapshot, forecast.deletions.removal.deleted_with
+    snapshot, deletions = forecast.snapshot, forecast.deletions
     members = (snapshot.related.relatives or Relatives()).members
-    for key, deletion in forecast.deletions.parts.items():
-        if key not in members and key in deleted_with:
-            yield DeletedObject(snapshot.find(key), deletion.loss, deleted_with[key], container=deleted_with[key])
+    for key, root in sorted(deletions.removal.deleted_with.items()):
+        if key not in members:
+            live, part = snapshot.find(key), deletions.parts.get(key)  # with an obstacle, the engine decides about none
+            loss = part.loss if part else find_loss(live, snapshot.policies.kinds, snapshot.pvcs_of(key))
+            yield DeletedObject(live, loss, root, container=root)
 
 
 def _with_inner_losses(forecast: RemovalForecast, deleted: Sequence[DeletedObject]) -> RemovalForecast:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from itertools import pairwise
 from typing import NamedTuple
@@ -64,6 +65,18 @@ def wait_for_earlier_commit(difference: Difference, situation: Situation) -> boo
     return difference.kind is Kind.FALSE_ALARM and bool(_announced(situation.unfinished[:-1]))
 
 
+def reference_that_the_plan_creates(difference: Difference, situation: Situation) -> bool:
+    """A plan reports an unchanged cloud object that lacks a reference, even if another Component would create that."""
+    lacking = re.findall(r"which does not change: Waiting: (\w+ \S+) does not exist", difference.prediction.text)
+    is_created = bool(lacking) and set(lacking) <= (difference.prediction.subjects or set())
+    return difference.kind is Kind.FALSE_ALARM and is_created
+
+
+def unfinished_deletion_of_a_child(difference: Difference, situation: Situation) -> bool:
+    """A plan reports a child whose deletion has already begun as an obstacle, and names its data as at risk."""
+    return difference.kind is Kind.FALSE_ALARM and " is being deleted" in difference.prediction.text
+
+
 def deletion_by_earlier_commit(difference: Difference, situation: Situation) -> bool:
     """The operator acts on the earlier commit only after the plan, and a deletion that follows from it then waits."""
     observer = situation.observer
@@ -104,6 +117,8 @@ TOLERATED = (
     cloud_question,
     drift_of_unchanged_cloud_object,
     wait_for_earlier_commit,
+    reference_that_the_plan_creates,
+    unfinished_deletion_of_a_child,
     deletion_by_earlier_commit,
     data_created_after_the_plan,
     move_between_components,

@@ -71,7 +71,7 @@ class Removal(NamedTuple):
     parts: frozenset[Key] = frozenset()
     """The objects outside the inventory that are deleted with their parent or their Component."""
     deleted_with: Mapping[Key, Key] = MappingProxyType({})
-    """For each of those parts, the object of the inventory whose deletion deletes it."""
+    """For each part, the object of the inventory whose deletion deletes it, also if an obstacle must end first."""
     orphaned: frozenset[Key] = frozenset()
     """The deleted objects whose external resources remain."""
     unchecked: frozenset[Key] = frozenset()
@@ -125,15 +125,16 @@ class _RemovalPlanner:
             for found in obstacles:
                 self._keep(found.key, found.key, self._kept, self._with_contents, found.switch is not None)
             obstacles = self._find_obstacles()
+        going = self._find_going()
+        deleted_with = {part: root for part in going - self._doomed if (root := self._find_root(part, going))}
         if obstacles:
-            return Removal(obstacles=obstacles, token=token, hidden=self._find_hidden())
+            return Removal(obstacles=obstacles, token=token, hidden=self._find_hidden(), deleted_with=deleted_with)
         unmarked = (key for key, verdict in self._verdicts.items() if verdict is not Verdict.NO)
-        kept, going = {key: self._kept[key] for key in unmarked if key in self._kept}, self._find_going()
+        kept = {key: self._kept[key] for key in unmarked if key in self._kept}
         parts, orphaned = frozenset(going - self._doomed), frozenset(self._keep_needs_of_orphaned())
         held, awaited = self._find_held(orphaned), self._find_awaited(orphaned)
         removal = Removal(kept, released, held, awaited, hidden=self._find_hidden())
         unchecked = frozenset(found.key for found in self._find_unread(going))
-        deleted_with = {part: root for part in parts if (root := self._find_root(part, going))}
         return removal._replace(parts=parts, deleted_with=deleted_with, orphaned=orphaned, unchecked=unchecked)
 
     def _find_root(self, key: Key, going: set[Key]) -> Key | None:
