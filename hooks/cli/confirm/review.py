@@ -14,6 +14,7 @@ from hooks.cli.shared.consents import Annotation, consent_annotations, keeping_a
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.remedies import EXPLAIN
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key
+from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE, ConfirmedData
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
@@ -67,6 +68,8 @@ async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
         state = f". {obj.message.cause}" if obj.deleting and obj.message.cause else ""
         raise CommandError(f"{obj.key} does not wait for a confirmation{state}", obj.key.advise(EXPLAIN))
     answers = [await _limit_consent(reader, obj, change) for change in await _as_changes(reader, annotations)]
+    if obj.deleting and not obj.key.is_component and all(change.target.uid != obj.uid for change, _ in answers):
+        answers.append(await _confirm_blocked_deletion(reader, obj))
     losses = Losses.join([found for _, found in answers])
     copies = await _as_changes(reader, map(_allow_deletion, losses.copies))
     consents = [*(change for change, _ in answers), *copies]
@@ -99,6 +102,14 @@ async def _limit_consent(reader: CachedReader, waiting: ObjectView, change: Chan
             f"{MAX_LIST_LENGTH:,} characters. Delete it in several parts"
         )
     return Change(target, _annotation_patch(annotations)), losses
+
+
+async def _confirm_blocked_deletion(reader: CachedReader, obj: ObjectView) -> tuple[Change, Losses]:
+    """An answer on another object lets this deletion continue, so the list must have its data too."""
+    annotations = {DELETION_CONFIRMED: obj.uid}
+    losses = await find_cloud_losses(reader, obj, annotations, waits_for_users=False)
+    annotations[CONFIRMED_DATA] = _limit_cloud_consent(obj, annotations, losses.confirmed_data)
+    return Change(obj, _annotation_patch(annotations)), losses._replace(obstacles=Message())
 
 
 def _limit_tokens(component: ObjectView, tokens: Sequence[str], shown: ConfirmedData) -> str:

@@ -3,7 +3,7 @@
 The engine decides about each object. If an object cannot be read, its record stands in for it.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -15,6 +15,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal, forecast_without_reading, read_pvcs
 from hooks.component.engine.decide.data_loss import CHILD_DECIDES, NO_LOSS, RESOURCE_IS_KEPT, DataLoss, find_loss
 from hooks.component.engine.decide.protection import DeletePolicies, Deletion, delete_policies
+from hooks.component.engine.decide.removal import Removal
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_kinds
@@ -99,12 +100,19 @@ async def preview_request(request: DeletionRequest, access: PreviewAccess, now: 
 
 
 async def preview_snapshot(
-    inventory: Iterable[Item], snapshot: Snapshot, access: PreviewAccess, unread: Mapping[Key, str] | None = None
+    inventory: Iterable[Item],
+    snapshot: Snapshot,
+    access: PreviewAccess,
+    unread: Mapping[Key, str] | None = None,
+    kept: Container[Key] = (),
 ) -> DeletionPreview:
-    """Previews the deletion of the objects that the snapshot has, but does not need. Raises `RequestFailed`."""
+    """Previews the deletion of the objects that the snapshot has, but does not need. Raises `RequestFailed`.
+
+    `kept` are the objects that children have left behind in a plan. The objects for which they were kept may be gone.
+    """
     unread = unread or {}
     forecast = await forecast_removal(inventory, _without_limits(snapshot), *access)
-    deleted = await _ChildPreviewer(forecast, access).descend(_list_deleted(forecast, unread))
+    deleted = await _ChildPreviewer(forecast, access, kept).descend(_list_deleted(forecast, unread))
     deleted += _list_parts(forecast)
     return DeletionPreview(_with_inner_losses(forecast, deleted), unread, deleted, access)
 
@@ -119,11 +127,12 @@ class _ChildPreviewer:
     """Previews the deletion of each child Component.
 
     The forecast of the parent has decided about the relations between the objects of all depths, because a child alone
-    does not know what else is deleted.
+    does not know what else is deleted. But the parent cannot keep an object of a child, so the child must agree.
     """
 
-    def __init__(self, parent: RemovalForecast, access: PreviewAccess) -> None:
+    def __init__(self, parent: RemovalForecast, access: PreviewAccess, kept: Container[Key]) -> None:
         self._parent = parent
+        self._kept = kept
         self._access = access
         self._visited: set[Key] = set()
 
@@ -147,28 +156,39 @@ class _ChildPreviewer:
         if dig(component.raw, "spec", "kubeConfig"):
             inner = list(preview_from_records(request, IN_OTHER_CLUSTER, snapshot.now).deleted)
         else:
-            inner = self._apply_relations(await self._decide_each(request))
+            inner = await self._preview_objects(child.key, request)
         inner = [obj._replace(root=child.root, container=obj.container or child.key) for obj in inner]
         return [child._replace(loss=NO_LOSS), *await self.descend(inner)]
 
-    async def _decide_each(self, request: DeletionRequest) -> Iterator[DeletedObject]:
+    async def _preview_objects(self, child: Key, request: DeletionRequest) -> list[DeletedObject]:
         live, unread = await _read_objects(request.items, self._access)
         snapshot = _without_limits(_build_snapshot(request, live, unread, self._parent.snapshot.now))
         snapshot = snapshot._replace(owned_pvcs=await read_pvcs(live, snapshot, *self._access))
-        return _list_deleted(forecast_without_reading(request.items, snapshot), unread)
+        objects = _list_deleted(forecast_without_reading(request.items, snapshot), unread)
+        snapshot = snapshot._replace(related=snapshot.related._replace(relatives=self._find_relatives(child)))
+        own = forecast_without_reading(request.items, snapshot).deletions.removal
+        return [found for obj in objects if obj.key not in self._kept and (found := self._apply_relations(obj, own))]
 
-    def _apply_relations(self, objects: Iterable[DeletedObject]) -> list[DeletedObject]:
+    def _find_relatives(self, child: Key) -> Relatives:
+        """Returns the relatives as the child would read them."""
+        snapshot = self._parent.snapshot
+        relatives = snapshot.related.relatives or Relatives()
+        below = {key: holder for key, holder in relatives.members.items() if child in relatives.holders_of(holder)}
+        return relatives._replace(objects={**relatives.objects, **snapshot.live}, members=below)
+
+    def _apply_relations(self, obj: DeletedObject, own: Removal) -> DeletedObject | None:
+        """Returns None if the object is kept. `own` is what the child alone decides."""
         removal, relatives = self._parent.deletions.removal, self._parent.snapshot.related.relatives or Relatives()
-        remaining = []
-        for obj in objects:
-            is_decided = obj.key in relatives.members and obj.key in relatives.objects
-            if removal.obstacles or is_deleting(obj.live) or not is_decided:
-                remaining.append(obj)
-            elif obj.key in removal.orphaned:
-                remaining.append(obj._replace(loss=RESOURCE_IS_KEPT))
-            elif obj.key in removal.parts:
-                remaining.append(obj)
-        return remaining
+        is_decided = obj.key in relatives.members and obj.key in relatives.objects
+        if removal.obstacles or is_deleting(obj.live) or not is_decided:
+            return obj
+        if obj.key in removal.parts:
+            return obj._replace(loss=RESOURCE_IS_KEPT) if obj.key in removal.orphaned else obj
+        if obj.key in own.kept:
+            return None
+        if own.obstacles and obj.loss:
+            return obj._replace(loss=DataLoss(unknown=True, detail="its Component decides about it later"))
+        return obj._replace(loss=RESOURCE_IS_KEPT) if obj.key in own.orphaned else obj
 
 
 def _has_records(component: Component) -> bool:

@@ -18,7 +18,7 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.report.outcome import Outcome
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, FaultCause, missing
-from hooks.component.model.kinds import RUN_KINDS
+from hooks.component.model.kinds import COMPONENT_KIND, RUN_KINDS
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.status import Item, Key, Reason, State
@@ -154,10 +154,13 @@ class RollbackRun(ReachedRun):
         return planned
 
     def _report_waits(self, planned: ComponentPlan, unready: dict[Key, str]) -> None:
-        """A rollback finishes although an object that it leaves unchanged is not ready, unless that was dropped."""
+        """A rollback finishes although an object that it leaves unchanged is not ready, unless that was dropped.
+
+        It may also wait for a child, whose files can have changed with the rejected commit.
+        """
         was_needed = {item.key for item in self._first_inventory() if item.is_needed}
         for key, text in unready.items():
-            if key in was_needed:
+            if key in was_needed and key[:2] != COMPONENT_KIND:
                 planned.notes.append(f"{key} is not ready, and the rollback does not change it: {text}")
             else:
                 super()._report_waits(planned, {key: text})

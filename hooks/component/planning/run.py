@@ -63,6 +63,8 @@ class RunContext(NamedTuple):
     """Says whether the plan has still to find out what a Component does."""
     holds_parent: Callable[[ComponentName, bool], bool]
     """Says whether a parent must wait for its child, given whether the plan has written the child."""
+    kept: set[Key]
+    """The objects that deleted Components leave behind for the sake of others."""
 
     def deadline(self) -> Deadline:
         return Deadline(self.kube.monotonic() + PASS_TIMEOUT)
@@ -237,6 +239,7 @@ class ComponentRun:
                 *(outcome.inventory or ()),
             )
             self._items |= {item.key: item for item in records}
+            self._context.kept.update(item.key for item in records if item.keptFor and self.is_deleted)
         reply = build_reply(component, outcome, self._context.kube.now())
         self.raw = self.raw | {"status": reply.status}
         if not self._skipped and not self.is_deleted:  # those that depend on it must see that it waits
@@ -384,7 +387,8 @@ class ComponentRun:
             owner = await read_owner(component, kube, deadline)
             snapshot = Snapshot(dependents, written | live, owner, self.is_deleted, (), kube.now())
             snapshot = snapshot._replace(policies=delete_policies(component, kinds))
-            preview = await preview_snapshot(records, _as_if_confirmed(snapshot, records, remaining), access)
+            snapshot = _as_if_confirmed(snapshot, records, remaining)
+            preview = await preview_snapshot(records, snapshot, access, kept=self._context.kept)
         except RequestFailed as error:
             raise NoPlanError(error.failure.text) from None
         return preview.forecast.deletions.objects

@@ -39,7 +39,7 @@ class Schedule:
 
     def __init__(self, ports: Ports, own: OperatorObjects, kube: PlannedKube, sources: PlannedSources) -> None:
         self.notes: list[str] = []
-        self._context = RunContext(ports, own, kube, self._is_unfinished, self._holds_parent)
+        self._context = RunContext(ports, own, kube, self._is_unfinished, self._holds_parent, set())
         self._own = own
         self._run_type = ComponentRun
         self._sources = sources

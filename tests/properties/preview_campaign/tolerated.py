@@ -11,7 +11,7 @@ from tests.properties.preview_campaign.comparison import Difference, Kind
 from tests.properties.preview_campaign.history import Action, Step
 from tests.properties.preview_campaign.observer import Observer
 from tests.properties.preview_campaign.predictions import Prediction
-from tests.properties.preview_campaign.repository import Option, key_of, kind_of, name_of, with_dependents
+from tests.properties.preview_campaign.repository import Option, Repository, key_of, kind_of, name_of, with_dependents
 
 
 class Situation(NamedTuple):
@@ -36,7 +36,7 @@ def suspension(difference: Difference, situation: Situation) -> bool:
     """A plan shows what happens after a resume, and says so. The step that resumes the object is judged in full."""
     observer = situation.observer
     suspended = set(observer.suspended())
-    repository = next((step.repository for step in reversed(situation.steps) if step.repository is not None), {})
+    repository = _last_repository(situation)
     unapplied = {name for name, entry in repository.items() if key_of(entry.kind, name) not in observer.live}
     held = {name for name in unapplied if key_of("Component", repository[name].owner) in suspended}
     users = {key_of(repository[name].kind, name) for name in with_dependents(repository, held)}
@@ -91,15 +91,27 @@ def move_between_components(difference: Difference, situation: Situation) -> boo
     moved = set()
     for old, new in pairwise(commits):
         names = (name for name in old.keys() & new.keys() if old[name].owner != new[name].owner)
-        moved |= {key_of(new[name].kind, name) for name in names}
+        for name in names:
+            moved |= {key_of(new[name].kind, name), key_of("Component", new[name].owner)}
     is_affected = difference.subject in situation.observer.with_owners(moved)
     return difference.kind in (Kind.NOT_READY, Kind.UNPLANNED_OBJECT) and is_affected
 
 
-def guard_of_a_cloud_child(difference: Difference, situation: Situation) -> bool:
-    """An answer without data ends the guard of one cloud object. Its children then report their own guards."""
-    has_passed_guard = situation.observer.unready().get(difference.subject) == "ChildrenExist"
-    return difference.kind is Kind.NO_EFFECT and has_passed_guard and not difference.prediction.losses
+def one_of_several_obstacles(difference: Difference, situation: Situation) -> bool:
+    """An answer ends an obstacle, and then the next one shows, such as a guard that only the cloud can tell."""
+    question = difference.prediction.text
+    is_obstacle = question.startswith(("The deletion is blocked", "Nothing is pruned"))
+    has_ended = not situation.observer.message(difference.subject).startswith(question)
+    return difference.kind is Kind.NO_EFFECT and is_obstacle and has_ended
+
+
+def child_of_a_pruned_owner(difference: Difference, situation: Situation) -> bool:
+    """The plan shows that a cloud object is deleted with its owner, although the files still have its manifest."""
+    repository = _last_repository(situation)
+    entry = repository.get(name_of(difference.subject))
+    lacks_owner = entry is not None and not repository.keys() >= set(entry.needs)
+    is_deleted = difference.subject in (difference.prediction.subjects or set()) - situation.observer.live.keys()
+    return difference.kind is Kind.NOT_READY and lacks_owner and is_deleted
 
 
 def data_created_after_the_plan(difference: Difference, situation: Situation) -> bool:
@@ -122,12 +134,17 @@ TOLERATED = (
     deletion_by_earlier_commit,
     data_created_after_the_plan,
     move_between_components,
-    guard_of_a_cloud_child,
+    one_of_several_obstacles,
+    child_of_a_pruned_owner,
 )
 
 
 def find_tolerance(difference: Difference, situation: Situation) -> str | None:
     return next((applies.__name__ for applies in TOLERATED if applies(difference, situation)), None)
+
+
+def _last_repository(situation: Situation) -> Repository:
+    return next((step.repository for step in reversed(situation.steps) if step.repository is not None), {})
 
 
 def _announced(predictions: Sequence[Prediction]) -> set[str]:

@@ -175,7 +175,8 @@ class PreviewingUser:
         if not reviews:
             return False
         question = read_confirmation(reviews[0])
-        if not reviews[0]["obstacle"]:
+        is_other_component = plan.command == "rollback" and key != self._steps[-1].target  # it may have asked before
+        if not (reviews[0]["obstacle"] or is_other_component):
             self._report(self._comparison.compare_question(plan, question, self._disturbances.late_data))
         keeps = answer is Answer.KEEP and reviews[0]["canKeep"]
         message = self._observer.message(key)

@@ -245,7 +245,7 @@ class _RemovalPlanner:
                 is_needed = needed not in self._relations.successors and not self._may_outlive(key, needed)
                 if needed[:2] in self._kinds.related and is_needed:
                     self._keep(needed, key, self._kept, self._with_contents, needed in self._relations.used[key])
-        return orphaned
+        return dict.fromkeys(filter(self._is_in_orphaned_parent, going), False) | orphaned
 
     def _may_outlive(self, copy: Key, source: Key) -> bool:
         """Says whether a copy is kept without its source. The copy may be lost then, so a person must decide that."""
@@ -267,10 +267,13 @@ class _RemovalPlanner:
 
     def _find_asking(self, key: Key) -> Key:
         """Returns the object whose confirmation decides about this one. The preview of a pruning includes children."""
-        members = self._relatives.members
-        while self._relatives.is_preview and not self._snapshot.deleting and key in members:
-            key = members[key]
-        return key
+        includes_children = self._relatives.is_preview and not self._snapshot.deleting
+        return [key, *self._relatives.holders_of(key)][-1] if includes_children else key
+
+    def _is_in_orphaned_parent(self, key: Key) -> bool:
+        """The data in such a parent inherits the policy, even if the parent stays."""
+        parent = self._relations.content_of.get(key)
+        return parent is not None and self._orphans_parts(parent) and not self._has_release(key)
 
     def _is_deleted_earlier(self, key: Key, other: Key) -> bool:
         records = self._records

@@ -33,6 +33,14 @@ class Relatives(NamedTuple):
     is_preview: bool = False
     """They were read with the permissions of a user. The operator may be able to read the rest."""
 
+    def holders_of(self, key: Key) -> list[Key]:
+        """Returns the child Components above a member, from the nearest to the outermost."""
+        holders = []
+        while key in self.members and self.members[key] not in holders:
+            key = self.members[key]
+            holders.append(key)
+        return holders
+
     def is_unknown(self, key: Key) -> bool:
         """Says whether the object may exist although it was not found."""
         return key not in self.objects and key[:2] in self.unread and key.namespace not in self.unread[key[:2]]
