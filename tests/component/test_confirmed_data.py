@@ -361,6 +361,27 @@ async def test_an_obstacle_does_not_hide_the_data_that_is_deleted_with_a_project
 
 
 @pytest.mark.quick
+async def test_a_kept_project_of_the_parent_does_not_hide_the_disk_of_a_child():
+    async with running_both_operators(**ASKING, kinds=("BlockStorage",)) as platform:
+        await platform.user.apply(blueprint("shop", disk()))
+        kept = cloud_manifest("Project", "shop", {"component-operator.cs.sap.com/delete-policy": "orphan"})
+        await platform.deploy(kept, child("shop"), claim("cache"))
+        await platform.user.delete("Component", "app")
+        await until_asked(platform.user)
+        assert names((await confirm(platform.user))["losses"]) == ["cache", "data"]
+        await platform.user.until_gone("Component", "app", within=900)
+
+
+@pytest.mark.quick
+async def test_nothing_asks_about_a_database_that_its_orphaned_server_keeps():
+    async with running_both_operators(**ASKING) as platform:
+        await platform.deploy(*NETWORK, dbaas(ORPHAN), database())
+        await platform.deploy(*NETWORK, dbaas(ORPHAN))
+        await platform.user.until_gone("DBaaSDatabase", "shop", within=300)
+        assert "DBaaSDatabase" in await platform.cloud_kinds()
+
+
+@pytest.mark.quick
 async def test_without_a_question_a_kept_backup_still_keeps_its_source():
     async with running_both_operators(kinds=("Backup",)) as platform:
         await platform.deploy(PROJECT, disk(), cloud_manifest("Backup", "last", ORPHAN, volumeReference="data"))

@@ -70,6 +70,8 @@ def _build_request(component: Component, confirmed: Collection[Key], tokens: Col
     inventory = component.status.inventory
     if component.deleting:
         return DeletionRequest(component, inventory, policies, deleting=True)
+    if component.parent_is_rolled_back:  # the answer is a change, which then counts as a part of that rollback
+        policies = policies._replace(rolls_back=True)
     if recreated := [item for item in inventory if item.is_needed and item.key in confirmed]:
         return DeletionRequest(component, recreated, policies, deleting=False)
     dropped = [item for item in inventory if not item.is_needed]

@@ -319,6 +319,24 @@ async def test_a_protected_backup_that_was_deleted_with_its_volume_is_an_obstacl
 
 
 @pytest.mark.quick
+async def test_an_answer_on_a_volume_also_lists_the_data_of_the_project_that_it_unblocks(capsys):
+    last = shop.renamed(BACKUP, "last", delete_policy="orphan")
+    async with running_system(kinds=("Backup",)) as system:
+        await shop.apply_and_wait(system, PROJECT)
+        await system.annotate("Project", "shop", delete_policy="orphan")
+        await system.delete_and_wait("Project", "shop")
+        adopted = shop.renamed(PROJECT, "shop", adoption_policy="always")
+        await shop.apply_and_wait(system, adopted, VOLUME, last, shop.renamed(VOLUME, "other"))
+        await system.delete_and_wait("Backup", "last")
+        await system.delete("Project", "shop")
+        await system.until_reason("Project", "shop", "BackupsExist")
+        await run_command(system, "confirm project/shop --yes -o json")
+        [shown] = json.loads(capsys.readouterr().out)["waiting"]
+        assert sorted(loss["name"] for loss in shown["losses"]) == ["other", "shop"]
+        await system.until(system.all_gone, within=600)
+
+
+@pytest.mark.quick
 async def test_an_answer_that_another_obstacle_would_leave_without_effect_is_not_recorded():
     async with asking_with(PROJECT, VOLUME) as system:
         await system.delete("Project", "shop")
