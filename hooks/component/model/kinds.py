@@ -14,12 +14,15 @@ if TYPE_CHECKING:  # the render worker uses this module, and pydantic would add 
 NAMESPACE = ("", "Namespace")
 CRD = ("apiextensions.k8s.io", "CustomResourceDefinition")
 API_SERVICE = ("apiregistration.k8s.io", "APIService")
-COMPONENT_KIND = (GROUP, "Component")
+COMPONENT_KIND, BLUEPRINT_KIND = (GROUP, "Component"), (GROUP, "Blueprint")
+FLUX_SOURCE_GROUP = "source.toolkit.fluxcd.io"
 CONFIG_MAP, SECRET = ("", "ConfigMap"), ("", "Secret")
 DEPLOYMENT, STATEFUL_SET, DAEMON_SET = ("apps", "Deployment"), ("apps", "StatefulSet"), ("apps", "DaemonSet")
 SERVING_KINDS = frozenset({DEPLOYMENT, STATEFUL_SET, DAEMON_SET})
 """The workloads whose Pods keep running, and are replaced when their template changes."""
-SERVICE = ("", "Service")
+SERVICE, SERVICE_ACCOUNT = ("", "Service"), ("", "ServiceAccount")
+RBAC_GROUP = "rbac.authorization.k8s.io"
+BINDING_KINDS = frozenset({(RBAC_GROUP, "RoleBinding"), (RBAC_GROUP, "ClusterRoleBinding")})
 HPA = ("autoscaling", "HorizontalPodAutoscaler")
 STORAGE_CLASS = ("storage.k8s.io", "StorageClass")
 PVC = ("", "PersistentVolumeClaim")

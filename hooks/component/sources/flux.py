@@ -14,6 +14,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, checked
 from hooks.common.text import one_line
 from hooks.component.model.faults import Fault, missing, refused
+from hooks.component.model.kinds import FLUX_SOURCE_GROUP
 from hooks.component.model.names import SOURCE_USERS
 from hooks.component.model.remedies import SHARE_SOURCE
 from hooks.component.model.spec import ObjectRef
@@ -24,7 +25,7 @@ from hooks.component.sources.source import FailingSource, Fetch, ResolveResult, 
 from hooks.component.sources.untrusted_http import is_allowed, is_url
 from hooks.kube.dynamic import ClusterClient
 
-GROUP = "source.toolkit.fluxcd.io"
+GROUP = FLUX_SOURCE_GROUP
 FETCH_REQUEST = "reconcile.fluxcd.io/requestedAt"
 """Each new value of this annotation makes Flux fetch at once."""
 SOURCE_IGNORE = ".sourceignore"

@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.objects import dig
+from hooks.component.engine.decide.child_needs import find_needs
 from hooks.component.engine.decide.data_loss import RESOURCE_IS_KEPT, find_loss, identify_lost
 from hooks.component.engine.decide.handover import OFFER_TIME
 from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS
@@ -30,7 +31,17 @@ from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.described import lacks_resource
 from hooks.component.engine.read.workloads import claim_names
-from hooks.component.model.kinds import CONFIG_MAP, CRD, JOB, NAMESPACE, PVC, SECRET, SERVING_KINDS, covers_kind
+from hooks.component.model.kinds import (
+    COMPONENT_KIND,
+    CONFIG_MAP,
+    CRD,
+    JOB,
+    NAMESPACE,
+    PVC,
+    SECRET,
+    SERVING_KINDS,
+    covers_kind,
+)
 from hooks.component.model.status import Item, Key
 
 _REPLACED_IN_EACH_RELEASE = (CONFIG_MAP, JOB)
@@ -47,6 +58,8 @@ class Deletions(NamedTuple):
     """With an obstacle in it, nothing is deleted."""
     harmless: frozenset[Key] = frozenset()
     """The objects that need no confirmation only because their external resources are kept, or were never created."""
+    needing_children: Mapping[Key, Key] = MappingProxyType({})
+    """For each object that a removed child Component needs until it is gone: that child."""
 
     @property
     def with_loss(self) -> list[Key]:
@@ -168,11 +181,12 @@ class _DeletionDecider:
         self._awaits_confirmation = not self._kept_containers.issuperset(asking)
         self._password_times = self._find_times_of_waiting_data()
         self._offer_times = self._find_times_of_possible_moves()
+        self._needing_children = self._find_needing_children()
 
     def decide(self) -> Deletions:
         objects = {key: self._decide_object(key, alone) for key, alone in self._alone.items()}
         parts = {key: self._decide_part(key) for key in sorted(self._removal.parts)}
-        return Deletions(objects, parts, self._removal)
+        return Deletions(objects, parts, self._removal, needing_children=self._needing_children)
 
     def _decide_object(self, key: Key, deletion: Deletion) -> Deletion:
         removal = self._removal
@@ -206,6 +220,9 @@ class _DeletionDecider:
             return None
         if key in removal.held:
             return Wait.HELD, "an object that is kept needs it"
+        if child := self._needing_children.get(key):
+            is_postponed = self._alone[child].is_postponed and child in self._verdicts
+            return Wait.HELD if is_postponed else Wait.CHILD, f"{child} needs it"
         if key[:2] == SECRET and item.since in self._password_times:
             return Wait.PASSWORD, "it may have the password of the kept data, and is deleted with it"
         if item.since and item.since in self._offer_times and self._snapshot.now < item.since + OFFER_TIME:
@@ -232,6 +249,17 @@ class _DeletionDecider:
         kept = [item for item in records if self._alone[item.key].verdict is Verdict.NO]
         kept += (self._records[key] for key in self._removal.kept)
         return {container.key for container in containers if any(is_container_of(container, item) for item in kept)}
+
+    def _find_needing_children(self) -> dict[Key, Key]:
+        """Returns for each object a removed child that needs it, and if possible one whose deletion is postponed."""
+        live, needing = self._snapshot.live, {}
+        children = (key for key, deletion in self._alone.items() if key[:2] == COMPONENT_KIND and not deletion.is_kept)
+        for child in sorted(children, key=lambda key: self._alone[key].is_postponed):
+            if child not in self._removal.kept:
+                since = self._records[child].since
+                removed_with_it = {key for key in self._alone if self._records[key].since == since}
+                needing |= dict.fromkeys(find_needs(live[child], live, removed_with_it), child)
+        return needing
 
     def _find_times_of_waiting_data(self) -> set[datetime | None]:
         """Returns when data was dropped that waits, unless a rollback would bring its Secrets back.

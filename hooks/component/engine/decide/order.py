@@ -5,7 +5,14 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.model.kinds import API_SERVICE, CRD, NAMESPACE, covers_kind
+from hooks.component.model.kinds import (
+    API_SERVICE,
+    BINDING_KINDS,
+    CRD,
+    NAMESPACE,
+    RBAC_GROUP,
+    covers_kind,
+)
 from hooks.component.model.status import Item, ManagedType
 
 _VALIDATING = ("admissionregistration.k8s.io", "ValidatingWebhookConfiguration")
@@ -17,7 +24,6 @@ _CLASS_KINDS = (
     ("scheduling.k8s.io", "PriorityClass"),
     ("storage.k8s.io", "StorageClass"),
 )
-_RBAC = "rbac.authorization.k8s.io"
 _BEFORE_PODS = (
     *(("", kind) for kind in ("ServiceAccount", "ResourceQuota", "LimitRange")),
     ("networking.k8s.io", "NetworkPolicy"),
@@ -27,8 +33,8 @@ _BEFORE_PODS = (
 # As with Helm. Kubernetes deletes a token whose account is missing, and a new webhook has no server yet.
 _APPLY_PRIORITY = {
     NAMESPACE: -4,
-    **dict.fromkeys((CRD, *_CLASS_KINDS, *_BEFORE_PODS, (_RBAC, "ClusterRole"), (_RBAC, "Role")), -3),
-    **dict.fromkeys((("", "ConfigMap"), ("", "Secret"), (_RBAC, "ClusterRoleBinding"), (_RBAC, "RoleBinding")), -2),
+    **dict.fromkeys((CRD, *_CLASS_KINDS, *_BEFORE_PODS, (RBAC_GROUP, "ClusterRole"), (RBAC_GROUP, "Role")), -3),
+    **dict.fromkeys((("", "ConfigMap"), ("", "Secret"), *BINDING_KINDS), -2),
     **dict.fromkeys((("", "PersistentVolume"), ("", "PersistentVolumeClaim"), ("", "Service")), -1),
     **dict.fromkeys((_VALIDATING, _MUTATING), 1),
 }

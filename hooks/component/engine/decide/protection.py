@@ -81,6 +81,8 @@ class Wait(Enum):
     """The Secret was dropped together with data that waits."""
     OFFER = auto()
     """Another Component gets a moment to take the object over."""
+    CHILD = auto()
+    """A child Component that is deleted now needs the object. The child may be in a later delete wave."""
     OTHER_OBJECT = auto()
     """Another object must first be deleted, or stop using this one."""
 
@@ -104,7 +106,7 @@ class Deletion(NamedTuple):
     @property
     def is_postponed(self) -> bool:
         """The deletion waits for a person, or for an event that may never come."""
-        return self.wait not in (None, Wait.OFFER, Wait.OTHER_OBJECT)
+        return self.wait not in (None, Wait.OFFER, Wait.CHILD, Wait.OTHER_OBJECT)
 
     @property
     def loses_data(self) -> bool:

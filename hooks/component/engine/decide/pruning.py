@@ -77,7 +77,7 @@ class PrunePlanner(PlanBuilder):
         staying = set(self._offered)
         if self._unconfirmed:  # the request for the confirmation explains why these wait
             containers = (item.key for item in self._containers)
-            staying |= {*self._waiting_for(Wait.PASSWORD), *self._deletions.removal.held, *containers}
+            staying |= {*self._waiting_for(Wait.PASSWORD, Wait.HELD), *self._deletions.removal.held, *containers}
         allowed = (Verdict.YES, Verdict.AFTER_UPGRADE)
         doomed = (key for key, deletion in self._deletions.objects.items() if deletion.verdict in allowed)
         removals = (key for key in doomed if key not in staying and not is_deleting(self._snapshot.live[key]))
@@ -212,16 +212,16 @@ class PrunePlanner(PlanBuilder):
         return plan._replace(unconfirmed=tokens, consent=consent)
 
     def _advise_keeping(self, data: Sequence[Key], given: Sequence[str]) -> Message:
-        """Returns how to keep the data. Its Secrets would be pruned as soon as it no longer waits."""
-        secrets = [key for key in self._waiting_for(Wait.PASSWORD, Wait.HELD) if key[:2] == SECRET]
-        tokens = (*given, *(keeping_token(self._snapshot.live[key]) for key in (*secrets, *data)))
+        """Returns how to keep the data. Otherwise its Secrets, and what a child needs, would be pruned afterwards."""
+        waiting, children = self._waiting_for(Wait.PASSWORD, Wait.HELD), self._deletions.needing_children
+        needed = [key for key in waiting if key[:2] == SECRET or children.get(key) in data]
+        tokens = (*given, *(keeping_token(self._snapshot.live[key]) for key in (*needed, *data)))
         objects = "these objects" if data[1:] else str(data[0])
-        return self._snapshot.advisor.confirm(
-            remedies.KEEP_DATA,
-            tokens,
-            objects=f"{objects} with the Secrets" if secrets else objects,
-            pronoun="them" if secrets or data[1:] else "it",
-        )
+        if needed:
+            are_secrets = all(key[:2] == SECRET for key in needed)
+            objects += " with the Secrets" if are_secrets else " with the removed objects that are still needed"
+        pronoun = "them" if needed or data[1:] else "it"
+        return self._snapshot.advisor.confirm(remedies.KEEP_DATA, tokens, objects=objects, pronoun=pronoun)
 
     def _consent_remarks(self, item: Item, live: Raw) -> Iterator[str]:
         """Says what the user must know to confirm the deletion."""

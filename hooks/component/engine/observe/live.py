@@ -17,7 +17,7 @@ from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.descriptions import GroupKind
-from hooks.component.model.kinds import CRD, covers_kind
+from hooks.component.model.kinds import BINDING_KINDS, COMPONENT_KIND, CRD, RBAC_GROUP, covers_kind
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.status import Item, Key, ManagedType, Phase
 from hooks.kube.dynamic import ClusterClient
@@ -28,11 +28,10 @@ MAX_LISTS_BY_NAME = 4
 """Up to this many objects of a kind are listed by name. A label selector makes the API server scan the Namespace."""
 MAX_NAMESPACE_LISTS = 3
 """Up to this many Namespaces are listed separately. Beyond that, the whole cluster is listed."""
-_RBAC = "rbac.authorization.k8s.io"
 _METADATA_ONLY = frozenset(
     {
         *(("", kind) for kind in ("ConfigMap", "Secret", "ServiceAccount")),
-        *((_RBAC, kind) for kind in ("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding")),
+        *((RBAC_GROUP, kind) for kind in ("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding")),
         ("networking.k8s.io", "NetworkPolicy"),
         ("scheduling.k8s.io", "PriorityClass"),
     }
@@ -61,6 +60,8 @@ async def read_live_objects(
     found_kinds = ((kind, resources.find_any_version(*kind, version)) for kind, version in versions.items())
     served = {kind: resource for kind, resource in found_kinds if resource is not None}
     full_kinds = {key[:2] for key, obj in dependents.items() if obj.corrects_drift or obj.ignored} | {*custom_kinds}
+    if any(item.key[:2] == COMPONENT_KIND and item.key not in dependents for item in inventory):
+        full_kinds |= BINDING_KINDS  # a removed child keeps its permissions
     reader = _LiveReader(client, owner, full_kinds, deadline)
     to_list = _keys_to_list(inventory, dependents, absent).items()
     lists = await gather_or_fail(reader.list_owned(served[kind], keys) for kind, keys in to_list if kind in served)

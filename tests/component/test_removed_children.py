@@ -1,0 +1,72 @@
+"""A removed child Component keeps what it needs until it is gone."""
+
+import asyncio
+import json
+
+import pytest
+
+from tests.support.component.commands import Commands
+from tests.support.component.rollbacks import claim, config_map_text
+from tests.support.component.running import running_components
+from tests.support.component.upgrades import PVC
+from tests.support.component.user import blueprint, component, config_map
+from tests.support.rbac import bare_object, binding, role, rule
+
+pytestmark = [pytest.mark.core, pytest.mark.quick]
+OWN = config_map("own")
+NEEDS = (("Blueprint", "shop"), ("ServiceAccount", "deployer"), ("Role", "deployer"), ("RoleBinding", "deployer"))
+
+
+def shop(text="1"):
+    """Returns a child with a volume, together with its source and its permissions."""
+    objects = (
+        blueprint("shop", claim("uploads"), config_map("a", text=text)),
+        component("shop", serviceAccountName="deployer"),
+        bare_object("ServiceAccount", "deployer"),
+        role("deployer", "default", rule("configmaps persistentvolumeclaims")),
+        binding("deployer", "default"),
+    )
+    return list(map(json.dumps, objects))
+
+
+async def existing_needs(user):
+    found = [await user.get(*need) for need in NEEDS]
+    return [obj["kind"] for obj in found if obj and "deletionTimestamp" not in obj["metadata"]]
+
+
+async def remove_and_wait_for_the_question(user):
+    await user.install(OWN, config_map("unrelated"), *shop())
+    await user.set_manifests(OWN)
+    await user.until_status("Ready", "need your confirmation")
+    await asyncio.sleep(120)
+    assert await user.get("ConfigMap", "unrelated") is None
+    assert len(await existing_needs(user)) == len(NEEDS)
+
+
+async def test_restoring_the_manifests_of_a_waiting_child_restores_everything():
+    async with running_components(prune="confirm-deletion") as cluster:
+        await remove_and_wait_for_the_question(user := cluster.user())
+        await user.install(OWN, *shop("2"), as_revision=3)
+        assert await config_map_text(user) == "2"
+
+
+@pytest.mark.parametrize(("answer", "remaining"), [("--yes", 0), ("--keep", len(NEEDS))])
+async def test_the_answer_for_a_child_also_applies_to_what_it_needs(answer, remaining):
+    async with running_components(prune="confirm-deletion") as cluster:
+        await remove_and_wait_for_the_question(user := cluster.user())
+        await Commands(user)(f"component confirm app {answer}")
+        await asyncio.sleep(120)
+        assert (await user.status())["state"] == "Ready"
+        assert len(await existing_needs(user)) == remaining
+        assert bool(await user.get(PVC, "uploads")) == bool(remaining)
+
+
+@pytest.mark.parametrize("step", ["prune", "delete"])
+async def test_a_child_deletes_its_objects_before_it_loses_its_permissions(step):
+    async with running_components() as cluster:
+        user = cluster.user()
+        await user.install(OWN, *shop())
+        await (user.set_manifests(OWN) if step == "prune" else user.delete("Component", "app"))
+        for need in (("Component", "shop"), *NEEDS):
+            await user.until_gone(*need)
+        assert await user.get(PVC, "uploads") is None
