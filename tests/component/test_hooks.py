@@ -265,6 +265,28 @@ async def test_a_hanging_post_hook_holds_back_other_hooks_but_not_the_objects(us
 
 
 @pytest.mark.quick
+@pytest.mark.parametrize("remedy", ["revert", "rollback", "unready fix"])
+async def test_nothing_is_pruned_while_an_earlier_post_hook_runs(user, runs, remedy) -> None:
+    spec = {"rollback": {"history": 3, "automatic": False}}
+    good = {"a": config_map("a", text="good")}
+    await user.install_files(chart(**good), **spec)
+    await user.deploy_files(version_with_post_hook("bad", "100s", login=config_map("login")), **spec)
+    await user.until_status("Processing", "post-upgrade hook Job default/smoke has not finished")
+    if remedy == "rollback":
+        await request_rollback(user, "1")
+    elif remedy == "revert":
+        await user.deploy_files(chart(**good), **spec)
+    else:
+        await user.deploy_files(chart(**good, web=deployment("web")), wait=False, **spec)
+    await user.until_status("Processing", "Not removed until the hook has ended: ConfigMap default/login")
+    await asyncio.sleep(60)
+    assert await config_map_text(user) == "good"
+    assert await user.live("ConfigMap", "login")
+    await user.until_gone("ConfigMap", "login", within=100)
+    assert runs.killed == []
+
+
+@pytest.mark.quick
 async def test_a_pre_hook_and_the_objects_after_it_wait_for_an_earlier_post_hook(user, runs) -> None:
     await upgrade_to_hanging_post_hook(user, {})
     await user.deploy_files(version_with_post_hook("fix", "1s", migrate=hook_job("migrate", "pre-upgrade")))

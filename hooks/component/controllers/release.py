@@ -149,7 +149,8 @@ async def _run_operation(component: Component, desired: Desired, rollout: Rollou
     outcome = outcome._replace(inventory=component.status.inventory, hooks=component.hooks, operation=operation)
     outcome = outcome._replace(workloads=stages.workloads)
     if not stages.has_pruned:
-        outcome = with_waiting_removals(outcome, component.status.inventory, desired.objects)
+        until = "the hook has ended" if stages.has_running_hook else "the other objects are ready"
+        outcome = with_waiting_removals(outcome, component.status.inventory, desired.objects, until)
     if operation.stage is not OperationStage.DONE or has_new:
         is_at_start = has_new or operation.stage is OperationStage.PRE_HOOKS
         is_refused = operation.nothingWritten and not outcome.waits_for_objects
@@ -216,6 +217,8 @@ class _StageRunner:
         self.operation = operation
         self.workloads: Mapping[Key, str] | None = None
         self.has_pruned = False
+        self.has_running_hook = False
+        """A post hook of an earlier operation still runs."""
         self._desired = desired
         self._rollout = rollout
         self._pre, self._post = (self._hook_event(operation.hook_event(moment)) for moment in ("pre", "post"))
@@ -245,14 +248,15 @@ class _StageRunner:
     def _has_earlier_post_hook(self) -> bool:
         """Says whether a post hook of an earlier operation may still run. It is for the stages before the post hooks.
 
-        Such a hook holds back other hooks, but not the objects. It runs beside them anyway, and it may be a smoke test
-        that hangs because of the version that this operation replaces.
+        Such a hook holds back other hooks and the pruning, but not the objects. It runs beside them anyway, and it may
+        be a smoke test that hangs because of the version that this operation replaces.
         """
         may_pass = self.operation.rulesVersion >= FIRST_VERSION_TO_PASS_POST_HOOKS
         return may_pass and any(map(is_unfinished_post_hook, self.component.hooks))
 
     async def _apply_objects(self) -> Outcome | None:
         if self._has_earlier_post_hook() and (running := await self._run_hooks(self._post._replace(hooks=()))):
+            self.has_running_hook = True
             plan = await self._apply_waves(HOOK_WAVE)
             return running if _are_waves_ready(plan) else rollout_outcome(plan)
         if not self._post.hooks:
@@ -302,7 +306,9 @@ class _StageRunner:
         return None
 
     async def _apply_waves(self, until: int | None) -> Plan:
-        plan = await self._rollout.apply_waves(self.component, self._desired.objects, until)
+        plan = await self._rollout.apply_waves(
+            self.component, self._desired.objects, until, has_running_hook=self.has_running_hook
+        )
         if has_applied_changes(self.component.status.inventory, plan.inventory):
             self._note_write()
         self.component = self.component.with_inventory(plan.inventory)

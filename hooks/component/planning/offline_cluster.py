@@ -12,37 +12,9 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.desired.lookups import api_resources
 from hooks.component.engine.read.known_kinds import KindDefinition, Scope, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest
+from hooks.component.model.built_in_kinds import BUILT_IN_GROUPS, BUILT_IN_KINDS
 from hooks.component.render.fault import BadInput
 
-_BUILT_IN = {
-    "v1": "ConfigMap Endpoints Event LimitRange *Namespace *Node *PersistentVolume PersistentVolumeClaim Pod "
-    "PodTemplate ReplicationController ResourceQuota Secret Service ServiceAccount",
-    "admissionregistration.k8s.io/v1": "*MutatingAdmissionPolicy *MutatingAdmissionPolicyBinding "
-    "*MutatingWebhookConfiguration *ValidatingAdmissionPolicy *ValidatingAdmissionPolicyBinding "
-    "*ValidatingWebhookConfiguration",
-    "apiextensions.k8s.io/v1": "*CustomResourceDefinition",
-    "apiregistration.k8s.io/v1": "*APIService",
-    "apps/v1": "ControllerRevision DaemonSet Deployment ReplicaSet StatefulSet",
-    "autoscaling/v2": "HorizontalPodAutoscaler",
-    "autoscaling/v1": "HorizontalPodAutoscaler",
-    "batch/v1": "CronJob Job",
-    "certificates.k8s.io/v1": "*CertificateSigningRequest",
-    "coordination.k8s.io/v1": "Lease",
-    "core.cs.sap.com/v1alpha1": "Blueprint BlueprintVersion Component",
-    "discovery.k8s.io/v1": "EndpointSlice",
-    "events.k8s.io/v1": "Event",
-    "flowcontrol.apiserver.k8s.io/v1": "*FlowSchema *PriorityLevelConfiguration",
-    "networking.k8s.io/v1": "*IPAddress Ingress *IngressClass NetworkPolicy *ServiceCIDR",
-    "node.k8s.io/v1": "*RuntimeClass",
-    "policy/v1": "PodDisruptionBudget",
-    "rbac.authorization.k8s.io/v1": "*ClusterRole *ClusterRoleBinding Role RoleBinding",
-    "resource.k8s.io/v1": "*DeviceClass ResourceClaim ResourceClaimTemplate *ResourceSlice",
-    "scheduling.k8s.io/v1": "*PriorityClass",
-    "storage.k8s.io/v1": "*CSIDriver *CSINode CSIStorageCapacity *StorageClass *VolumeAttachment "
-    "*VolumeAttributesClass",
-}
-"""What Kubernetes 1.36 stores by default, and the kinds of the operator. Those with a star are in no Namespace."""
-_BUILT_IN_GROUPS = frozenset(version.rpartition("/")[0] for version in _BUILT_IN)
 VERBS = frozenset({"create", "delete", "get", "list", "patch", "update", "watch"})
 _REQUIREMENT = re.compile(r"!\s*([\w./-]+)|([\w./-]+)(?:\s*(==?|!=)\s*([\w.-]*)|\s+(in|notin)\s*\(([^()]*)\))?")
 
@@ -66,7 +38,9 @@ class OfflineCluster:
         """The unknown kinds that were looked up, in the form `group/version/Kind`."""
         self._may_have_other_apis = may_have_other_apis
         self._versions = {name for name in api_versions if name.islower()}
-        built_in = [_guess_resource(version, kind) for version, kinds in _BUILT_IN.items() for kind in kinds.split()]
+        built_in = [
+            _guess_resource(version, kind) for version, kinds in BUILT_IN_KINDS.items() for kind in kinds.split()
+        ]
         from_flags = [_guess_resource(*name.rsplit("/", 1)) for name in api_versions if name not in self._versions]
         self._kinds: dict[tuple[str, str], ApiResource] = {}
         used = (_guess_resource(obj.raw["apiVersion"], obj.kind) for obj in manifests)
@@ -86,7 +60,7 @@ class OfflineCluster:
         """Returns the kinds to validate with, and those among them that only a real cluster can confirm."""
         defined = {*self._kinds, *((obj.api_version, obj.kind) for obj in _defined_kinds(rendered))}
         used = {_guess_resource(obj.raw["apiVersion"], obj.kind) for obj in rendered}
-        possible = (obj for obj in used if obj.group not in _BUILT_IN_GROUPS or obj.api_version in self._versions)
+        possible = (obj for obj in used if obj.group not in BUILT_IN_GROUPS or obj.api_version in self._versions)
         assumed = sorted(obj for obj in possible if (obj.api_version, obj.kind) not in defined)
         return ApiResources([*self._kinds.values(), *assumed]), assumed
 
@@ -115,7 +89,7 @@ class OfflineCluster:
 
     def _assume_kind(self, api_version: str, kind: str) -> ApiResource:
         resource = _guess_resource(api_version, kind)
-        if not self._may_have_other_apis or resource.group in _BUILT_IN_GROUPS:
+        if not self._may_have_other_apis or resource.group in BUILT_IN_GROUPS:
             raise BadInput(f"the kind {kind} in {api_version} is not known: add --api-versions {api_version}/{kind}")
         self.assumed_kinds.add(f"{api_version}/{kind}")
         return resource

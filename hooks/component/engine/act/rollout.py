@@ -41,7 +41,7 @@ from hooks.component.model import remedies
 from hooks.component.model.faults import Fault
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import CRD, NAMESPACE
-from hooks.component.model.messages import about, without_advice
+from hooks.component.model.messages import about, join_messages, sentences, without_advice
 from hooks.component.model.names import OBJECT_NAME
 from hooks.component.model.own_cluster import OwnCluster
 from hooks.component.model.policies import MissingNamespacesPolicy
@@ -94,7 +94,13 @@ class Rollout(NamedTuple):
     read_offers: ReadOffers = _read_no_offers
 
     async def apply_waves(
-        self, component: Component, dependents: Mapping[Key, Dependent], until: int | None = None, *, dry: bool = False
+        self,
+        component: Component,
+        dependents: Mapping[Key, Dependent],
+        until: int | None = None,
+        *,
+        dry: bool = False,
+        has_running_hook: bool = False,
     ) -> Plan:
         """Applies the waves up to and including `until`, or all and then prunes. A deletion has no `dependents`.
 
@@ -104,7 +110,8 @@ class Rollout(NamedTuple):
         dependents = {key: dependent for key, dependent in dependents.items() if not dependent.unmanaged}
 
         def planner(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:
-            plan = plan_waves(inventory, snapshot._replace(unmanaged=unmanaged, last_wave=until))
+            snapshot = snapshot._replace(unmanaged=unmanaged, last_wave=until, has_running_hook=has_running_hook)
+            plan = plan_waves(inventory, snapshot)
             return plan._replace(steps=()) if dry else plan
 
         return await self._converge(component, component.status.inventory, dependents, planner)
@@ -182,6 +189,8 @@ class Rollout(NamedTuple):
                 snapshot = snapshot._replace(refused_ahead=snapshot.refused_ahead | applied.refused)
                 continue
             faults = (*applied.faults, *_describe_reverted(write_counts))
+            if faults and (held_back := checker.describe_held_back(planned, snapshot)):
+                faults = (sentences(join_messages(faults), held_back),)
             if faults or applied.waits:
                 plan = Plan(tuple(inventory), waits=(*planned.waits, *applied.waits), faults=faults)
                 plan = plan._replace(throttled=writer.throttled, error_code=applied.error_code)

@@ -96,6 +96,8 @@ class Snapshot(NamedTuple):
     """The objects that another Component has now, as the manifests say."""
     last_wave: int | None = None
     """The last wave to apply before Helm hooks must run. A negative value means that the pre hooks come next."""
+    has_running_hook: bool = False
+    """A Helm hook of an earlier operation still runs. It may need any dropped object, except for an admission rule."""
     attempt_id: str = ""
     """The Component's digest, with the retry count if any. Failed Jobs and Helm hooks rerun when it changes."""
     owned_pvcs: Mapping[Key, OwnedPvcs] = MappingProxyType({})

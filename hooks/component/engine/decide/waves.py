@@ -8,7 +8,6 @@ deleted (docs/background/component-inventory.md).
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import cached_property
 from itertools import groupby
 
 from hooks.common.advice import Message
@@ -26,6 +25,7 @@ from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
 from hooks.component.engine.decide.records import update_records, without_rollback_marks
 from hooks.component.engine.decide.reverts import pause_reverted_deletions
+from hooks.component.engine.decide.schemas import find_ready_crds, is_defined_by
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import (
@@ -37,7 +37,6 @@ from hooks.component.engine.observe.readiness import without_deletion
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.status_hints import HintFault
-from hooks.component.model.kinds import CRD, covers_kind
 from hooks.component.model.messages import about, explain
 from hooks.component.model.status import Item, Key, Phase, Readiness
 
@@ -72,10 +71,10 @@ def _plan_writes(planner: _WavePlanner, records: dict[Key, Item], snapshot: Snap
         return (unfinished or planner.build())._replace(steps=steps, waits=(), prunes_ahead=True)
     if unfinished:
         precedes_hooks = snapshot.last_wave is not None and snapshot.last_wave < 0
-        if unfinished.steps or precedes_hooks:
+        if unfinished.steps or precedes_hooks or snapshot.has_running_hook:
             return unfinished
         return prune_while_waiting(unfinished, planner.passable, snapshot, planner.stops_for_hooks)
-    if planner.stops_for_hooks:
+    if planner.stops_for_hooks or snapshot.has_running_hook:
         return planner.build()._replace(waves_ready=True)
     pruner = PrunePlanner(records if snapshot.policies.rolls_back else without_rollback_marks(records), snapshot)
     pruner.remarks += (*planner.remarks, *planner.describe_crds_of_others())
@@ -194,7 +193,8 @@ class _WavePlanner(ObjectPlanner):
             return ()
         planned = {step.item.key for step in self._steps}
         same_wave = (obj for obj in later if obj.apply_order == reached[-1].apply_order)
-        later_stages = filter(self._has_final_schema, same_wave)
+        ready_crds = find_ready_crds(self._records.values())
+        later_stages = (obj for obj in same_wave if is_defined_by(obj, ready_crds))
         postponed = [obj for obj in (*reached, *later_stages) if obj.key not in planned and self._is_scheduled(obj.key)]
         if postponed:
             changes += filter(self._is_change, ObjectPlanner(dict(self._records), self._snapshot).plan_each(postponed))
@@ -207,15 +207,6 @@ class _WavePlanner(ObjectPlanner):
 
     def _is_scheduled(self, key: Key) -> bool:
         return self._records[key].phase is Phase.SCHEDULED_FOR_APPLICATION
-
-    def _has_final_schema(self, dependent: Dependent) -> bool:
-        """Says whether the object's kind is defined by a CRD of the Component that the wave does not change."""
-        kind = dependent.key.group, dependent.version, dependent.key.kind
-        return any(covers_kind(crd.managedTypes, *kind) for crd in self._ready_crds)
-
-    @cached_property
-    def _ready_crds(self) -> list[Item]:
-        return [item for item in self._records.values() if item.key[:2] == CRD and item.phase is Phase.READY]
 
     def _describe_held_back(self, later: Sequence[Dependent], order: int) -> Message:
         """Names the next objects that are still unwritten, because the unready objects may be waiting for them."""

@@ -230,11 +230,11 @@ def rollout_outcome(plan: Plan) -> Outcome:
     return outcome._replace(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
 
 
-def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: Container[Key]) -> Outcome:
+def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: Container[Key], until: str) -> Outcome:
     """Names the objects that the manifests have dropped, for an outcome that ends before the pruning has begun."""
     dropped = (item for item in inventory if item.key not in wanted and item.phase is not Phase.DELETING)
     pruned = {item.key for item in dropped if item.lastAppliedAt and not item.deletePolicy.keeps(False)}
-    return _with_removals(outcome, "Not removed until the other objects are ready", pruned)
+    return _with_removals(outcome, f"Not removed until {until}", pruned)
 
 
 def _with_removals(outcome: Outcome, lead: str, keys: Iterable[Key]) -> Outcome:

@@ -18,6 +18,9 @@ _ADMISSION = "admissionregistration.k8s.io"
 _KINDS = {
     **dict.fromkeys(("ResourceQuota", "LimitRange", "Service", PVC), ("", True)),
     "Job": ("batch", True),
+    "HTTPRoute": ("gateway.networking.k8s.io", True),
+    "Server": ("x.io", True),
+    "Component": ("core.cs.sap.com", True),
     "NetworkPolicy": ("networking.k8s.io", True),
     **dict.fromkeys(("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration"), (_ADMISSION, False)),
     **dict.fromkeys(("ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding"), (_ADMISSION, False)),

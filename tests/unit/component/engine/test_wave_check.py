@@ -87,6 +87,41 @@ async def test_a_custom_object_is_checked_with_its_wave_unless_its_crd_changes(v
     assert await first_writes(app, manifests("2", version), DryRuns(w=INVALID)) == first
 
 
+def route(version):
+    return obj("HTTPRoute", "route", version)
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_written"),
+    [
+        *((kind, True) for kind in ("Deployment", "Job", "ConfigMap", "ClusterRole", "Component", "HTTPRoute")),
+        *((kind, False) for kind in ("Service", "NetworkPolicy", "Server")),
+    ],
+)
+async def test_a_write_that_may_bring_a_new_crd_precedes_an_invalid_custom_object(kind, is_written):
+    app = Rollouts(route("1"), obj(kind, "other"))
+    names = await first_writes(app, [route("2"), obj(kind, "other", "2")], DryRuns(route=INVALID))
+    assert names == (["other"] if is_written else ["route"])
+
+
+async def test_custom_objects_that_are_all_invalid_are_sent_together():
+    app = Rollouts(route("1"), obj("HTTPRoute", "other"), obj("Service", "service"))
+    manifests = [route("2"), obj("HTTPRoute", "other", "2"), obj("Service", "service", "2")]
+    assert await first_writes(app, manifests, DryRuns(route=INVALID, other=INVALID)) == ["route", "other"]
+
+
+@pytest.mark.parametrize(
+    ("refused", "held_back"),
+    [(["web"], "ConfigMap home/settings, HTTPRoute home/route"), (["route"], ""), (["web", "settings", "route"], "")],
+)
+async def test_the_changes_that_are_held_back_are_named(refused, held_back):
+    app = Rollouts(settings("old"), web(), route("1"))
+    plan = app.commit(settings("new"), web("2"), route("2"), writes=False)
+    checker = WaveChecker(DryRuns(**dict.fromkeys(refused, INVALID)))
+    await checker.select_steps(plan, app.snapshot())
+    assert checker.describe_held_back(plan, app.snapshot()).cause.partition(": ")[2] == held_back
+
+
 async def test_a_later_wave_is_not_checked_yet():
     app, writer = Rollouts(settings("old"), web(), web(name="later", apply_order="1")), DryRuns()
     await first_writes(app, [settings("new"), web("2"), web("2", "later", apply_order="1")], writer)
