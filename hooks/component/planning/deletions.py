@@ -184,7 +184,8 @@ class _ChildPreviewer:
             return obj
         if obj.key in removal.parts:
             return obj._replace(loss=RESOURCE_IS_KEPT) if obj.key in removal.orphaned else obj
-        if obj.key in own.kept:
+        is_blocked = any(obstacle.switch for obstacle in own.obstacles)  # unlike a user, a protection does not go away
+        if obj.key in own.kept or is_blocked:
             return None
         if own.obstacles and obj.loss:
             return obj._replace(loss=DataLoss(unknown=True, detail="its Component decides about it later"))

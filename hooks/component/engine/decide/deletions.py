@@ -252,7 +252,8 @@ class _DeletionDecider:
 
     def _find_needing_children(self) -> dict[Key, Key]:
         """Returns for each object a removed child that needs it, and if possible one whose deletion is postponed."""
-        live, needing = self._snapshot.live, {}
+        live = self._snapshot.live
+        needing: dict[Key, Key] = {}
         children = (key for key, deletion in self._alone.items() if key[:2] == COMPONENT_KIND and not deletion.is_kept)
         for child in sorted(children, key=lambda key: self._alone[key].is_postponed):
             if child not in self._removal.kept:
