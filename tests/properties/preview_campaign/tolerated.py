@@ -11,7 +11,15 @@ from tests.properties.preview_campaign.comparison import Difference, Kind
 from tests.properties.preview_campaign.history import Action, Step
 from tests.properties.preview_campaign.observer import Observer
 from tests.properties.preview_campaign.predictions import Prediction
-from tests.properties.preview_campaign.repository import Option, Repository, key_of, kind_of, name_of, with_dependents
+from tests.properties.preview_campaign.repository import (
+    Option,
+    Policy,
+    Repository,
+    key_of,
+    kind_of,
+    name_of,
+    with_dependents,
+)
 
 
 class Situation(NamedTuple):
@@ -105,6 +113,17 @@ def one_of_several_obstacles(difference: Difference, situation: Situation) -> bo
     return difference.kind is Kind.NO_EFFECT and is_obstacle and has_ended
 
 
+def obstacle_below_a_kept_project(difference: Difference, situation: Situation) -> bool:
+    """An obstacle among a child's objects shows only after the parent has left its Project behind.
+
+    The list calls that data uncertain, and nothing is deleted before the next question.
+    """
+    entries = _last_repository(situation).values()
+    keeps_project = any(entry.kind == "Project" and entry.policy is Policy.ORPHAN for entry in entries)
+    is_blocked = situation.observer.unready().get(difference.subject) == "DeletionBlocked"
+    return difference.kind is Kind.NO_EFFECT and keeps_project and is_blocked and bool(difference.prediction.possible)
+
+
 def child_of_a_pruned_owner(difference: Difference, situation: Situation) -> bool:
     """The plan shows that a cloud object is deleted with its owner, although the files still have its manifest."""
     repository = _last_repository(situation)
@@ -135,6 +154,7 @@ TOLERATED = (
     data_created_after_the_plan,
     move_between_components,
     one_of_several_obstacles,
+    obstacle_below_a_kept_project,
     child_of_a_pruned_owner,
 )
 
