@@ -30,7 +30,14 @@ def other(api_version, kind, name, namespace="home", **fields):
 
 
 def binding(name, subject, role="Role", kind="RoleBinding", namespace="home"):
-    return other(RBAC, kind, name, namespace, subjects=[subject], roleRef={"kind": role, "name": f"{name}-role"})
+    return other(
+        RBAC,
+        kind,
+        name,
+        namespace,
+        subjects=[{"kind": "User", "name": "bob"}, subject],
+        roleRef={"kind": role, "name": f"{name}-role"},
+    )
 
 
 def account(name, namespace="home"):
@@ -93,7 +100,7 @@ def test_the_references_of_the_spec_and_of_its_source_are_followed_whenever_they
         live("ConfigMap", "variables"),
         *(live("Secret", name) for name in ("values", "keys", "kubeconfig")),
     ]
-    unrelated = [live("Secret", "chart"), other(FLUX, "HelmChart", "keys", "flux"), live("Secret", "unused")]
+    unrelated = [live("Secret", "chart"), other(FLUX, "HelmChart", "keys"), live("Secret", "unused")]
     found = decide_deletions(
         inventory([removed], [chart], [record(obj, since=LATER) for obj in (*needs, *unrelated)]),
         snapshot([removed, *needs, *unrelated], [chart]),
@@ -108,6 +115,10 @@ PERMISSIONS = [
     other(RBAC, "Role", "own-role", "apps"),
     binding("wide", {"kind": "Group", "name": "system:serviceaccounts:home"}, "ClusterRole", "ClusterRoleBinding"),
     other(RBAC, "ClusterRole", "wide-role"),
+    binding("shared", {"kind": "ServiceAccount", "name": "deployer"}, "ClusterRole"),
+    other(RBAC, "ClusterRole", "shared-role"),
+    binding("all-accounts", {"kind": "Group", "name": "system:serviceaccounts"}),
+    binding("everybody", {"kind": "Group", "name": "system:authenticated"}),
 ]
 OF_ANOTHER_ACCOUNT = [other("v1", "ServiceAccount", "web"), binding("web-access", account("web"))]
 UNRELATED = [
@@ -133,5 +144,13 @@ def test_a_child_without_an_account_may_use_any_that_was_removed_with_it_from_it
 
 def test_a_grandchild_may_need_anything_of_these_kinds_that_was_removed_with_the_child():
     removed = child(status={"inventory": [{"group": "core.cs.sap.com", "kind": "Component"}]})
-    others = [BLUEPRINT, live("Secret", "values"), *UNRELATED, live("Deployment", "web")]
-    assert held(removed, *others, later=[live("Secret", "later")]) == {"files", "values", "far", "namesake"}
+    wide = binding("wide", {"kind": "Group", "name": "system:serviceaccounts:apps"})
+    needs = [BLUEPRINT, live("Secret", "values"), wide, other(RBAC, "Role", "any")]
+    others = [*needs, *UNRELATED, live("Deployment", "web")]
+    assert held(removed, *others, later=[live("Secret", "later")]) == names(needs) | {"far", "namesake"}
+    assert held(child(status={"inventory": [{"kind": "Secret"}]}), *others) == set()
+
+
+def test_sources_that_include_each_other_are_read_once():
+    source = other(FLUX, "GitRepository", "repo", spec={"include": [{"repository": {"name": "repo"}}]})
+    assert held(child(sourceRef={"fluxGitRepository": {"name": "repo"}}), source) == {"repo"}

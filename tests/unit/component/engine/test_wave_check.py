@@ -104,6 +104,14 @@ async def test_a_write_that_may_bring_a_new_crd_precedes_an_invalid_custom_objec
     assert names == (["other"] if is_written else ["route"])
 
 
+async def test_an_invalid_custom_object_is_sent_once_the_other_changes_are_written():
+    app, checker = Rollouts(route("1"), web()), WaveChecker(DryRuns(route=INVALID))
+    plan = app.commit(route("2"), web("2"), writes=False)
+    await checker.select_steps(plan, app.snapshot())
+    rest = tuple(step for step in plan.steps if step.item.name == "route")
+    assert await checker.select_steps(plan._replace(steps=rest), app.snapshot()) == rest
+
+
 async def test_custom_objects_that_are_all_invalid_are_sent_together():
     app = Rollouts(route("1"), obj("HTTPRoute", "other"), obj("Service", "service"))
     manifests = [route("2"), obj("HTTPRoute", "other", "2"), obj("Service", "service", "2")]
