@@ -17,7 +17,7 @@ from hooks.component.sources import flux
 ANSWER_TIMEOUT = 60.0
 """Seconds after which a failure counts although Flux has not answered. It is Flux's default timeout for a fetch."""
 GRACE = 30.0
-"""Seconds in which a failure can end by itself, if Flux cannot be asked or the repository does not exist yet."""
+"""Seconds to wait for a failing source to recover, if Flux cannot be asked or the repository does not exist yet."""
 NOTICE_TIME = 5.0
 """Seconds that the operator gets to notice that a source works again."""
 

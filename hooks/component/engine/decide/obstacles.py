@@ -39,7 +39,7 @@ def describe_obstacles(removal: Removal, snapshot: Snapshot) -> Message:
 
 
 def _is_deletable_copy(obstacle: Obstacle, removal: Removal, snapshot: Snapshot) -> bool:
-    """A protected copy is left out, and so is a copy that a Component would create again."""
+    """Leaves out protected copies, and copies that a Component would create again."""
     key, kinds = obstacle.key, snapshot.policies.kinds
     if obstacle.problem is not Problem.NEEDS or key[:2] not in kinds.copies or key in removal.hidden:
         return False
