@@ -1138,7 +1138,7 @@ spec:
                         type: boolean
                       adopted:
                         description: The object existed before the Component adopted it. Without spec.rollback, only for
-                          Namespaces and hooks.
+                          Namespaces, hooks and handovers.
                         type: boolean
                       since:
                         description: When the object stopped being needed.
@@ -1155,7 +1155,7 @@ spec:
                         description: A rollback restored or dropped the object. Pruning its data needs confirmation.
                         type: boolean
                       received:
-                        description: Another Component has handed the object over. Pruning its data, or this Component,
+                        description: A Component that guards its data has handed it over. Pruning its data, or this Component,
                           needs confirmation.
                         type: boolean
                       keptFor:
@@ -1267,6 +1267,26 @@ spec:
                       - applyOrder
                       - deleteOrder
                       - digest
+                pendingChange:
+                  description: Set while something keeps the operator from updating the inventory. Other Components read
+                    it for a handover.
+                  type: object
+                  properties:
+                    processingDigest:
+                      description: Version of the Component that has these manifests.
+                      type: string
+                    added:
+                      description: Objects that only the manifests have. Not set if the manifests cannot be rendered yet.
+                      type: array
+                      items:
+                        type: string
+                    dropped:
+                      description: Objects that only the inventory has.
+                      type: array
+                      items:
+                        type: string
+                  required:
+                    - processingDigest
                 existingObjects:
                   description: Shows that no object was created recently, so that a deletion need not wait for late requests.
                   type: object

@@ -24,7 +24,7 @@ from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
-from hooks.component.engine.decide.dependencies import dependency_summary
+from hooks.component.engine.decide.takers import peer_summary
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, StateCollector, sandbox_warning
 from hooks.component.monitoring.counters import Counters
@@ -80,7 +80,7 @@ def assemble(  # noqa: PLR0913 - tests replace each part
         counters.count_request(verb)
         api_health.record_response(status)
 
-    kube_client = KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME, on_response, dependency_summary)
+    kube_client = KubeClient(kube, clock, GROUP, VERSION, SAP_OPERATOR_NAME, on_response, peer_summary)
     client = DynamicClient(kube, clock, SAP_OPERATOR_NAME, on_response)
     current = assembly.settings_reader(settings)
     sources = SourceResolver(

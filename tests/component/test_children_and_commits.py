@@ -51,13 +51,13 @@ async def test_a_child_does_not_prune_with_the_policy_of_an_unfinished_commit_th
 
 
 @pytest.mark.parametrize("depth", [1, 2])
-async def test_a_plan_fails_if_a_child_and_its_parent_would_wait_for_each_other(tmp_path, depth):
+async def test_an_object_moves_from_a_parent_to_a_component_below_it(tmp_path, depth):
     files = FILES | {"apps/a.yaml": config_map("other"), "shop/db.yaml": child("db"), "db/a.yaml": config_map("db")}
     receiver = ("shop", "db")[depth - 1]
     async with git_team(tmp_path, files | {"apps/moved.yaml": config_map("moved")}) as team:
         planned = await team.commit(files | {f"{receiver}/moved.yaml": config_map("moved")})
-        assert (planned.code, planned.verbs) == (1, {})
-        assert planned.says("ConfigMap default/moved already exists and is owned by Component default/root")
+        assert (planned.code, planned.verbs) == (2, {"moved": "adopt"})
+        assert planned.says("ConfigMap default/moved (is taken from Component default/root)")
 
 
 async def test_the_preview_of_a_rollback_waits_for_a_broken_child_that_it_takes_back(tmp_path):

@@ -12,7 +12,6 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.runs import RunRecorder, hook_job
 from tests.support.component.upgrades import PVC, pod_mounting, workload
 from tests.support.component.user import config_map, secret
-from tests.support.faults import KUBE_FOR_HOOKS, inject, matching, respond_unavailable
 
 CONFIRM_DATA = "confirm-data"
 WEB, SETTINGS = workload("web"), config_map("settings")
@@ -60,12 +59,17 @@ async def test_a_component_overrides_the_setting_prune(tmp_path, setting, annota
     [
         pytest.param("child", {}, marks=pytest.mark.core),
         ("installation", {}),
+        pytest.param("nowhere", {}, marks=pytest.mark.core),
+        ("nowhere", {"dependencies": [{"name": "db"}]}),
         ("child", {"dependencies": [{"name": "db"}]}),
         ("child", {"rollback": {"history": 3}}),
     ],
 )
 async def test_a_split_and_its_revert_keep_every_object(tmp_path, where, spec):
-    prune, settings = (CONFIRM_DATA, {}) if where == "child" else ("", {"prune": CONFIRM_DATA})
+    prune, settings = (
+        CONFIRM_DATA if where == "child" else "",
+        {"prune": CONFIRM_DATA} if where == "installation" else {},
+    )
     async with git_team(tmp_path, one_application(prune), **settings) as team:
         uids = await team.uids()
         output = await team.commit(split_application(prune, **spec))
@@ -95,9 +99,10 @@ async def test_a_split_without_data_keeps_every_object(tmp_path):
 async def test_the_parent_prunes_a_child_soon_after_a_late_hand_over(tmp_path):
     async with git_team(tmp_path, one_application(), prune=CONFIRM_DATA) as team:
         await team.commit(split_application())
-        with inject(team.cluster.net, KUBE_FOR_HOOKS, respond_unavailable(), matching("GET", "components/shop$")):
-            await team.merge(one_application())
-            await team.user.until_state("Ready", "root", "need your confirmation")
+        await team.user.patch("Component", "shop", {"spec": {"suspend": True}})
+        await team.merge(one_application())
+        assert "Component default/db is kept until Component default/shop has applied" in await team.message("root")
+        await team.user.patch("Component", "shop", {"spec": {"suspend": None}})
         await team.user.until_gone("Component", "db", within=60)
 
 
@@ -109,13 +114,6 @@ async def test_a_kept_volume_passes_in_a_split_too(tmp_path):
         assert (set((await team.states()).values()), await team.uids()) == ({"Ready"}, uids)
 
 
-async def test_without_the_policy_the_plan_of_a_split_announces_the_loss(tmp_path):
-    async with git_team(tmp_path, one_application()) as team:
-        output = await team.commit(split_application())
-        assert output.text.startswith("Deletes data:\n  PersistentVolumeClaim default/data\n")
-        assert output.says("Component default/db creates it again WITHOUT ITS DATA")
-
-
 async def test_a_plan_begins_with_the_data_that_is_pruned_after_an_obstacle(tmp_path):
     async with git_team(tmp_path, one_application()) as team:
         invalid = config_map("not a name")
@@ -125,19 +123,19 @@ async def test_a_plan_begins_with_the_data_that_is_pruned_after_an_obstacle(tmp_
 
 
 @pytest.mark.parametrize("namespace", ["default", "other"])
-async def test_an_object_does_not_pass_while_it_is_rendered_or_to_another_namespace(tmp_path, namespace):
-    async with git_team(tmp_path, one_application(), prune=CONFIRM_DATA) as team:
+async def test_an_object_does_not_pass_while_it_is_rendered_or_between_separated_namespaces(tmp_path, namespace):
+    async with git_team(tmp_path, one_application(), prune=CONFIRM_DATA, cross_namespace_dependencies=False) as team:
         apps = folder("apps", child("shop"), child("db", namespace=namespace) + "  namespace: default\n")
         remaining = STORAGE if namespace == "default" else ()
         await team.commit(apps | folder("shop", WEB, *remaining) | folder("db", claim("data")))
         assert "already exists and is owned by Component default/shop" in await team.message("db", namespace)
 
 
-@pytest.mark.parametrize("where", [pytest.param("root", marks=pytest.mark.core), "child", "installation"])
+@pytest.mark.parametrize("where", [pytest.param("root", marks=pytest.mark.core), "child", "installation", "nowhere"])
 async def test_a_renamed_chart_keeps_its_objects_and_passwords_and_runs_no_install_or_delete_hook(tmp_path, where):
     hooks = hook_job("install", "pre-install"), hook_job("upgrade", "pre-upgrade"), hook_job("wipe", "pre-delete")
     templates, prune = (WEB, claim("data"), GENERATED, *hooks), CONFIRM_DATA if where == "child" else ""
-    options = {"root": {"root_prune": CONFIRM_DATA}, "child": {}, "installation": {"prune": CONFIRM_DATA}}[where]
+    options = {"root": {"root_prune": CONFIRM_DATA}, "installation": {"prune": CONFIRM_DATA}}.get(where, {})
     async with git_team(tmp_path, chart("shop", *templates, prune=prune), **options) as team:
         uids, password = await team.uids(), (await team.user.live("Secret", "login"))["data"]
         runs = RunRecorder(team.cluster)
@@ -159,21 +157,22 @@ async def test_a_rename_that_leaves_data_behind_waits_for_a_confirmation(tmp_pat
 
 
 @pytest.mark.parametrize("has_password", [False, True])
-async def test_without_the_policy_a_rename_deletes_nothing_and_advises_the_hand_over(tmp_path, has_password):
+async def test_without_a_parent_a_rename_deletes_nothing_and_advises_the_hand_over(tmp_path, has_password):
     def version(name):
         return chart(name, WEB, claim("data"), GENERATED) if has_password else one_application(name=name)
 
-    async with git_team(tmp_path, version("shop")) as team:
+    async with git_team(tmp_path, version("shop") | folder("apps", config_map("other"))) as team:
+        await team.user.apply(version("shop")["apps/all.yaml"])
+        await team.user.until_state("Ready", "shop")
         uids = await team.uids()
-        output = await team.commit(version("store"))
-        assert (output.code, output.verbs) == (1, {"store": "create"})
+        await team.user.apply(version("store")["apps/all.yaml"])
+        await team.user.until_state("Error", "store")
         commands = advised_commands(await team.status("store"))
         assert "move-object" not in commands  # a placeholder would be in the files of both Components
         assert commands["hand-over"][-1] == f"{DROPPED}=true"
 
         await team.user.patch("Component", "shop", {"metadata": {"labels": {DROPPED: "true"}}})
-        await team.user.until_gone("Component", "shop", within=600)
-        await team.user.until_state("Ready", "root")
+        await team.user.until_state("Ready", "store", within=600)
         assert await team.uids() == uids
 
 

@@ -40,7 +40,7 @@ class Repository:
             files |= folder(path, *manifests.values())
         return files
 
-    def edited(self, number: int, *, may_rename: bool) -> Repository:
+    def edited(self, number: int) -> Repository:
         """Returns the repository after one ordinary commit. Each folder keeps its first manifest."""
         new, random = deepcopy(self), self._random
         new._random, name = random, f"new-{number}"
@@ -58,7 +58,7 @@ class Repository:
                 new.folders[name] = {f"base-{name}": config_map(f"base-{name}")}
             for moved in random.sample(movable, random.randint(1, len(movable))):
                 new.folders[other][moved] = manifests.pop(moved)
-        elif edit == "rename" and may_rename:
+        elif edit == "rename":
             new.names[path] = name
         elif edit == "drop" and len(new.folders) > 1:
             del new.folders[path], new.names[path]
@@ -78,14 +78,12 @@ async def test_check_and_plan_agree_with_the_operator(tmp_path, prune, seed):
     history = [Repository(random)]
     async with git_team(tmp_path, history[0].files(), prune=prune) as team:
         for number in range(COMMITS):
-            # Without the policy, the revert of a split is a race between the parent and the remaining child.
-            may_revert = len(history) > 1 and (asks or len(history[-1].folders) <= len(history[-2].folders))
-            is_revert = history[-1].is_broken or (may_revert and random.random() < 0.3)
-            history.append(history[-2] if is_revert else history[-1].edited(number, may_rename=asks))
+            is_revert = history[-1].is_broken or (len(history) > 1 and random.random() < 0.3)
+            history.append(history[-2] if is_revert else history[-1].edited(number))
             if history[-2].is_broken:
                 del history[-2]
             volumes = {uid for name, uid in (await team.uids()).items() if name.startswith(PVC)}
-            output = await team.commit(history[-1].files(), may_race=True)
+            output = await team.commit(history[-1].files())
             assert (output.code == 1) == history[-1].is_broken, output.text
             assert not asks or volumes <= set((await team.uids()).values())
             if history[-1].is_broken or number == COMMITS - 1:
@@ -117,11 +115,12 @@ def charts_with(owners: dict[str, str]) -> Files:
 
 @pytest.mark.sample(2)
 @pytest.mark.parametrize("seed", range(12))
-async def test_no_move_and_no_changed_lookup_changes_a_generated_value(tmp_path, seed):
+@pytest.mark.parametrize("prune", ["automatic", "confirm-data"])
+async def test_no_move_and_no_changed_lookup_changes_a_generated_value(tmp_path, prune, seed):
     """Nobody confirms anything. A commit after which a Component asks is reverted."""
     random = Random(seed)  # noqa: S311 - no secret
     owners = {name: random.choice(("one", "two")) for name in SECRETS}
-    async with git_team(tmp_path, charts_with({}), prune="confirm-data") as team:
+    async with git_team(tmp_path, charts_with({}), prune=prune) as team:
 
         async def read_values():
             return {name: (await team.user.live("Secret", name))["data"] for name in SECRETS}

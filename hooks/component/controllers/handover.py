@@ -5,20 +5,24 @@ from collections.abc import Iterable, Mapping
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
-from hooks.common.kube_types.results import none_if_refused
+from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.common.text import list_first
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.act.forecast import forecast_deletion
 from hooks.component.engine.decide.deletions import Deletions
+from hooks.component.engine.decide.dependencies import ComponentName
 from hooks.component.engine.decide.handover import (
     NO_OFFERS,
+    Giver,
     Offers,
     find_contested,
     find_offers,
     find_predecessor,
-    sibling_owner,
+    other_owner,
 )
+from hooks.component.engine.decide.parents import parent_of
+from hooks.component.engine.decide.takers import can_hand_over
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
@@ -33,6 +37,11 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key, Reason, State
 
 
+def allows_other_namespaces(ports: Ports) -> bool:
+    """Says whether objects may pass between Namespaces. Each Component then learns of the other, and can delay it."""
+    return ports.options().cross_namespace_dependencies and ports.options().cross_namespace_sources
+
+
 class OfferReader:
     """Reads the offers for one pass of a taker."""
 
@@ -40,23 +49,42 @@ class OfferReader:
         self._taker = taker
         self._ports = ports
         self._deadline = deadline
-        self._givers: dict[str, Raw] = {}
+        self._givers: dict[ComponentName, Raw] = {}
         self._keys: set[Key] = set()
 
     async def read(self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> Offers:
         contested = find_contested(dependents, live, owner)
         if not contested:
             return NO_OFFERS
-        kube, names = self._ports.kube, sorted(set(contested.values()))
-        reads = (kube.get_shared(COMPONENT.plural, owner.namespace, name, self._deadline) for name in names)
-        found = await gather_or_fail(reads)
-        by_name = {component.name: component for component in _readable(found)}
-        owners = {key: by_name[name] for key, name in contested.items() if name in by_name}
-        offers = find_offers(self._taker, owners, live, kube.now())
+        names = sorted(set(contested.values()))
+        givers = dict(zip(names, await gather_or_fail(map(self._read_giver, names)), strict=True))
+        owners = {key: giver for key, name in contested.items() if (giver := givers[name])}
+        offers = find_offers(self._taker, owners, live, self._ports.kube.now())
         for key in (*offers.givers, *offers.expected):
             self._keys.add(key)
-            self._givers[owners[key].name] = owners[key].raw
+            self._givers[contested[key]] = owners[key].component.raw
+            if key in offers.givers:  # a parent that has dropped the giver keeps it until the objects have passed
+                above = (parent for parent in owners[key].ancestors if parent.uid != self._taker.uid)
+                waiting = (parent for parent in above if not all(item.is_needed for item in parent.status.inventory))
+                self._givers |= {ComponentName.of(parent.raw): parent.raw for parent in waiting}
         return offers
+
+    async def _read_giver(self, name: ComponentName) -> Giver | None:
+        chain: dict[ComponentName, Component] = {}
+        following: ComponentName | None = name
+        while following and following not in chain and (component := await self._read_component(following)):
+            chain[following] = component
+            following = parent_of(component.raw)
+        if name not in chain or not can_hand_over(chain[name].raw, self._taker.raw):
+            return None
+        giver, *ancestors = chain.values()
+        return Giver(giver, ancestors)
+
+    async def _read_component(self, name: ComponentName) -> Component | None:
+        if name.namespace != self._taker.namespace and not allows_other_namespaces(self._ports):
+            return None
+        found = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+        return next(iter(_readable([found])), None)
 
     async def wake_givers(self) -> None:
         """Lets the givers see what this pass has taken or waits for. If that fails, they see it in their next pass."""
@@ -90,7 +118,8 @@ async def check_handed_over(
     others = await gather_or_fail(
         target.client.get(resource, item.namespace, item.name, deadline) for item, resource in missing if resource
     )
-    takers = {Key.of(live): name for live in others if live and (name := sibling_owner(live, owner))}
+    found = {Key.of(live): name for live in others if live and (name := other_owner(live, owner))}
+    takers = {key: name.name if name.namespace == component.namespace else str(name) for key, name in found.items()}
     if not takers:
         return None
     orphan = {"deletePolicy": DeletePolicy.ORPHAN}  # so that the parent does not count them as deleted with this one

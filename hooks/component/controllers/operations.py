@@ -15,7 +15,7 @@ from hooks.component.controllers.dependencies import LiveDependencies, check_dep
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
-from hooks.component.controllers.desired.state import render_desired, render_or_ask
+from hooks.component.controllers.desired.state import render_or_ask
 from hooks.component.controllers.handover import check_handed_over
 from hooks.component.controllers.parents import wait_for_parent, wake_parent_after_handover
 from hooks.component.controllers.ports import Ports
@@ -26,9 +26,9 @@ from hooks.component.controllers.rollback.history import record_revision
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, continue_rollback
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.handover import may_block_dependency
+from hooks.component.controllers.takers import TakerReader
+from hooks.component.engine.decide.handover import find_pending_change
 from hooks.component.engine.decide.history import pending_rollback
-from hooks.component.engine.decide.records import mark_unneeded
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (
@@ -41,7 +41,7 @@ from hooks.component.engine.report.outcome import (
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.remedies import MANIFEST_EDITS
-from hooks.component.model.status import Reason, SourceStatus
+from hooks.component.model.status import PendingChange, SourceStatus
 
 _WorkResult = TypeVar("_WorkResult", bound=Outcome | None)
 
@@ -95,10 +95,12 @@ async def wait(
     waiting = check_dependencies(component, dependencies, synced_with)
     if waiting is None:
         return await wait_for_parent(component, ports, deadline)
-    if waiting.reason is Reason.RETRYING and may_block_dependency(component, dependencies):
-        offer = _offer_dropped(component, waiting, inputs, stored, target, ports, deadline)
-        return await _run_in_cluster(offer, component, target, ports)
-    return waiting
+    known = (component.status.operation, component.status.pendingChange)
+    if any(record and record.processingDigest == inputs.digest for record in known):
+        return waiting
+    announcement = _announce_change(component, waiting, inputs, stored, target, ports, deadline)
+    announced = await or_failure(_run_in_cluster(announcement, component, target, ports))
+    return announced if isinstance(announced, Outcome) and announced.pending_change else waiting
 
 
 async def release(
@@ -142,7 +144,9 @@ async def _render_and_apply(
 ) -> Outcome:
     desired = await render_or_ask(component, inputs, stored, target, ports, deadline)
     if isinstance(desired, Desired):
-        result = await roll_out(component, desired, stored, target, ports, deadline)
+        takers = TakerReader(component, inputs.source, ports, deadline)
+        result = await roll_out(component, desired, stored, target, ports, deadline, takers.read)
+        await takers.wake_claimants()
         result = await record_revision(component, desired, inputs, result, ports, deadline)
         if desired.operation.parentRollback and component.parent_is_rolled_back:
             result = result.without_advice(*MANIFEST_EDITS)
@@ -150,6 +154,9 @@ async def _render_and_apply(
         result = await ask_about_values(component, desired, target, ports, deadline)
     else:
         result = not_started(desired)
+    if not isinstance(desired, Fault):
+        inventory = component.status.inventory if result.inventory is None else result.inventory
+        result = result._replace(pending_change=find_pending_change(desired.objects, inventory, inputs.digest))
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
     result = result._replace(handled_rollback=component.annotations.get(ROLLBACK, ""))
     has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
@@ -158,7 +165,7 @@ async def _render_and_apply(
     return await remediate(component, result, ports, deadline)
 
 
-async def _offer_dropped(
+async def _announce_change(
     component: Component,
     waiting: Outcome,
     inputs: Inputs,
@@ -167,11 +174,12 @@ async def _offer_dropped(
     ports: Ports,
     deadline: Deadline,
 ) -> Outcome:
-    """Records which objects the manifests have dropped, because the awaited dependency may need to take them over."""
-    desired = await or_failure(render_desired(component, inputs, stored, target, ports, deadline))
-    if not isinstance(desired, Desired):  # the templates may need what the dependency creates
-        return waiting
-    now, inventory = ports.clock.now(), component.status.inventory
-    return waiting._replace(
-        inventory=tuple(item if item.key in desired.objects else mark_unneeded(item, now) for item in inventory)
-    )
+    """Says what the manifests add and drop, because a hand-over must not wait for a dependency. That may be its giver.
+
+    It is tried once for each version, because the templates may need what the dependency creates.
+    """
+    desired = await or_failure(render_or_ask(component, inputs, stored, target, ports, deadline))
+    if not isinstance(desired, Desired | Question):
+        return waiting._replace(pending_change=PendingChange(processingDigest=inputs.digest))
+    change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)
+    return waiting._replace(pending_change=change)

@@ -19,9 +19,9 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
-from hooks.component.engine.act.rollout import Rollout
+from hooks.component.engine.act.rollout import ReadTakers, Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, is_unfinished_post_hook
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PASS_POST_HOOKS
+from hooks.component.engine.decide.operation import began_under_older_rules
 from hooks.component.engine.decide.reapply import mark_for_reapply
 from hooks.component.engine.decide.records import has_applied_changes
 from hooks.component.engine.decide.steps import Plan
@@ -49,7 +49,13 @@ from hooks.component.stored.release import digest_of, pack_hooks
 
 
 async def roll_out(
-    component: Component, desired: Desired, release: Release, target: TargetCluster, ports: Ports, deadline: Deadline
+    component: Component,
+    desired: Desired,
+    release: Release,
+    target: TargetCluster,
+    ports: Ports,
+    deadline: Deadline,
+    read_takers: ReadTakers | None = None,
 ) -> Outcome:
     """Stores the release, runs the Helm hooks, applies the waves, and prunes, as far as this pass can."""
 
@@ -66,7 +72,7 @@ async def roll_out(
     rollout = rollout._replace(absent_cache=ports.absent_cache.setdefault(component.uid, set()))
     rollout = rollout._replace(sees_other_namespaces=ports.options().cross_namespace_dependencies)
     offers = OfferReader(component, ports, deadline)
-    rollout = rollout._replace(read_offers=offers.read)
+    rollout = rollout._replace(read_offers=offers.read, read_takers=read_takers)
     admitted = await _admit_new_objects(component, desired, rollout, ReplacedReader(component, target, ports, deadline))
     if isinstance(admitted, Outcome):
         return _as_not_started(admitted)
@@ -251,7 +257,7 @@ class _StageRunner:
         Such a hook holds back other hooks and the pruning, but not the objects. It runs beside them anyway, and it may
         be a smoke test that hangs because of the version that this operation replaces.
         """
-        may_pass = self.operation.rulesVersion >= FIRST_VERSION_TO_PASS_POST_HOOKS
+        may_pass = not began_under_older_rules(self.operation)
         return may_pass and any(map(is_unfinished_post_hook, self.component.hooks))
 
     async def _apply_objects(self) -> Outcome | None:
@@ -263,7 +269,7 @@ class _StageRunner:
             return await self._apply_rest_and_prune()
         plan = await self._apply_waves(HOOK_WAVE)
         if _are_waves_ready(plan):
-            return None
+            return rollout_outcome(plan) if plan.retry_at else None  # as with Helm, the pruning comes first
         keys = [hook.key for hook in self._post.hooks]
         names = list_first(list(map(str, keys)))
         held_back = explain(

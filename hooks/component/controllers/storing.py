@@ -15,7 +15,7 @@ from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
 from hooks.component.engine.decide.history import valid_entries
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_STORE_RELEASES
+from hooks.component.engine.decide.operation import began_under_older_rules
 from hooks.component.engine.decide.reapply import reapply_time
 from hooks.component.engine.decide.records import build_record
 from hooks.component.engine.read.component import Component
@@ -82,7 +82,7 @@ class ReleaseWriter:
         """An upgrade of the operator alone writes nothing, so an older operation is stored with its next reapply."""
         status, desired, now = self._component.status, self._desired, self._ports.clock.now()
         is_unstored = status.release is None and self._release.secret is None
-        is_older = operation.rulesVersion < FIRST_VERSION_TO_STORE_RELEASES and is_unstored
+        is_older = began_under_older_rules(operation) and is_unstored
         if not is_older or not desired.rendered.generated.follows_positions:
             return False
         written = [item for item in status.inventory if item.lastAppliedAt and item.key in desired.objects]

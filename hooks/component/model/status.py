@@ -220,7 +220,7 @@ class Item(ApiModel):
     due: bool = False
     """The reconcile-at annotation changed or a rollback ended, and the object has not been reapplied yet."""
     adopted: bool = False
-    """The object existed before the Component adopted it. Without spec.rollback, only for Namespaces and hooks."""
+    """The object existed before the Component adopted it. Without spec.rollback, only for Namespaces, hooks and handovers."""  # noqa: E501 - one text, shown whole by kubectl explain
     since: datetime | None = None
     """When the object stopped being needed."""
     settled: bool = False
@@ -230,7 +230,7 @@ class Item(ApiModel):
     rolledBack: bool = False
     """A rollback restored or dropped the object. Pruning its data needs confirmation."""
     received: bool = False
-    """Another Component has handed the object over. Pruning its data, or this Component, needs confirmation."""
+    """A Component that guards its data has handed it over. Pruning its data, or this Component, needs confirmation."""
     keptFor: str | None = None
     """Set if the operator keeps this object for the sake of another object. The value names that other object."""
     formerNames: tuple[str, ...] = ()
@@ -482,6 +482,17 @@ class ExistingObjects(ApiModel):
     """When the operator first found exactly these objects."""
 
 
+class PendingChange(ApiModel):
+    """How the manifests differ from the inventory. Each object has the form GROUP/KIND/NAMESPACE/NAME."""
+
+    processingDigest: str
+    """Version of the Component that has these manifests."""
+    added: tuple[str, ...] | None = None
+    """Objects that only the manifests have. Not set if the manifests cannot be rendered yet."""
+    dropped: tuple[str, ...] = ()
+    """Objects that only the inventory has."""
+
+
 class LeftResource(ApiModel):
     """A pruned object."""
 
@@ -628,6 +639,8 @@ class ComponentStatus(ApiModel):
     """Overall state."""
     inventory: tuple[Item, ...] = ()
     """The managed objects in deletion order, followed by the Helm hooks. Each is listed before it is created."""
+    pendingChange: PendingChange | None = None
+    """Set while something keeps the operator from updating the inventory. Other Components read it for a handover."""
     existingObjects: ExistingObjects | None = None
     """Shows that no object was created recently, so that a deletion need not wait for late requests."""
     leftResources: tuple[LeftResource, ...] = ()

@@ -95,9 +95,11 @@ def summarize_writes(
             yield change
 
 
-def hold_change(item: Item, loss: DataLoss) -> ObjectChange:
-    """Returns the change of an object that the manifests drop, and whose deletion waits for a confirmation."""
+def hold_change(item: Item, loss: DataLoss, claim: str | None = None) -> ObjectChange:
+    """Returns the change of a dropped object that waits for a confirmation, or for the Component that `claim` names."""
     remark = f"is kept until you confirm its deletion {loss.describe()}" if loss else "is kept until the confirmation"
+    if claim:
+        remark = f"is kept {claim}" + (f"; otherwise it is deleted {loss.describe()}" if loss else "")
     return ObjectChange(Wave.of(item), ChangeVerb.HOLD, item.key, remarks=(remark,), loss=loss)
 
 

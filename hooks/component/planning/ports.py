@@ -63,6 +63,7 @@ class PassObservations:
     uses_random: bool = False
     rendered: RenderResult | None = None
     unready: dict[Key, str] = field(default_factory=dict)
+    unready_objects: dict[Key, Raw] = field(default_factory=dict)
 
     def assume_ready(self, check: ReadinessCheck, live: Raw, now: datetime) -> ReadinessResult | HintFault:
         """Reports every object as ready, so that the plan reaches all waves, and records those that are not.
@@ -78,6 +79,7 @@ class PassObservations:
         if isinstance(found, HintFault) or found.ready:
             return found
         self.unready[Key.of(live)] = found.text
+        self.unready_objects[Key.of(live)] = live
         return found._replace(readiness=Readiness.CURRENT)
 
 

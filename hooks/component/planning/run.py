@@ -23,7 +23,7 @@ from hooks.component.engine.decide.protection import Deletion, Verdict, consent_
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
 from hooks.component.engine.observe.ownership import is_foreign
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.component import Component, read_component, waits_for_readiness
 from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.handover import is_dropped
@@ -42,6 +42,7 @@ from hooks.component.planning.ports import NoPlanError, OperatorObjects, PassObs
 from hooks.component.planning.shadow import ShadowCluster, ShadowWrite
 from hooks.component.planning.sources import UnknownResultError
 from hooks.component.planning.suspension import resume_component, resume_dependent
+from hooks.component.planning.waiting_removals import mark_waiting_removals
 from hooks.component.render.process import RenderResult
 from hooks.component.render.text_warnings import describe_warnings
 from hooks.component.stored.manifests import StoredManifests
@@ -130,7 +131,7 @@ class ComponentRun:
         """Whether the writes of other Components could still change the result."""
         if self.outcome is None or self.outcome is DELETED:
             return False
-        return self.outcome.state is not State.READY or bool(self.outcome.unconfirmed)
+        return self.outcome.state is not State.READY or bool(self.outcome.unconfirmed or self.outcome.claims)
 
     def update(self, raw: Raw) -> None:
         """Continues with the Component as another one has written it. The API server knows only its old status."""
@@ -271,7 +272,8 @@ class ComponentRun:
             return planned
         kinds = await self._read_kinds(observed.target)
         remaining = await self._read_dropped(observed.target)
-        deletions = await self._decide_deletions(remaining, kinds, observed.target)
+        snapshot = await self._read_snapshot(remaining, kinds)
+        deletions = await self._decide_deletions(snapshot, remaining, observed.target) if snapshot else {}
         planned.changes += self._left_behind
         unchecked = observed.target.state.unchecked
         planned.changes += summarize_writes(self.writes, self._records, unchecked, deletions, kinds)
@@ -279,6 +281,18 @@ class ComponentRun:
             planned.changes += self._describe_remaining(outcome, remaining, deletions)
             planned.data_held = _find_held_data(outcome, deletions, planned.changes)
         planned.changes = self._mark_delayed(planned.changes)
+        unchanged = _without_changed(observed.unready, planned.changes)
+        if snapshot and not self.is_deleted:
+            planned.changes = self._mark_waiting(planned.changes, unchanged, snapshot)
+        self._report_progress(planned, outcome, deletions)
+        self._report_waits(planned, {key: text for key, text in unchanged.items() if not is_explained(key)})
+        planned.acting_as = self._describe_identity()
+        planned.notes += self._random_value_notes(planned.changes) if observed.uses_random else ()
+        return planned
+
+    def _report_progress(self, planned: ComponentPlan, outcome: Outcome, deletions: Mapping[Key, Deletion]) -> None:
+        """Says how far the operation gets, and what it leaves for later."""
+        observed = self._observed
         planned.notes += self._rollback_notes(planned)
         if self.is_deleted:
             planned.unchanged = {}
@@ -292,11 +306,13 @@ class ComponentRun:
         planned.notes += filter(None, [outcome.kept_data])
         if outcome.state is State.READY and observed.rendered:  # otherwise the message of the outcome has it
             planned.notes += filter(None, [describe_warnings(observed.rendered.warnings)])
-        unready = {key: text for key, text in observed.unready.items() if not is_explained(key)}
-        self._report_waits(planned, _without_changed(unready, planned.changes))
-        planned.acting_as = self._describe_identity()
-        planned.notes += self._random_value_notes(planned.changes) if observed.uses_random else ()
-        return planned
+
+    def _mark_waiting(
+        self, changes: list[ObjectChange], unready: Container[Key], after: Snapshot
+    ) -> list[ObjectChange]:
+        stuck = [item for item in self._first_inventory() if item.is_needed and item.key in unready]
+        snapshot = after.with_live({**self._observed.unready_objects, **after.live})
+        return mark_waiting_removals(changes, self._records, stuck, snapshot) if stuck else changes
 
     def _mark_delayed(self, changes: list[ObjectChange]) -> list[ObjectChange]:
         """Marks the changes that happen only after a suspension has ended."""
@@ -369,24 +385,32 @@ class ComponentRun:
         found = {key: await self._read_unless_taken(item, target) for key, item in self._records.items() if item.since}
         return {key: live for key, live in found.items() if live}
 
-    async def _decide_deletions(
-        self, remaining: Mapping[Key, Raw], kinds: Kinds, target: ShadowCluster
-    ) -> Mapping[Key, Deletion]:
-        """Asks the engine about the objects that the plan has deleted, and about the dropped objects that remain."""
-        deleted = {write.key: write.before for write in self.writes if write.before and not write.after}
-        live, component = {**remaining, **deleted}, read_component(self.raw)
+    async def _read_snapshot(self, remaining: Mapping[Key, Raw], kinds: Kinds) -> Snapshot | None:
+        """Returns the state after the plan's writes, but before its deletions. None if nothing is dropped."""
+        live, component = {**remaining, **self._deleted}, read_component(self.raw)
         if not live or not isinstance(component, Component):
-            return {}
-        kube, deadline = self._context.kube, self._context.deadline()
+            return None
         written = {write.key: write.after for write in self.writes if write.after}  # a rename is among them
         needed = (item for key, item in self._records.items() if not item.since and key not in live)
         dependents = {item.key: Dependent.of_record(item, written.get(item.key)) for item in needed}
-        records = [item for key, item in self._items.items() if key in live]
+        owner = await or_failure(read_owner(component, self._context.kube, self._context.deadline()))
+        if isinstance(owner, KubeFailure):
+            raise NoPlanError(owner.text)
+        snapshot = Snapshot(dependents, written | live, owner, self.is_deleted, (), self._context.kube.now())
+        return snapshot._replace(policies=delete_policies(component, kinds), waits=waits_for_readiness(self.raw))
+
+    @property
+    def _deleted(self) -> dict[Key, Raw]:
+        return {write.key: write.before for write in self.writes if write.before and not write.after}
+
+    async def _decide_deletions(
+        self, snapshot: Snapshot, remaining: Mapping[Key, Raw], target: ShadowCluster
+    ) -> Mapping[Key, Deletion]:
+        """Asks the engine about the objects that the plan has deleted, and about the dropped objects that remain."""
+        deadline, keys = self._context.deadline(), {*remaining, *self._deleted}
+        records = [item for key, item in self._items.items() if key in keys]
         try:
             access = PreviewAccess(checked(await target.resources(deadline)), target, deadline)
-            owner = await read_owner(component, kube, deadline)
-            snapshot = Snapshot(dependents, written | live, owner, self.is_deleted, (), kube.now())
-            snapshot = snapshot._replace(policies=delete_policies(component, kinds))
             snapshot = _as_if_confirmed(snapshot, records, remaining)
             preview = await preview_snapshot(records, snapshot, access, kept=self._context.kept)
         except RequestFailed as error:
@@ -403,7 +427,8 @@ class ComponentRun:
             if item.key not in recorded:
                 yield _orphan_change(item, *([f"is kept for {item.keptFor}"] if item.keptFor else []))
             elif item.key in was_needed:
-                yield hold_change(item, deletions[item.key].loss if item.key in deletions else NO_LOSS)
+                loss = deletions[item.key].loss if item.key in deletions else NO_LOSS
+                yield hold_change(item, loss, outcome.claims.get(item.key))
 
     async def _read_unless_taken(self, item: Item, target: ShadowCluster) -> Raw | None:
         """Returns the object as the plan has left it, unless it is gone or another Component has it."""

@@ -22,6 +22,8 @@ class Kind(StrEnum):
     UNPLANNED_OBJECT = "created or deleted but not planned"
     NOT_READY = "not Ready as predicted"
     FALSE_ALARM = "Ready against the prediction"
+    LOST_IN_MOVE = "moved but deleted"
+    WITHDRAWN = "withdrawn but created"
 
 
 class Difference(NamedTuple):

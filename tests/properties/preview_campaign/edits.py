@@ -126,15 +126,45 @@ class Editor:
         return self._rename(self._choose("Component"))
 
     def move(self) -> str:
-        """Moves an object to another Component, with all that refers to it."""
-        name = self._choose(*DATA_KINDS, "ConfigMap", "Deployment", "StatefulSet")
+        """Moves an object or a child to another Component, with all that refers to it."""
+        name = self._choose(*DATA_KINDS, "ConfigMap", "Deployment", "StatefulSet", "Component")
         if not (name and self.named("Component")):
             return ""
+        below = with_contents(self.repository, {name})
         owners = [other for other in (ROOT, *self.named("Component")) if other != self.repository[name].owner]
-        owner = self._rng.choice(owners)
-        for moved in sorted(with_dependents(self.repository, {name})):
+        if not (owners := [other for other in owners if other not in below]):
+            return ""
+        return self._move(name, self._rng.choice(owners))
+
+    def split(self) -> str:
+        """Moves an object to a new Component, which may be anywhere in the tree."""
+        name = self._choose(*DATA_KINDS, "ConfigMap", "Deployment", "StatefulSet")
+        parents = [other for other in (ROOT, *self.named("Component")) if self._depth(other) < MAX_DEPTH]
+        if not (name and self._has_components):
+            return ""
+        return self._move(name, self._put("Component", self._rng.choice(parents)))
+
+    def merge(self) -> str:
+        """Drops a child, and moves all that is below it, or only its own manifests, to another Component."""
+        if not (child := self._choose("Component")):
+            return ""
+        below = with_contents(self.repository, {child})
+        owner = self._rng.choice([other for other in (ROOT, *self.named("Component")) if other not in below])
+        merged = {child, *(name for name in self.named("Component") if name in below and self._rng.random() < 0.5)}
+        for name in sorted(below):
+            if self.repository[name].owner in merged:
+                self._change(name, owner=owner)
+        self.repository = without(self.repository, merged)
+        return f"merge {' and '.join(sorted(merged))} into {owner}"
+
+    def _move(self, name: str, owner: str) -> str:
+        is_child = self.repository[name].kind == "Component"
+        for moved in [name] if is_child else sorted(with_dependents(self.repository, {name})):
             self._change(moved, owner=owner)
         return f"move {name} to {owner}"
+
+    def add_to_cloud(self) -> str:
+        return f"add {self._add_to_cloud(ROOT)}"
 
     def revert(self, commit: Repository) -> None:
         """Without Components, it keeps the size of each volume, because kubectl would fail to reduce it."""

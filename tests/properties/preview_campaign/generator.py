@@ -7,7 +7,7 @@ from typing import TypeVar
 
 from hooks.common.clock import Random, seeded_random
 from tests.properties.preview_campaign.edits import COMPONENT_POLICIES, Editor
-from tests.properties.preview_campaign.history import Action, Answer, Delivery, History, LateData, Step
+from tests.properties.preview_campaign.history import WITHDRAWAL, Action, Answer, Delivery, History, LateData, Step
 from tests.properties.preview_campaign.repository import ROOT, Policy, key_of
 
 T = TypeVar("T")
@@ -22,7 +22,9 @@ EDITS = {
     Editor.drop_child: 7,
     Editor.rename: 2,
     Editor.rename_child: 1,
-    Editor.move: 2,
+    Editor.move: 4,
+    Editor.split: 2,
+    Editor.merge: 2,
     Editor.change_nothing: 1,
 }
 ANSWERS = {Answer.YES: 70, Answer.KEEP: 15, Answer.NONE: 15}
@@ -58,6 +60,7 @@ class _Generator:
             self._drop_data_in_use: 5,
             self._hurry: 3,
             self._outage: 2,
+            self._withdraw: 2,
             self._suspend: 3,
             self._edit_in_console: 2,
             self._roll_back: 3,
@@ -115,6 +118,18 @@ class _Generator:
             self._commit(pause=0.0)
             self._add_step(self._rng.choice(actions), pause=OUTAGE_TIME)
         self._rng.choice((self._commit, self._revert))()
+
+    def _withdraw(self) -> None:
+        """During an outage of the cloud, two commits add objects, and a third one takes back the second."""
+        if not (self._has_components and self._editor.named("Project")):  # the plan for kubectl needs the cloud
+            return
+        self._add_step(Action.CLOUD_OUTAGE, pause=0.0)
+        self._add_commit(self._editor.add_to_cloud(), OUTAGE_TIME)
+        kept = dict(self._editor.repository)
+        self._add_commit(self._editor.add_to_cloud(), OUTAGE_TIME)
+        self._editor.revert(kept)
+        self._add_commit(WITHDRAWAL, OUTAGE_TIME)
+        self._add_commit("nothing")
 
     def _suspend(self) -> None:
         targets = self._keys("Component", "Project", "BlockStorage", "SecurityRule")

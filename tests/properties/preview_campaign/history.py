@@ -7,6 +7,9 @@ from typing import NamedTuple
 
 from tests.properties.preview_campaign.repository import CLOUD_KINDS, Policy, Repository, describe_entry
 
+WITHDRAWAL = "withdraw"
+"""The summary of a commit that takes back the one before it, while the cloud is down."""
+
 
 class Delivery(StrEnum):
     """How the manifests reach the cluster."""

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from itertools import pairwise
 from typing import NamedTuple
 
 from tests.properties.preview_campaign.comparison import Difference, Kind
@@ -93,18 +92,6 @@ def deletion_by_earlier_commit(difference: Difference, situation: Situation) -> 
     return difference.kind is Kind.NOT_READY and difference.subject in observer.with_owners(deleting)
 
 
-def move_between_components(difference: Difference, situation: Situation) -> bool:
-    """Which Component is first decides whether a moved object is taken over or created again. Data is still judged."""
-    commits = [step.repository for step in situation.steps if step.repository is not None]
-    moved = set()
-    for old, new in pairwise(commits):
-        names = (name for name in old.keys() & new.keys() if old[name].owner != new[name].owner)
-        for name in names:
-            moved |= {key_of(new[name].kind, name), key_of("Component", new[name].owner)}
-    is_affected = difference.subject in situation.observer.with_owners(moved)
-    return difference.kind in (Kind.NOT_READY, Kind.UNPLANNED_OBJECT) and is_affected
-
-
 def one_of_several_obstacles(difference: Difference, situation: Situation) -> bool:
     """An answer ends an obstacle, and then the next one shows, such as a guard that only the cloud can tell."""
     question = difference.prediction.text
@@ -152,7 +139,6 @@ TOLERATED = (
     unfinished_deletion_of_a_child,
     deletion_by_earlier_commit,
     data_created_after_the_plan,
-    move_between_components,
     one_of_several_obstacles,
     obstacle_below_a_kept_project,
     child_of_a_pruned_owner,

@@ -20,6 +20,7 @@ from tests.properties.preview_campaign.predictions import (
     read_keeping,
     read_rollback,
 )
+from tests.properties.preview_campaign.removals import check_removals
 from tests.properties.preview_campaign.repository import Repository, key_of, kind_of, name_of
 from tests.properties.preview_campaign.tolerated import Situation, find_tolerance
 from tests.support.types import Object
@@ -269,6 +270,10 @@ class PreviewingUser:
     def _compare_losses(self, prediction: Prediction, effects: Effects) -> None:
         self._has_destroyed |= bool(effects.destroyed)
         self._report(self._comparison.compare_losses(prediction, effects))
+        # The steps since the last rest, with the commit that was applied then.
+        recent = self._steps[-len(self._comparison.unfinished) :]
+        earlier = [step for step in self._steps[: -len(recent)] if step.action is Action.COMMIT]
+        self._report(check_removals([*earlier[-1:], *recent], prediction, effects))
 
     def _report(self, differences: Iterable[Difference]) -> None:
         situation = Situation(self._steps, self._comparison.unfinished, self._objects_at_preview, self._observer)

@@ -93,22 +93,15 @@ class GitTeam:
         await self.flux.fetch(REPOSITORY)
         await asyncio.sleep(70)
 
-    async def commit(self, files: Files, *, may_race: bool = False) -> PlanOutput:
-        """Plans and merges a commit, and checks that exactly the planned objects have changed, in the planned way.
-
-        With `may_race`, an object without data may be adopted or created again, whichever Component is first.
-        """
+    async def commit(self, files: Files) -> PlanOutput:
+        """Plans and merges a commit, and checks that exactly the planned objects have changed, in the planned way."""
         before = await self.objects()
         output = await self.plan(files)
         assert await self.objects() == before
         await self.merge(files)
         after = await self.objects()
         happened = {key: verb for key in before | after if (verb := actual_verb(before.get(key), after.get(key)))}
-        planned = _planned_verbs(output)
-        for key in happened if may_race else ():
-            if key.kind != "PersistentVolumeClaim" and {happened[key], planned.get(key)} == {"adopt", "re-create"}:
-                planned[key] = happened[key]
-        assert planned == happened, output.text
+        assert _planned_verbs(output) == happened, output.text
         lost = [str(key) for key, verb in happened.items() if key.kind == "PersistentVolumeClaim" and verb in _LOSSES]
         announced = json.loads(output.json)["risks"].get("deletesData", [])
         assert sorted(lost) == [name for name in announced if name.startswith("PersistentVolumeClaim")], output.text

@@ -27,8 +27,8 @@ async def test_a_handover_is_complete_only_if_no_data_remains(remaining, reason)
     assert [item.name for item in outcome.inventory if item.deletePolicy == "Orphan"] == ["taken"]
 
 
-@pytest.mark.parametrize("owner", [OURS, None, owner_id("c1", "away", "other"), owner_id("c2", "home", "other")])
-async def test_only_a_sibling_can_have_taken_over(owner):
+@pytest.mark.parametrize("owner", [OURS, None, owner_id("c2", "home", "other")])
+async def test_only_another_component_of_the_cluster_can_have_taken_over(owner):
     assert await check(live(PVC, owner=owner)) is None
 
 

@@ -8,7 +8,7 @@ import pytest
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers import operations
 from hooks.component.controllers.desired.rendering import validate_stored
-from hooks.component.controllers.operations import _offer_dropped
+from hooks.component.controllers.operations import _announce_change
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.stores.releases import Release
@@ -123,11 +123,12 @@ def test_a_dependency_in_another_namespace_needs_the_setting(namespace, setting,
     assert bool(dependency_names(raw, setting)) == is_allowed
 
 
-@pytest.mark.parametrize(("can_render", "offered"), [(True, ["dropped"]), (False, [])])
+@pytest.mark.parametrize(("can_render", "offered"), [(True, (f"/{PVC}/home/dropped",)), (False, ())])
 async def test_a_waiting_component_offers_only_what_a_successful_render_lacks(monkeypatch, can_render, offered):
     ports = PassPorts()
     rendered = await ports.desired(login()) if can_render else refused("a lookup has failed")
-    monkeypatch.setattr(operations, "render_desired", returning(rendered))
+    monkeypatch.setattr(operations, "render_or_ask", returning(rendered))
     owner = component(record(TAKEN, since=None), record(live(PVC, "dropped"), since=None))
-    outcome = await _offer_dropped(owner, failed("waiting"), None, Release(), ports.target, ports, DEADLINE)
-    assert [item.name for item in outcome.inventory or () if not item.is_needed] == offered
+    inputs = SimpleNamespace(digest="version")
+    outcome = await _announce_change(owner, failed("waiting"), inputs, Release(), ports.target, ports, DEADLINE)
+    assert (outcome.pending_change.dropped, outcome.pending_change.added is not None) == (offered, can_render)

@@ -15,7 +15,6 @@ from hooks.component.engine.decide.deletions import find_verdicts
 from hooks.component.engine.decide.early_pruning import find_successors
 from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback, find_missing
 from hooks.component.engine.decide.kept_fields import with_kept_fields
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_INSPECT_PVCS
 from hooks.component.engine.decide.protection import Verdict
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
 from hooks.component.engine.decide.volume_growth import VolumeGrowth, needs_growth_check
@@ -75,7 +74,7 @@ class RelatedReader:
     async def read(self, snapshot: Snapshot, plan: Plan | None) -> RelatedState:
         """Returns the state that every plan needs, and what the steps and waits of this plan need in addition."""
         related = snapshot.related
-        inspects_pvcs = snapshot.policies.rules_version >= FIRST_VERSION_TO_INSPECT_PVCS
+        inspects_pvcs = snapshot.inspects_pvcs
         config = await self._read_config()
         pvcs_awaiting_pod = await self._find_pvcs_awaiting_pod(snapshot) if inspects_pvcs else frozenset()
         growing = [obj for obj in self._stateful_sets if inspects_pvcs and _may_grow(obj, snapshot)]

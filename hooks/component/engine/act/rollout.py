@@ -15,6 +15,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
 from hooks.component.engine.act.wave_check import WaveChecker
+from hooks.component.engine.decide.deletions import find_dropped
 from hooks.component.engine.decide.handover import NO_OFFERS, Offers
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
 from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
@@ -24,6 +25,7 @@ from hooks.component.engine.decide.reverts import plan_paused_deletion, with_rev
 from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
 from hooks.component.engine.decide.shared_crds import is_shared_with
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
+from hooks.component.engine.decide.takers import Takers, find_movable
 from hooks.component.engine.decide.waves import plan_taking_offers, plan_waves
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
@@ -57,6 +59,8 @@ ReadinessEvaluator = Callable[[Mapping[Key, Raw]], Awaitable[ReadinessCheck | Fa
 """Returns the readiness check for these live objects."""
 ReadOffers = Callable[[Mapping[Key, Dependent], Mapping[Key, Raw], OwnerId], Awaitable[Offers]]
 """Returns what other Components offer of these dependents, given the live objects."""
+ReadTakers = Callable[[Mapping[Key, Raw]], Awaitable[Takers]]
+"""Returns what is known about the Components that may take over these dropped objects."""
 
 
 async def _read_no_offers(*_: object) -> Offers:
@@ -92,6 +96,7 @@ class Rollout(NamedTuple):
     sees_other_namespaces: bool = False
     """Whether a message may say that a Component of another Namespace does not exist."""
     read_offers: ReadOffers = _read_no_offers
+    read_takers: ReadTakers | None = None
 
     async def apply_waves(
         self,
@@ -235,6 +240,7 @@ class Rollout(NamedTuple):
             operation=operation.revision if operation else 0,
             source_digest=component.status.lastAttemptedDigest,
             is_installing=operation is None or operation.type is OperationType.INSTALL,
+            inspects_pvcs=operation is not None and operation.rulesVersion > 0,
             nothing_written=operation is not None and operation.nothingWritten,
             waits=waits_for_readiness(component.raw),
             checked_kinds=checked_kinds,
@@ -262,11 +268,20 @@ class Rollout(NamedTuple):
         while True:
             related = await related_reader.read(snapshot, planned)
             owners = _unchecked_pvc_owners(planned, snapshot) if planned else []
-            if planned and not owners and related == snapshot.related:
+            takers = await self._find_takers(planned, snapshot) if planned else snapshot.takers
+            if planned and not owners and (related, takers) == (snapshot.related, snapshot.takers):
                 return planned
             await pvc_finder.find(owners)
-            snapshot = snapshot._replace(related=related)
+            snapshot = snapshot._replace(related=related, takers=takers)
             planned = planner(snapshot)
+
+    async def _find_takers(self, plan: Plan, snapshot: Snapshot) -> Takers:
+        """A rollback waits for no other Component, because no commit has moved what it prunes."""
+        if self.read_takers is None or snapshot.policies.rolls_back or not (plan.prunes or plan.prunes_ahead):
+            return snapshot.takers
+        existing = (item.key for item in find_dropped(plan.inventory, snapshot))
+        keys = find_movable((key for key in existing if not is_deleting(snapshot.live[key])), snapshot.dependents)
+        return await self.read_takers({key: snapshot.live[key] for key in keys}) if keys else snapshot.takers
 
     async def find_existing(self, component: Component, new: Mapping[Key, Dependent]) -> NewDependents:
         """Reads the dependents that are new to the inventory. The next plan does not look again for missing ones."""

@@ -8,10 +8,8 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.data_loss import counts_as_data
 from hooks.component.engine.decide.deletions import find_dropped
 from hooks.component.engine.decide.object_steps import ObjectPlanner
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_WHILE_UNREADY
 from hooks.component.engine.decide.order import WEBHOOK_KINDS
 from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
@@ -40,13 +38,13 @@ def prune_admission_rules(inventory: Sequence[Item], snapshot: Snapshot) -> tupl
 
     A quota or LimitRange needs no server, so a replacement of these kinds is written ahead of its wave too.
     """
-    if snapshot.deleting or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_WHILE_UNREADY:
+    if snapshot.deleting or snapshot.policies.is_cautious:
         return ()
     rules = [item for item in inventory if item.key[:2] in _RULE_KINDS]
     if all(item.is_needed for item in rules):
         return ()
     dropped = find_dropped(inventory, snapshot)
-    has_data = any(counts_as_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped)
+    has_data = any(snapshot.has_data(item.key) for item in dropped)
     records = {item.key: item for item in inventory}
     due = []
     limits: dict[Key, Dependent] = {}

@@ -15,7 +15,7 @@ from hooks.component.engine.decide.protection import DeleteReason, Verdict, deci
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.handover import guards_data, is_dropped
+from hooks.component.engine.read.handover import is_dropped
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.names import DROPPED, PARENT_ROLLBACK
 from hooks.component.model.status import Item
@@ -40,11 +40,9 @@ def label_children(records: Iterable[Item], snapshot: Snapshot) -> Iterator[Step
 
 def _needs_dropped_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
     """A label that a user has set is kept until the manifests have the child again, or the child is orphaned."""
-    policies = snapshot.policies
     if item.is_needed or _is_orphaned(item, live, snapshot):
         return False
-    is_guarded = policies.confirms_pruning or guards_data(live, policies.default_prune)
-    return is_dropped(live) or (is_guarded and not snapshot.deleting)
+    return is_dropped(live) or not (snapshot.deleting or snapshot.policies.is_cautious)
 
 
 def _needs_rollback_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:

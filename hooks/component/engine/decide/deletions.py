@@ -12,11 +12,10 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.confirmed_data import Identity
-from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.child_needs import find_needs
 from hooks.component.engine.decide.data_loss import RESOURCE_IS_KEPT, find_loss, identify_lost
-from hooks.component.engine.decide.handover import OFFER_TIME
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS
+from hooks.component.engine.decide.handover import OFFER_TIME, PATIENCE
 from hooks.component.engine.decide.protection import (
     DeleteReason,
     Deletion,
@@ -44,6 +43,7 @@ from hooks.component.model.kinds import (
 )
 from hooks.component.model.status import Item, Key
 
+_STAYING = (Verdict.AFTER_CONSENT, Verdict.LATER)
 _REPLACED_IN_EACH_RELEASE = (CONFIG_MAP, JOB)
 """Their names often contain a hash or a version, so an offer of them would delay every release."""
 
@@ -89,7 +89,7 @@ def _find_harmless(alone: Mapping[Key, Deletion], records: Mapping[Key, Item], s
     kinds = snapshot.policies.kinds
     verdicts = {key: found.verdict for key, found in alone.items() if not is_deleting(snapshot.live[key])}
     asking = [key for key, verdict in verdicts.items() if verdict is Verdict.AFTER_CONSENT]
-    if not asking or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS:
+    if not asking or snapshot.policies.is_cautious:
         return frozenset()
     removal = plan_removal(verdicts | dict.fromkeys(asking, Verdict.YES), records, snapshot)
     uncreated = {key for key in asking if lacks_resource(key, snapshot.live[key], kinds)}
@@ -162,10 +162,21 @@ def _decide_each(unneeded: Iterable[Item], snapshot: Snapshot) -> dict[Key, Dele
     reason = DeleteReason.DELETE if snapshot.deleting else DeleteReason.PRUNE
     found = ((item, snapshot.live.get(item.key)) for item in unneeded)
     return {
-        item.key: decide_deletion(reason, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
+        item.key: _decide_alone(reason, item, live, snapshot)
         for item, live in found
         if live and is_owned_by(live, snapshot.owner)
     }
+
+
+def _decide_alone(reason: DeleteReason, item: Item, live: Raw, snapshot: Snapshot) -> Deletion:
+    deletion = decide_deletion(reason, item, live, snapshot.policies, pvcs=snapshot.pvcs_of(item.key))
+    if deletion.is_kept:
+        return deletion
+    if awaited := snapshot.awaited.get(item.key):
+        return Deletion(Verdict.LATER, deletion.loss, Wait.READINESS, f"it is deleted when {awaited} is ready")
+    if claim := snapshot.takers.claims.get(item.key):
+        return Deletion(Verdict.LATER, deletion.loss, Wait.TAKER, claim)
+    return deletion
 
 
 class _DeletionDecider:
@@ -177,8 +188,7 @@ class _DeletionDecider:
         self._verdicts = {key: self._alone[key].verdict for key in not_started}
         self._removal = plan_removal(self._verdicts, records, snapshot)
         self._kept_containers = self._find_kept_containers()
-        asking = (key for key, verdict in self._verdicts.items() if verdict is Verdict.AFTER_CONSENT)
-        self._awaits_confirmation = not self._kept_containers.issuperset(asking)
+        self._staying = {key for key, verdict in self._verdicts.items() if verdict in _STAYING} - self._kept_containers
         self._password_times = self._find_times_of_waiting_data()
         self._offer_times = self._find_times_of_possible_moves()
         self._needing_children = self._find_needing_children()
@@ -200,7 +210,7 @@ class _DeletionDecider:
             deletion = deletion._replace(loss=RESOURCE_IS_KEPT)
         if key not in self._verdicts and not deletion.is_kept:
             return Deletion(Verdict.YES, deletion.loss)  # Kubernetes cannot cancel a deletion
-        if deletion.is_kept or deletion.verdict is Verdict.AFTER_CONSENT:
+        if deletion.is_kept or deletion.verdict in _STAYING:
             return deletion
         found = self._find_wait(self._records[key], deletion)
         return deletion._replace(wait=found[0], remark=found[1]) if found else deletion
@@ -214,7 +224,7 @@ class _DeletionDecider:
     def _find_wait(self, item: Item, deletion: Deletion) -> tuple[Wait, str] | None:
         """Returns the first reason why an allowed deletion does not start yet."""
         key, removal = item.key, self._removal
-        if self._awaits_confirmation and key[:2] in (NAMESPACE, CRD):
+        if self._staying and key[:2] in (NAMESPACE, CRD):
             return Wait.HELD, "it may contain an object that waits for a confirmation"
         if deletion.verdict is Verdict.AFTER_UPGRADE:
             return None
@@ -225,10 +235,19 @@ class _DeletionDecider:
             return Wait.HELD if is_postponed else Wait.CHILD, f"{child} needs it"
         if key[:2] == SECRET and item.since in self._password_times:
             return Wait.PASSWORD, "it may have the password of the kept data, and is deleted with it"
-        if item.since and item.since in self._offer_times and self._snapshot.now < item.since + OFFER_TIME:
+        if self._is_offered(item):
             return Wait.OFFER, "unless another Component takes it over"
         remark = self._describe_awaited_object(key)
         return (Wait.OTHER_OBJECT, remark) if remark else None
+
+    def _is_offered(self, item: Item) -> bool:
+        """Says whether a Component may still turn out to take the object. A new resource is not worth a long wait."""
+        snapshot = self._snapshot
+        age = snapshot.now - (item.since or snapshot.now)
+        if snapshot.takers.reading and age < PATIENCE:
+            return True
+        has_resource = not lacks_resource(item.key, snapshot.live[item.key], snapshot.policies.kinds)
+        return item.since in self._offer_times and age < OFFER_TIME and has_resource
 
     def _describe_awaited_object(self, key: Key) -> str:
         """Returns the rest of a sentence that says when the object is deleted, or an empty text."""
@@ -269,26 +288,27 @@ class _DeletionDecider:
         """
         if self._snapshot.deleting:
             return set()
-        waiting = {Verdict.AFTER_CONSENT}
-        if self._snapshot.policies.passes_unready:
-            waiting.add(Verdict.AFTER_UPGRADE)
-        return {self._records[key].since for key, verdict in self._verdicts.items() if verdict in waiting}
+        waiting = (key for key, verdict in self._verdicts.items() if verdict is Verdict.AFTER_CONSENT)
+        postponed = (key for key in self._staying if self._alone[key].loss)
+        return {self._records[key].since for key in (*waiting, *postponed)}
 
     def _find_times_of_possible_moves(self) -> set[datetime | None]:
-        """Returns when objects were dropped whose deletion would be an outage if they are only moving."""
-        policies = self._snapshot.policies
-        if self._snapshot.deleting:
+        """Returns when objects were dropped that must not be deleted if a Component with another source takes them."""
+        snapshot = self._snapshot
+        policies = snapshot.policies
+        if snapshot.deleting:
             return set()
         times = set()
         for key, verdict in self._verdicts.items():
-            item = self._records[key]
+            item, loss = self._records[key], self._alone[key].loss
             if verdict is Verdict.AFTER_CONSENT:
                 may_move = policies.confirms_pruning or item.received
             else:
-                is_offered = policies.confirms_pruning or (item.received and key[:2] == SECRET)
-                is_due = verdict is Verdict.YES and not policies.rolls_back
+                has_data = bool(loss.objects) or (item.received and key[:2] == SECRET)
+                is_offered = has_data or policies.confirms_pruning or snapshot.takers.has_other_sources
+                is_due = verdict in (Verdict.YES, Verdict.AFTER_UPGRADE) and not policies.rolls_back
                 may_move = is_offered and is_due and key[:2] not in _REPLACED_IN_EACH_RELEASE
-            if may_move:
+            if may_move and not lacks_resource(key, snapshot.live[key], policies.kinds):
                 times.add(item.since)
         return times
 

@@ -1,14 +1,11 @@
-"""Prunes dropped objects before the waves are ready, if they could keep the waves from becoming ready.
+"""Finds the dropped objects that are in the way of their successors, and so cannot wait for them.
 
 Usually a renamed workload serves until its successor is ready. But the successor may need its volume, its host port or
 its share of a quota. Helm never waits in that case, because it always prunes first. That would make every rename an
-outage.
-
-A dropped server is pruned early too, if another server is to get its volume or its address. This module only selects
-the objects. `PrunePlanner` deletes them, so that all its guards apply.
+outage. Likewise, a new server may need the volume or the address of a dropped one.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import timedelta
 from itertools import islice, product
 from typing import NamedTuple
@@ -19,12 +16,10 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.engine.decide.deletions import find_dropped
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_EARLY, FIRST_VERSION_TO_PRUNE_SERVERS_EARLY
 from hooks.component.engine.decide.order import WEBHOOK_KINDS
-from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.relations import Relations
-from hooks.component.engine.read.described import resource_id
+from hooks.component.engine.read.described import find_switch, resource_id
 from hooks.component.engine.read.workloads import claim_names, pod_spec, values_at
 from hooks.component.model import remedies
 from hooks.component.model.kinds import DEPLOYMENT, HPA, SERVING_KINDS, is_custom
@@ -34,26 +29,23 @@ from hooks.component.model.status import Item, Key, Readiness
 _CLOCK_SKEW = timedelta(minutes=1)
 
 
-def with_early_pruning(plan: Plan, snapshot: Snapshot) -> Plan:
-    """Returns a plan that waits for readiness with the deletions that can end the wait, or with advice."""
-    dropped = find_dropped(plan.inventory, snapshot)
-    workloads = [item for item in dropped if item.key[:2] in SERVING_KINDS]
-    successors = find_successors(plan, snapshot)
+def find_in_the_way(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> set[Key]:
+    """Returns the dropped objects without data whose deletion may end the wait of the plan."""
     kinds = {HPA}  # it would scale the workload again
-    if any(_may_be_blocked(live, snapshot) for live in successors) and not _may_need_controller(dropped, snapshot):
+    is_blocked = any(_may_be_blocked(live, snapshot) for live in find_successors(plan, snapshot))
+    if is_blocked and not _may_need_controller(dropped, snapshot):
         kinds |= SERVING_KINDS | WEBHOOK_KINDS  # a webhook without its server would refuse all Pods
-    rivals = list(_find_rivals(plan, dropped, snapshot))
-    due = {item.key for item in dropped if item.key[:2] in kinds} | _find_retired(rivals, snapshot)
-    if snapshot.policies.rules_version >= FIRST_VERSION_TO_PRUNE_EARLY:
-        steps = PrunePlanner({item.key: item for item in plan.inventory}, snapshot).plan_ahead(due)
-        if steps:
-            return plan._replace(steps=steps, waits=())
-    plan = plan._replace(held_back=sentences(plan.held_back, *islice(_describe_rivals(rivals, snapshot), 1)))
-    if not successors:
-        return plan
-    names = list_first([str(item.key) for item in workloads])
+    found = {item.key for item in dropped if item.key[:2] in kinds}
+    found |= {rival.old for rival in _find_rivals(plan, dropped, snapshot) if _holds_volume(rival, snapshot)}
+    return {key for key in found if not snapshot.has_data(key)}
+
+
+def describe_in_the_way(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Message:
+    """Says how to make room, for the dropped objects that may be in the way although the operator keeps them."""
+    rival = islice(_describe_rivals(_find_rivals(plan, dropped, snapshot), snapshot), 1)
+    names = list_first([str(item.key) for item in dropped if item.key[:2] in SERVING_KINDS])
     advice = f"If the new Pods cannot start beside the old ones, scale {names} to 0"
-    return plan._replace(held_back=sentences(plan.held_back, advice))
+    return sentences(*rival, advice if find_successors(plan, snapshot) else "")
 
 
 class _Rivals(NamedTuple):
@@ -74,23 +66,19 @@ def _find_rivals(plan: Plan, dropped: Sequence[Item], snapshot: Snapshot) -> Ite
             yield _Rivals(old, new, [key for key in used[old] & used[new.key] if kinds[key[:2]].data])
 
 
-def _find_retired(rivals: Sequence[_Rivals], snapshot: Snapshot) -> set[Key]:
-    """Returns the dropped objects without data that hold a volume or an address for which another object waits.
+def _holds_volume(rival: _Rivals, snapshot: Snapshot) -> bool:
+    """Says whether deleting the dropped object frees a volume or an address for which the other one waits.
 
     That object must have an external resource of its own. Otherwise it may be the new name of the dropped object.
     """
-    if snapshot.policies.rolls_back or snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_SERVERS_EARLY:
-        return set()
-    kinds, retired = snapshot.policies.kinds, set()
-    for old, new, shared in rivals:
-        new_id = resource_id(new.key, snapshot.live.get(new.key) or {}, kinds)
-        has_own_resource = new_id not in ("", resource_id(old, snapshot.live[old], kinds))
-        if shared and has_own_resource and kinds[old[:2]].external and not kinds[old[:2]].data:
-            retired.add(old)
-    return retired
+    (old, new, shared), kinds = rival, snapshot.policies.kinds
+    new_id = resource_id(new.key, snapshot.live.get(new.key) or {}, kinds)
+    has_own_resource = new_id not in ("", resource_id(old, snapshot.live[old], kinds))
+    is_freed = kinds[old[:2]].external and not find_switch(kinds[old[:2]].orphanedBy, snapshot.live[old])
+    return bool(shared) and has_own_resource and is_freed and not snapshot.policies.rolls_back
 
 
-def _describe_rivals(rivals: Sequence[_Rivals], snapshot: Snapshot) -> Iterator[Message]:
+def _describe_rivals(rivals: Iterable[_Rivals], snapshot: Snapshot) -> Iterator[Message]:
     """Names a dropped object for which an unready one of its kind may be waiting.
 
     That is likely if both use the same object with data, or if the new one has failed, as overlapping subnets do.

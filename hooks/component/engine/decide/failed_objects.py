@@ -11,7 +11,7 @@ from collections.abc import Iterable
 
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.decide.history import FAILURE_GRACE
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_ROLL_BACK_FAILED_OBJECTS
+from hooks.component.engine.decide.operation import began_under_older_rules
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.model.kinds import JOB
@@ -49,6 +49,6 @@ def may_still_recover(item: Item, inventory: Iterable[Item], snapshot: Snapshot)
 
 
 def rolls_back_only_after_timeout(operation: Operation, inventory: Iterable[Item]) -> bool:
-    """Says whether an older operator has begun this upgrade, and would still be waiting for its failed objects."""
+    """Says whether an older operator has begun this upgrade, and may still be waiting for its failed objects."""
     has_failed_job = any(item.key[:2] == JOB and item.status is Readiness.FAILED for item in inventory)
-    return operation.rulesVersion < FIRST_VERSION_TO_ROLL_BACK_FAILED_OBJECTS and not has_failed_job
+    return began_under_older_rules(operation) and not has_failed_job

@@ -1,46 +1,49 @@
-"""Decides which objects pass from one Component to another, so that a split or a rename is a single commit.
+"""Decides which objects pass from one Component to another, so that a move or a rename is a single commit.
 
-The *giver* must be in the same Namespace as the *taker*, and offers objects in two cases:
+The *giver* offers an object when its manifests no longer have it. It offers all its objects when its parent has dropped
+it, or a Component above it. A parent shows that with the label `dropped`, which a user can set too.
 
-- It prunes data only after a confirmation, and its manifests no longer have the object.
-- It has the label `dropped`, which its parent sets while the Component itself waits to be pruned.
+The *taker* records the objects, and then gives all of them its owner label before it applies the first wave. The giver
+never deletes an object with another label, and each write is fenced. `takers` makes sure that it does not delete the
+object before that.
 
-The taker records the objects, and then gives all of them its owner label before it applies the first wave. The giver
-never deletes an object with another label, and each write is fenced, so the two need no further agreement.
-
-The giver must learn of a move from its own manifests. It cannot know what another Component will render, and if it
-waited for the others, one broken Component could stop all pruning. A hand-over therefore needs `prune: confirm-data`,
-with which dropped data waits anyway.
+Either Component may be unable to update its inventory, for example because it waits for the other one. It then says in
+`status.pendingChange` what it would add and drop.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
+from itertools import pairwise
 from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.dependencies import ComponentName, has_failed, qualified_source
+from hooks.component.engine.decide.dependencies import ComponentName, qualified_source
+from hooks.component.engine.decide.operation import began_under_older_rules
+from hooks.component.engine.decide.parents import are_related, has_read, has_rendered
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
 from hooks.component.engine.observe.ownership import OwnerId, has_owner, is_deleting, is_foreign, owner_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.handover import guards_data, is_dropped, ready_reason
-from hooks.component.model.names import OBJECT_NAME
+from hooks.component.engine.read.handover import entry_of, guards_data, is_dropped, pending_change
+from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.policies import AdoptionPolicy
-from hooks.component.model.status import Key, Reason
+from hooks.component.model.status import Item, Key, PendingChange
 
 OFFER_TIME = timedelta(seconds=15)
-"""For this long, a Component does not prune what it has dropped, so that a taker gets all of it."""
+"""For this long, a Component delays a pruning for the sake of a taker with another source."""
 PATIENCE = timedelta(seconds=30)
-"""For this long after its own change, a Component expects an offer, because the giver may see the commit later."""
-POLL_DELAY = timedelta(seconds=2)
+"""For this long after its own change, a Component expects the other one of a hand-over to see the commit too."""
+MIN_POLL_DELAY, POLL_DELAY = timedelta(seconds=0.2), timedelta(seconds=2)
 
 
 class Offers(NamedTuple):
-    """What the other Components of the Namespace mean to do with those of their objects that this one renders."""
+    """What the other Components mean to do with those of their objects that this one renders."""
 
     givers: Mapping[Key, str] = MappingProxyType({})
     """The objects that may be taken, each with the ID of the Component that offers it."""
+    guarded: frozenset[Key] = frozenset()
+    """Those of them whose data the giver would not have deleted without a confirmation."""
     expected: frozenset[Key] = frozenset()
     """The objects that may be offered soon, so that they are not an error yet."""
     former_names: Mapping[Key, Raw] = MappingProxyType({})
@@ -54,42 +57,56 @@ class Offers(NamedTuple):
 NO_OFFERS = Offers()
 
 
-def find_contested(dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> dict[Key, str]:
-    """Returns the dependents that belong to another Component of this Namespace, each with its name."""
+class Giver(NamedTuple):
+    """The owner of a contested object."""
+
+    component: Component
+    ancestors: Sequence[Component] = ()
+    """Its parent, and the Components above that."""
+
+
+def find_contested(
+    dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId
+) -> dict[Key, ComponentName]:
+    """Returns the dependents that belong to another Component of this cluster, each with that Component."""
     contested = {}
     for key, obj in live.items():
         dependent = dependents.get(key)
         if dependent is None or dependent.adoption is not AdoptionPolicy.IF_UNOWNED:
             continue
-        name = sibling_owner(obj, owner)
+        name = other_owner(obj, owner)
         if name and not uses_shared_crd(dependent, obj, owner):
             contested[key] = name
     return contested
 
 
-def sibling_owner(live: Raw, owner: OwnerId) -> str | None:
-    """Returns the name of the object's owner, if that is another Component in the same cluster and Namespace."""
-    if not is_foreign(live, owner):
+def other_owner(live: Raw, owner: OwnerId) -> ComponentName | None:
+    """Returns the object's owner, if that is another Component in the same cluster."""
+    parts = owner_of(live).split("/")
+    if not is_foreign(live, owner) or len(parts) != 3 or parts[0] != owner.cluster:
         return None
-    place, _, name = owner_of(live).rpartition("/")
-    is_sibling = place == f"{owner.cluster}/{owner.namespace}"
-    return name if is_sibling and OBJECT_NAME.fullmatch(name) else None
+    name = ComponentName(*parts[1:])
+    return name if name.valid else None
 
 
-def find_offers(taker: Component, owners: Mapping[Key, Component], live: Mapping[Key, Raw], now: datetime) -> Offers:
-    """Returns the offers for the contested objects. `owners` has the Component of each."""
-    givers, expected, former_names = {}, set(), {}
+def find_offers(taker: Component, owners: Mapping[Key, Giver], live: Mapping[Key, Raw], now: datetime) -> Offers:
+    """Returns the offers for the contested objects."""
+    givers, guarded, expected, former_names = {}, set(), set(), {}
     changed_at = taker.status.revisedAt or taker.created
     is_patient = changed_at is not None and now < changed_at + PATIENCE
-    for key, giver in owners.items():
-        is_guarded = guards_data(giver.raw, taker.default_prune)
-        if is_dropped(giver.raw) or (is_guarded and _has_dropped(giver, key)):
+    takes_all = not began_under_older_rules(taker.status.operation)
+    for key, (giver, ancestors) in owners.items():
+        is_guarded = is_dropped(giver.raw) or guards_data(giver.raw, taker.default_prune)
+        is_leaving = is_dropped(giver.raw) or (takes_all and _is_dropped_above(giver, ancestors))
+        if is_leaving or ((is_guarded or takes_all) and _has_dropped(giver, key)):
             givers[key] = owner_of(live[key])
-        elif is_guarded and is_patient:
+            if is_guarded or any(guards_data(above.raw, taker.default_prune) for above in ancestors if is_leaving):
+                guarded.add(key)
+        elif is_patient and (is_guarded or _may_see_commit_later(giver, taker)):
             expected.add(key)
         elif _looks_renamed(giver, taker):
             former_names[key] = giver.raw
-    return Offers(givers, frozenset(expected), former_names)
+    return Offers(givers, frozenset(guarded), frozenset(expected), former_names)
 
 
 def _has_dropped(giver: Component, key: Key) -> bool:
@@ -98,7 +115,42 @@ def _has_dropped(giver: Component, key: Key) -> bool:
         return False
     if not giver.status.inventory and giver.status.appliedGeneration is None:
         return False
-    return not any(item.key == key and item.is_needed for item in (*giver.status.inventory, *giver.hooks))
+    is_recorded = any(item.key == key and item.is_needed for item in (*giver.status.inventory, *giver.hooks))
+    return not is_recorded or _will_drop(giver, key)
+
+
+def _will_drop(giver: Component, key: Key) -> bool:
+    change = pending_change(giver.raw)
+    return change is not None and entry_of(key) in change.dropped
+
+
+def _is_dropped_above(giver: Component, ancestors: Sequence[Component]) -> bool:
+    """A parent that takes an object of the child that it drops cannot label the child before it has the offer."""
+    for child, parent in pairwise((giver, *ancestors)):
+        key = Key(*COMPONENT_KIND, child.namespace, child.name)
+        records = (item for item in parent.status.inventory if item.key == key and not item.deletePolicy.keeps(False))
+        if is_dropped(parent.raw) or any(not item.is_needed or _will_drop(parent, key) for item in records):
+            return True
+    return False
+
+
+def _may_see_commit_later(giver: Component, taker: Component) -> bool:
+    """With the same source, the status shows that. Otherwise a conflict between unrelated Components is one at once."""
+    if qualified_source(giver.raw) != qualified_source(taker.raw):
+        return are_related(giver.raw, taker.raw)
+    has_decided = has_rendered(giver.raw) or pending_change(giver.raw) is not None
+    return not (has_decided and has_read(giver.raw, taker.status.lastAttemptedDigest))
+
+
+def find_pending_change(dependents: Mapping[Key, Dependent], inventory: Iterable[Item], digest: str) -> PendingChange:
+    """Compares the manifests of the Component's version `digest` with the inventory."""
+    recorded = {item.key for item in inventory if item.is_needed}
+    added = (key for key, dependent in dependents.items() if key not in recorded and not dependent.unmanaged)
+    return PendingChange(
+        processingDigest=digest,
+        added=tuple(sorted(map(entry_of, added))),
+        dropped=tuple(sorted(map(entry_of, recorded - dependents.keys()))),
+    )
 
 
 def _looks_renamed(old: Component, new: Component) -> bool:
@@ -108,14 +160,6 @@ def _looks_renamed(old: Component, new: Component) -> bool:
     old_parent, new_parent = (owner_of(component.raw) for component in (old, new))
     has_same_parent = has_owner(old.raw) and old_parent == new_parent
     return has_same_parent or qualified_source(old.raw) == qualified_source(new.raw)
-
-
-def may_block_dependency(giver: Component, dependencies: Mapping[ComponentName, Raw | None]) -> bool:
-    """Says whether a dependency may be waiting for an offer of this Component, which in turn waits for it."""
-    if not giver.status.inventory or not guards_data(giver.raw, giver.default_prune):
-        return False
-    siblings = (raw for name, raw in dependencies.items() if raw and name.namespace == giver.namespace)
-    return any(has_failed(raw) or ready_reason(raw) == Reason.AWAITING_HANDOVER for raw in siblings)
 
 
 def find_takeable(keys: Iterable[Key], live: Mapping[Key, Raw], offers: Offers) -> Iterator[Raw]:

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.operation import RULES_VERSION, is_unchanged_since_success
+from hooks.component.engine.decide.operation import RULES_VERSION, began_under_older_rules, is_unchanged_since_success
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest, short_digest
@@ -17,7 +17,6 @@ FAILURE_GRACE = timedelta(seconds=30)
 """How long an upgrade must have been failing. An admission webhook that it restarts refuses objects only briefly."""
 MAX_SHARED_REVISIONS = 50
 MAX_REMOVED_NAMES = 20
-_FIRST_VERSION_TO_NAME_REMOVED_OBJECTS = 3
 _IGNORED_ANNOTATIONS = frozenset({CONFIRM, DIGEST, TEST_AT, "kubectl.kubernetes.io/last-applied-configuration"})
 """These do not end a rollback: a confirmation, a test, and what others change together with `spec.suspend`."""
 
@@ -214,7 +213,7 @@ def with_removed(
     Without a render of the source, the inventory tells: until the rollback first updates it, it follows the source.
     """
     rollback = operation.rollback
-    if rollback is None or operation.rulesVersion < _FIRST_VERSION_TO_NAME_REMOVED_OBJECTS:
+    if rollback is None or began_under_older_rules(operation):
         return operation
     names: set[str] = set()
     if in_source is None:

@@ -21,7 +21,7 @@ _MAX_RECORDS = 200
 def record_left_resources(
     pruned: Collection[Key], orphaned: Collection[Key], snapshot: Snapshot
 ) -> tuple[LeftResource, ...]:
-    """Returns the new `status.leftResources`, for a plan in which all needed objects are ready."""
+    """Returns the new `status.leftResources`. `pruned` are the dropped objects that still exist."""
     kinds, stored = snapshot.policies.kinds, snapshot.policies.left_resources
     records = {record.key: record for record in stored if record.key not in snapshot.dependents}
     for key in sorted(pruned):

@@ -7,26 +7,22 @@ more changes than that, because dependencies and timeouts need it to.
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
 RULES_VERSION = 4
-"""Version 1 renews random triggers, grows volumes, prunes early, and does not wait for a PVC without a consumer.
-Version 2 stores the release before it applies anything, deletes unused CRDs in a rollback, and prunes servers early.
-Version 3 prunes dropped admission rules first, and does not let an object that has been ready hold back the pruning.
-It also rolls back for a failed health check before the timeout, and applies objects beside an earlier post hook.
-Version 4 prunes an object without a confirmation if its external resource is kept.
+"""Increase it in a release that writes or prunes in a state in which the release before it did not.
 
-An operation keeps the version with which it began, so that an upgrade of the operator does not by itself restart,
-resize or prune anything.
+Version 0 is that of the releases without this field. Their operations also grow no volumes, wait for every PVC and keep
+their random triggers, because anything else would write objects.
 """
-FIRST_VERSION_TO_PRUNE_EARLY = 1
-FIRST_VERSION_TO_INSPECT_PVCS = 1
-FIRST_VERSION_TO_ROLL_BACK_CRDS = 2
-FIRST_VERSION_TO_PRUNE_SERVERS_EARLY = 2
-FIRST_VERSION_TO_PRUNE_WHILE_UNREADY = 3
-FIRST_VERSION_TO_ROLL_BACK_FAILED_OBJECTS = 3
-FIRST_VERSION_TO_PASS_POST_HOOKS = 3
-FIRST_VERSION_TO_PRUNE_HARMLESS_OBJECTS = 4
-FIRST_VERSION_TO_STORE_RELEASES = 2
 NO_OPERATION = Operation(type=OperationType.INSTALL, revision=0)
 """A placeholder that replaces the last operation when the status must forget it."""
+
+
+def began_under_older_rules(operation: Operation | None) -> bool:
+    """Says whether an earlier release has begun the operation, which then takes the most cautious path.
+
+    It prunes only when all objects are ready, asks wherever any release has asked, and waits wherever any has waited.
+    So an upgrade of the operator does not by itself write or prune anything. The next operation has the current rules.
+    """
+    return operation is not None and operation.rulesVersion < RULES_VERSION
 
 
 def last_operation(status: ComponentStatus) -> Operation | None:

@@ -25,6 +25,13 @@ def parent_of(component: Raw) -> ComponentName | None:
     return parent if parent and parent.valid and parent != ComponentName.of(component) else None
 
 
+def are_related(component: Raw, other: Raw) -> bool:
+    """Says whether the Components are parent and child, or siblings."""
+    parent, other_parent = parent_of(component), parent_of(other)
+    are_siblings = parent is not None and parent == other_parent
+    return are_siblings or parent == ComponentName.of(other) or other_parent == ComponentName.of(component)
+
+
 def is_pinned(component: Raw) -> bool:
     """Says whether the Component stays at one version, whatever its source has."""
     return bool(dig(component, "spec", "revision") or dig(component, "spec", "digest"))
@@ -34,6 +41,13 @@ def follows_same_source(parent: Raw, child: Raw) -> bool:
     """Says whether the parent applies each revision that the child gets."""
     is_active = not (is_deleting(parent) or is_pinned(parent) or dig(parent, "spec", "suspend"))
     return is_active and qualified_source(parent) == qualified_source(child)
+
+
+def has_read(component: Raw, digest: str | None) -> bool:
+    """Says whether the status is about the Component's current spec, and about the files with this digest."""
+    is_current = dig(component, "status", "observedGeneration") == component["metadata"].get("generation")
+    is_restarting = ready_reason(component) == Reason.RESTARTING
+    return is_current and not is_restarting and dig(component, "status", "lastAttemptedDigest") == digest
 
 
 def has_rendered(component: Raw) -> bool:

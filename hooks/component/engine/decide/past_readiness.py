@@ -9,7 +9,6 @@ a bad image would lose its old Pods.
 """
 
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.operation import FIRST_VERSION_TO_PRUNE_WHILE_UNREADY
 from hooks.component.engine.decide.restarts import has_new_config, with_restart_marks
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.read.annotations import applied_digest
@@ -34,7 +33,7 @@ def has_been_ready(item: Item, snapshot: Snapshot) -> bool:
     """
     if item.key[:2] == COMPONENT_KIND:
         return _was_last_seen_ready(item) or _is_unchanged_child(item, snapshot)
-    if snapshot.policies.rules_version < FIRST_VERSION_TO_PRUNE_WHILE_UNREADY:
+    if snapshot.policies.is_cautious:
         return _was_last_seen_ready(item)
     live = snapshot.live.get(item.key)
     if awaits_write(item, snapshot) or (live is not None and _awaits_restart(item, live, snapshot)):

@@ -30,14 +30,13 @@ from hooks.component.engine.decide.data_loss import (
     takes_pvcs_along,
 )
 from hooks.component.engine.decide.managed_fields import has_manual_instructions
-from hooks.component.engine.decide.operation import (
-    FIRST_VERSION_TO_ROLL_BACK_CRDS,
-)
+from hooks.component.engine.decide.operation import began_under_older_rules
 from hooks.component.engine.decide.shared_crds import is_replaced_by_other_installer, user_annotations
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.engine.read.annotations import own_delete_policy
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import confirmed_tokens, find_deletion_limit, is_deletion_confirmed
+from hooks.component.engine.read.described import lacks_resource
 from hooks.component.engine.read.gitops_annotations import requires_confirmation
 from hooks.component.engine.read.handover import has_handed_over_data, keeps_data_of_handover
 from hooks.component.engine.read.legacy_hooks import is_legacy_hook
@@ -66,6 +65,8 @@ class Verdict(Enum):
     AFTER_CONSENT = auto()
     AFTER_UPGRADE = auto()
     """The upgrade can still be rolled back or reverted, and the old revision would need the data."""
+    LATER = auto()
+    """The object may still be needed: by an object that is not ready, or by another Component. Nobody is asked yet."""
     SHARED = auto()
     """Another Component still needs the object."""
 
@@ -75,6 +76,10 @@ class Wait(Enum):
 
     CONFIRMATION = auto()
     UPGRADE = auto()
+    READINESS = auto()
+    """A needed object must become ready first."""
+    TAKER = auto()
+    """Another Component has the object in its manifests, or may have it."""
     HELD = auto()
     """An object that waits needs this one, or may be in it."""
     PASSWORD = auto()
@@ -140,10 +145,8 @@ class DeletePolicies(NamedTuple):
     """A change that reaches a child Component now belongs to a rollback."""
     finished: bool = False
     """The stored status shows that the current operation has succeeded."""
-    passes_unready: bool = False
-    """The pruning does not wait for new objects that are not ready, because of `spec.wait`. Data still waits."""
-    rules_version: int = 0
-    """The `RULES_VERSION` with which the operation began. An operator upgrade alone must change no object."""
+    is_cautious: bool = False
+    """An earlier release has begun the operation (`began_under_older_rules`)."""
     renamed: frozenset[Key] = frozenset()
     """The objects that have handed over to a successor, so that their deletion destroys nothing."""
     left_resources: tuple[LeftResource, ...] = ()
@@ -182,7 +185,7 @@ def delete_policies(component: Component, kinds: Kinds | None = None) -> DeleteP
         deletion_limit=find_deletion_limit(component),
         token_limit=ConfirmedData.find(confirmed_tokens(component)),
         left_resources=component.status.leftResources,
-        rules_version=operation.rulesVersion if operation else 0,
+        is_cautious=began_under_older_rules(operation),
     )
 
 
@@ -216,9 +219,9 @@ def decide_deletion(
     is_single = reason in (DeleteReason.RECREATE, DeleteReason.PURGE)  # for the others, `deletions` knows the loss
     if is_single and (unlisted := find_unlisted(live, identify_lost(live, loss, pvcs), policies)):
         return await_consent(loss, unlisted)
-    settled = policies.finished or policies.rolls_back
-    may_go_back = policies.passes_unready or (policies.keeps_history and not settled)
-    if reason is DeleteReason.PRUNE and may_go_back and counts_as_data(live, policies.kinds, pvcs):
+    may_go_back = policies.keeps_history and not (policies.finished or policies.rolls_back)
+    has_data = counts_as_data(live, policies.kinds, pvcs) and not lacks_resource(item.key, live, policies.kinds)
+    if reason is DeleteReason.PRUNE and may_go_back and has_data:
         return Deletion(Verdict.AFTER_UPGRADE, loss, Wait.UPGRADE, "it is deleted after the upgrade has succeeded")
     return Deletion(Verdict.YES, loss)
 
@@ -311,7 +314,7 @@ def _needs_confirmation(
 def _is_protected_by_rollback(item: Item, policies: DeletePolicies) -> bool:
     """A rollback needs no confirmation for a CRD, because it keeps a CRD that has objects."""
     if policies.rolls_back:
-        return item.key[:2] != CRD or policies.rules_version < FIRST_VERSION_TO_ROLL_BACK_CRDS
+        return item.key[:2] != CRD or policies.is_cautious
     return item.rolledBack
 
 

@@ -14,7 +14,7 @@ from hooks.component.engine.decide.consent import (
     describe_unlisted,
     unlisted_tokens,
 )
-from hooks.component.engine.decide.data_loss import counts_as_data, describe_pvcs
+from hooks.component.engine.decide.data_loss import describe_pvcs
 from hooks.component.engine.decide.deletions import (
     Deletions,
     decide_deletions,
@@ -22,13 +22,12 @@ from hooks.component.engine.decide.deletions import (
     find_verdicts,
     is_container_of,
 )
-from hooks.component.engine.decide.handover import OFFER_TIME
+from hooks.component.engine.decide.handover import MIN_POLL_DELAY, OFFER_TIME, PATIENCE, POLL_DELAY
 from hooks.component.engine.decide.left_resources import record_left_resources
 from hooks.component.engine.decide.obstacles import describe_obstacles
 from hooks.component.engine.decide.order import delete_key
 from hooks.component.engine.decide.plan_builder import PlanBuilder
 from hooks.component.engine.decide.protection import DeletePolicies, Verdict, Wait, consent_token, keeping_token
-from hooks.component.engine.decide.removal import plan_removal
 from hooks.component.engine.decide.settling import SETTLE_TIME
 from hooks.component.engine.decide.shared_crds import handover_patch, is_shared_with, leave_patch
 from hooks.component.engine.decide.similar_objects import describe_similar
@@ -64,7 +63,7 @@ class PrunePlanner(PlanBuilder):
         self._settled_at: datetime | None = None
         self._unconfirmed: dict[Key, str] = {}
         self._offered: dict[Key, datetime] = {}
-        """The objects that may be moving to another Component, each with the end of its offer."""
+        """The objects that may be moving to another Component, each with the time when it was dropped."""
         self._postponed = False
         self._deletions = Deletions()
         unneeded = (item for item in records.values() if item.since)
@@ -74,36 +73,27 @@ class PrunePlanner(PlanBuilder):
         """Plans the first wave of unneeded objects that still exist, and drops the records of those that are gone."""
         self._deletions = decide_deletions(self._records, self._snapshot)
         plan = self._plan_first_wave()
-        staying = set(self._offered)
+        claims = {key: self._deletions.objects[key].remark for key in self._waiting_for(Wait.TAKER)}
+        staying = {*self._offered, *claims}
         if self._unconfirmed:  # the request for the confirmation explains why these wait
             containers = (item.key for item in self._containers)
             staying |= {*self._waiting_for(Wait.PASSWORD, Wait.HELD), *self._deletions.removal.held, *containers}
-        allowed = (Verdict.YES, Verdict.AFTER_UPGRADE)
+        allowed = (Verdict.YES, Verdict.AFTER_UPGRADE, Verdict.LATER)
         doomed = (key for key, deletion in self._deletions.objects.items() if deletion.verdict in allowed)
         removals = (key for key in doomed if key not in staying and not is_deleting(self._snapshot.live[key]))
-        return plan._replace(prunes=True, removals=tuple(sorted(removals)))
+        return plan._replace(prunes=True, removals=tuple(sorted(removals)), claims=claims)
 
     def plan_ahead(self, keys: Collection[Key]) -> tuple[Step, ...]:
-        """Returns the deletions of those of these objects that can be pruned before the others, without any loss."""
+        """Returns the deletions of those of these objects that are in the first delete wave, and wait for nothing."""
         if not keys:
             return ()
-        snapshot = self._snapshot
-        self._deletions = decide_deletions(self._records, snapshot)
-        first_wave = min((item.deleteOrder for item in find_dropped(self._records.values(), snapshot)), default=0)
-        candidates = (self._records[key] for key in sorted(keys) if key in self._deletions.objects)
-        for item in sorted(candidates, key=lambda item: delete_key(item, ()).priority):
-            live = snapshot.live[item.key]
-            is_allowed = self._verdict(item) is Verdict.YES and not is_deleting(live)
-            has_data = counts_as_data(live, snapshot.policies.kinds, snapshot.pvcs_of(item.key))
-            if is_allowed and item.deleteOrder == first_wave and not has_data and self._can_go_alone(item.key):
+        self._deletions = decide_deletions(self._records, self._snapshot)
+        first_wave = min(item.deleteOrder for item in find_dropped(self._records.values(), self._snapshot))
+        for item in sorted((self._records[key] for key in keys), key=lambda item: delete_key(item, ()).priority):
+            live = self._snapshot.live[item.key]
+            if item.deleteOrder == first_wave and self._verdict(item) is Verdict.YES and not is_deleting(live):
                 self._delete_when_due(item, live)
         return tuple(self._steps)
-
-    def _can_go_alone(self, key: Key) -> bool:
-        """Says whether the object can be deleted while all other unneeded objects still exist."""
-        removal = plan_removal({key: Verdict.YES}, self._records, self._snapshot)
-        is_needed = key in {*removal.kept, *removal.orphaned, *removal.held, *removal.awaited}
-        return not (removal.obstacles or removal.parts or is_needed)
 
     def _plan_first_wave(self) -> Plan:
         removal, unneeded = self._deletions.removal, [item for item in self._records.values() if item.since]
@@ -170,11 +160,16 @@ class PrunePlanner(PlanBuilder):
             self.remarks += map(Message, self._consent_remarks(item, live))
 
     def _with_offer(self, plan: Plan) -> Plan:
-        """Returns a plan that waits until the dropped objects have been offered for long enough."""
+        """Returns a plan that waits until it is known whether another Component takes the dropped objects."""
+        names, since = list_first(list(map(str, self._offered))), max(self._offered.values())
+        reading, now = self._snapshot.takers.reading, self._snapshot.now
+        if reading and now < since + PATIENCE:
+            others = list_first([f"Component {name}" for name in reading])
+            wait = Message(f"waiting for {others} to read this revision before pruning {names}, which may be moving")
+            return plan._replace(waits=(wait,), retry_at=now + min(max(now - since, MIN_POLL_DELAY), POLL_DELAY))
         seconds = OFFER_TIME.total_seconds()
-        names = list_first(list(map(str, self._offered)))
         wait = Message(f"waiting {seconds:g} s before pruning {names}, in case another Component takes over")
-        return plan._replace(waits=(wait,), retry_at=max(self._offered.values()))
+        return plan._replace(waits=(wait,), retry_at=since + OFFER_TIME)
 
     def _keep_step(self, key: Key, cause: Key) -> Step:
         removal = self._deletions.removal
@@ -239,6 +234,8 @@ class PrunePlanner(PlanBuilder):
 
     def _plan_item(self, item: Item) -> None:
         live, owner = self._snapshot.live.get(item.key), self._snapshot.owner
+        if item.key in self._snapshot.awaited:
+            return
         if live is not None and (patch := self._unshare_patch(item, live)):
             self._patch_metadata(item, live, patch)
             return
@@ -267,8 +264,10 @@ class PrunePlanner(PlanBuilder):
             until = "you confirm" if self._unconfirmed else "the data is pruned"
             text = f"{item.key} is kept too until {until}, because the data may need its password"
             self.remarks.append(about(item.key, text))
+        elif deletion.wait is Wait.TAKER:
+            self.remarks.append(about(item.key, f"{item.key} is kept {deletion.remark}"))
         elif deletion.wait is Wait.OFFER and item.since:
-            self._offered[item.key] = item.since + OFFER_TIME
+            self._offered[item.key] = item.since
         elif deletion.wait is Wait.OTHER_OBJECT:
             self._waits.append(about(item.key, f"{item.key} is deleted {deletion.remark}", self._advise_restore(item)))
         elif deletion.wait is None:

@@ -1,20 +1,15 @@
-"""Decides how much is pruned while the waves wait for objects that are not ready.
-
-1. If every needed object has been ready with its current manifest, the whole pruning runs (`past_readiness`).
-2. With `spec.wait: false`, it also runs once everything is written, but leaves the data (`not_waiting`).
-3. Otherwise only those objects are pruned that may be in the way of the new ones (`early_pruning`).
-"""
+"""Prunes what need not wait, while the waves wait for objects that are not ready. `removal_waits` has the rule."""
 
 from collections.abc import Sequence
 
 from hooks.common.advice import Message
-from hooks.component.engine.decide.data_loss import counts_as_data
 from hooks.component.engine.decide.deletions import find_dropped
-from hooks.component.engine.decide.early_pruning import find_successors, with_early_pruning
+from hooks.component.engine.decide.early_pruning import describe_in_the_way
 from hooks.component.engine.decide.not_waiting import advise_not_waiting
 from hooks.component.engine.decide.past_readiness import has_been_ready, has_older_fault
 from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.records import without_rollback_marks
+from hooks.component.engine.decide.removal_waits import find_awaited
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.model.kinds import CONFIG_MAP, JOB, SECRET
 from hooks.component.model.messages import sentences
@@ -29,20 +24,27 @@ def prune_while_waiting(waiting: Plan, passable: Sequence[Item], snapshot: Snaps
 
     `passable` are the objects that it waits for, if `spec.wait: false` would end these waits.
     """
-    if stops_for_hooks:
-        return with_early_pruning(waiting._replace(all_written=False), snapshot)
+    if all(item.is_needed for item in waiting.inventory) and not waiting.has_only_older_faults:
+        return waiting
     needed = [item for item in waiting.inventory if item.is_needed]
-    has_dropped = len(needed) < len(waiting.inventory)
-    if (has_dropped or waiting.has_only_older_faults) and all(has_been_ready(item, snapshot) for item in needed):
+    starting = [item for item in needed if not has_been_ready(item, snapshot)]
+    if stops_for_hooks:  # a hook may need anything, so each object counts as not ready
+        waiting, starting = waiting._replace(all_written=False), needed
+    if not starting:
         unready = (item for item in needed if item.status not in (None, Readiness.CURRENT))
         has_succeeded = waiting.has_only_older_faults and all(has_older_fault(item, snapshot) for item in unready)
         return _with_pruning(waiting._replace(has_succeeded=has_succeeded), snapshot)
-    if not has_dropped:
+    awaited = find_awaited(waiting, starting, snapshot, stops_for_hooks)
+    if not waiting.all_written:
+        dropped = find_dropped(waiting.inventory, snapshot)
+        advice = Message() if stops_for_hooks else _advise_pruning_now(waiting, passable, snapshot)
+        advice = describe_in_the_way(waiting, dropped, snapshot) or advice
+        waiting = waiting._replace(held_back=sentences(waiting.held_back, advice))
+    if all(item.is_needed or item.key in awaited for item in waiting.inventory):
         return waiting
-    if waiting.all_written:
-        return _with_pruning(waiting, snapshot._replace(policies=snapshot.policies._replace(passes_unready=True)))
-    plan = with_early_pruning(waiting, snapshot)
-    return plan._replace(held_back=sentences(plan.held_back, _advise_pruning_now(waiting, passable, snapshot)))
+    pruning = _with_pruning(waiting, snapshot._replace(awaited=awaited))
+    # An obstacle may be an object that is not written yet. Otherwise it is reported when all objects are ready.
+    return waiting._replace(prunes=True, removals=pruning.removals) if pruning.blocked else pruning
 
 
 def _with_pruning(waiting: Plan, snapshot: Snapshot) -> Plan:
@@ -71,9 +73,9 @@ def _with_pruning(waiting: Plan, snapshot: Snapshot) -> Plan:
 
 def _advise_pruning_now(waiting: Plan, passable: Sequence[Item], snapshot: Snapshot) -> Message:
     """Names `spec.wait` if a removal may be urgent. In a rename, it would delete the Pods that still serve."""
-    if not passable or waiting.held_back or find_successors(waiting, snapshot):
+    if not passable or waiting.held_back:
         return Message()
     dropped = (item for item in find_dropped(waiting.inventory, snapshot) if item.key[:2] not in _USUALLY_REPLACED)
-    if all(counts_as_data(snapshot.live[item.key], snapshot.policies.kinds) for item in dropped):
+    if all(snapshot.has_data(item.key) for item in dropped):
         return Message()
     return advise_not_waiting(passable, "prune even the objects that the running Pods may need", snapshot)

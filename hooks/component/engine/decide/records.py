@@ -31,8 +31,9 @@ def update_records(inventory: Sequence[Item], snapshot: Snapshot) -> dict[Key, I
         # An orphaned object has lost its record, but still has the owner label.
         live = snapshot.live.get(key) if key[:2] == NAMESPACE or snapshot.policies.keeps_history else None
         adopts = live is not None and (key not in previous or not is_owned_by(live, snapshot.owner))
+        adopts |= key in snapshot.offers.givers
         item = records[key] = build_record(dependent, previous.get(key), adopts, snapshot.operation)
-        if key in snapshot.offers.givers and not item.received:
+        if key in snapshot.offers.guarded and not item.received:
             item = records[key] = item.model_copy(update={"received": True})
         seen = record_stateful_set(item.statefulSet, dependent, snapshot.live.get(key), snapshot.policies.rolls_back)
         rolled_back = item.rolledBack or _is_brought_back(previous.get(key), snapshot.live.get(key), snapshot.policies)

@@ -31,6 +31,7 @@ from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Item, Key
 
 _TO_DELETE = (Verdict.YES, Verdict.AFTER_UPGRADE)
+_POSTPONED = (Verdict.AFTER_CONSENT, Verdict.AFTER_UPGRADE, Verdict.LATER)
 
 
 class Problem(Enum):
@@ -323,7 +324,7 @@ class _RemovalPlanner:
         held: dict[Key, Key] = {}
         whole: set[Key] = set()
         for key, verdict in sorted(self._verdicts.items()):
-            if verdict in (Verdict.AFTER_CONSENT, Verdict.AFTER_UPGRADE) and key not in self._kept:
+            if verdict in _POSTPONED and key not in self._kept:
                 self._keep(key, key, held, whole, True)
         for key in sorted(orphaned):
             if not held.keys().isdisjoint(copied_keys(key, self._objects[key], self._kinds)):

@@ -9,8 +9,10 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.decide.data_loss import counts_as_data
 from hooks.component.engine.decide.handover import NO_OFFERS, Offers
 from hooks.component.engine.decide.protection import DeletePolicies
+from hooks.component.engine.decide.takers import NO_TAKERS, Takers
 from hooks.component.engine.decide.volume_growth import VolumeGrowth
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
@@ -107,6 +109,10 @@ class Snapshot(NamedTuple):
     """The objects that no abandoned pass can create again."""
     advisor: Advisor = Advisor()
     offers: Offers = NO_OFFERS
+    takers: Takers = NO_TAKERS
+    """They are read when a plan prunes. The plan is then made again."""
+    awaited: Mapping[Key, Key] = MappingProxyType({})
+    """The dropped objects that may not be pruned yet, each with a needed object that must become ready first."""
     timeout: timedelta = timedelta(0)
     """The Component's `spec.timeout`."""
     operation: int = 0
@@ -114,6 +120,8 @@ class Snapshot(NamedTuple):
     source_digest: str | None = None
     """The digest of the source's files."""
     is_installing: bool = False
+    inspects_pvcs: bool = True
+    """False in an operation of `RULES_VERSION` 0."""
     nothing_written: bool = False
     """The cluster still has what the last finished operation has applied."""
     waits: bool = True
@@ -133,6 +141,10 @@ class Snapshot(NamedTuple):
 
     def pvcs_of(self, key: Key) -> OwnedPvcs:
         return self.owned_pvcs.get(key, NO_PVCS)
+
+    def has_data(self, key: Key) -> bool:
+        """Says whether the rules for data apply to a live object of the inventory."""
+        return counts_as_data(self.live[key], self.policies.kinds, self.pvcs_of(key))
 
 
 class Plan(NamedTuple):
@@ -157,6 +169,8 @@ class Plan(NamedTuple):
     """When the record of an object that is gone can be removed."""
     retry_at: datetime | None = None
     """The waits are for a hand-over, and this is when the next pass checks it."""
+    claims: Mapping[Key, str] = MappingProxyType({})
+    """The objects that are kept for other Components, each with the reason. Nothing else waits for that."""
     unconfirmed: tuple[str, ...] = ()
     """The tokens with which a person can confirm the deletion of the first objects. Nothing else waits for that."""
     consent: Message = Message()

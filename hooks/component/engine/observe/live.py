@@ -115,7 +115,7 @@ def _keys_to_get(
         if item is None:
             may_exist = key not in absent
         else:
-            may_exist = item.phase is not Phase.COMPLETED and (item.received or not item.is_unwritten)
+            may_exist = item.phase is not Phase.COMPLETED and (item.adopted or item.received or not item.is_unwritten)
         if may_exist:
             yield key
 

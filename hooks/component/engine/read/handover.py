@@ -7,7 +7,7 @@ from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import SECRET
 from hooks.component.model.names import DROPPED
-from hooks.component.model.status import Key, Reason
+from hooks.component.model.status import Key, PendingChange, Phase, Reason
 
 
 def is_dropped(component: Raw) -> bool:
@@ -35,8 +35,37 @@ def ready_reason(component: Raw) -> str:
     return str(conditions.get("Ready", {}).get("reason") or "")
 
 
+def pending_change(component: Raw) -> PendingChange | None:
+    """Returns `status.pendingChange` if it is about the current version of the Component."""
+    change = dig(component, "status", "pendingChange")
+    if not change or change.get("processingDigest") != dig(component, "status", "processingDigest"):
+        return None
+    return PendingChange.model_validate(change)
+
+
+def entry_of(key: Key) -> str:
+    """Returns the object as `status.pendingChange` names it."""
+    return "/".join(key)
+
+
+def unwritten_objects(component: Raw) -> set[Key]:
+    """Returns the objects whose manifests the Component has not written yet, as of its last render."""
+    entries = (str(entry).split("/", 3) for entry in values_at(component, "status", "pendingChange", "added", "*"))
+    records = values_at(component, "status", "inventory", "*")
+    scheduled = (_key_of(record) for record in records if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION)
+    return {*scheduled, *(Key(*parts) for parts in entries if len(parts) == len(Key._fields))}
+
+
+def needed_objects(component: Raw) -> set[Key]:
+    return {_key_of(record) for record in values_at(component, "status", "inventory", "*") if not record.get("since")}
+
+
+def _key_of(record: Raw) -> Key:
+    return Key(*(record.get(name, "") for name in Key._fields))
+
+
 def _has_received_data(component: Raw) -> bool:
     """A Secret counts too, because the revert of a move must bring its password back."""
     records = values_at(component, "status", "inventory", "*")
-    received = (Key(*(record.get(name, "") for name in Key._fields)) for record in records if record.get("received"))
+    received = (_key_of(record) for record in records if record.get("received"))
     return any(may_hold_data(key) or key[:2] == SECRET for key in received)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterable, Mapping
 from datetime import datetime
+from types import MappingProxyType
 from typing import NamedTuple
 
 from hooks.common.advice import Message, Remedy
@@ -26,6 +27,7 @@ from hooks.component.model.status import (
     LeftResource,
     ObjectState,
     Operation,
+    PendingChange,
     Phase,
     Reason,
     RequestedTests,
@@ -44,6 +46,8 @@ _DENIED_NAMESPACE = re.compile(r'User "[^"]+" cannot \w+ resource .* in the name
 """Only these words of the API server tell the operator's missing permission from one of the ServiceAccount."""
 RETRY_DELAY = 10.0
 """Seconds until the next attempt after a fault that can end without a change of the Component."""
+CLAIM_POLL_DELAY = 60.0
+"""Seconds until the next pass while an object is kept for a Component. If it takes nothing, it wakes nobody."""
 
 
 class Attempt(NamedTuple):
@@ -105,6 +109,10 @@ class Outcome(NamedTuple):
     history: tuple[Revision, ...] | None = None
     handled_rollback: str | None = None
     """The new history, and the request for a rollback that is handled now; None if they are unchanged."""
+    pending_change: PendingChange | None = None
+    """The new `status.pendingChange`; None if it is unchanged. One without any difference removes the field."""
+    claims: Mapping[Key, str] = MappingProxyType({})
+    """The dropped objects that are kept for other Components, each with the reason."""
     release: StoredRelease | None = None
     """The new `status.release`; None if it is unchanged."""
     restored: Mapping[str, object] | None = None
@@ -216,7 +224,7 @@ def rollout_outcome(plan: Plan) -> Outcome:
     if plan.done:
         count = sum(item.is_needed for item in plan.inventory)
         text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
-        outcome = Outcome(State.READY, Reason.READY, Message(text))
+        outcome = Outcome(State.READY, Reason.READY, Message(text), CLAIM_POLL_DELAY if plan.claims else None)
     else:
         outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
         outcome = outcome._replace(
@@ -227,6 +235,7 @@ def rollout_outcome(plan: Plan) -> Outcome:
         outcome = _with_removals(outcome, "Not removed yet", waiting.intersection(plan.removals))
     if kept := _describe_kept_data(plan):
         outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=plan.unconfirmed)
+    outcome = outcome._replace(claims=plan.claims)
     return outcome._replace(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
 
 

@@ -108,6 +108,9 @@ def _record_fields(component: Component | UnreadableComponent, outcome: Outcome)
         changes["history"] = [_dump(entry) for entry in outcome.history] or None
     if outcome.left_resources is not None:
         changes["leftResources"] = [_dump(record) for record in outcome.left_resources] or None
+    if (change := outcome.pending_change) is not None:
+        is_settled = change.added == change.dropped == () and outcome.reason is not Reason.RETRYING
+        changes["pendingChange"] = None if is_settled else _dump(change)
     if outcome.tests is not None:
         changes["tests"] = _dump(outcome.tests)
     if outcome.handled_rollback is not None:

@@ -20,6 +20,7 @@ from tests.properties.component_campaign.incidents.source import (
     FLAW,
     HARMFUL,
     NETWORK_POLICY,
+    POST_HOOK,
     WORKER,
     Key,
     role_of,
@@ -27,6 +28,7 @@ from tests.properties.component_campaign.incidents.source import (
 from tests.support.types import Object
 
 START_SECONDS = 2.0
+POST_HOOK_SECONDS = 15.0
 _TABLES = {DEPLOYMENT: "deployments.apps", "Job": "jobs.batch"}
 
 
@@ -50,6 +52,7 @@ class Kubelet:
         self._controller = api._workload_controller
         self._workloads: dict[Key, Object] = {}
         self._harmful: set[Key] = set()
+        self._hook_ends: dict[str, float] = {}
         self._next_sync: asyncio.TimerHandle | None = None
         for name in ADMISSION_RULES:
             self._controller._catalog.add(kind("v1", name, "", record(spec=ANY), (), generations=False))
@@ -87,8 +90,18 @@ class Kubelet:
             is_crashing = self._is_crashing(workload)
             if is_ready(workload) and is_crashing:
                 self._write_status(workload, "starting")
-            elif not is_ready(workload) and not is_crashing and can_start:
+            elif not is_ready(workload) and not is_crashing and can_start and self._has_had_time(workload):
                 self._write_status(workload, "ready")
+
+    def _has_had_time(self, workload: Object) -> bool:
+        """Schedules another sync while the post hook runs."""
+        loop, meta = asyncio.get_running_loop(), workload["metadata"]
+        if meta["name"] != POST_HOOK:
+            return True
+        if meta["uid"] not in self._hook_ends:
+            self._hook_ends[meta["uid"]] = loop.time() + POST_HOOK_SECONDS
+            loop.call_later(POST_HOOK_SECONDS + 0.1, self._sync)
+        return loop.time() >= self._hook_ends[meta["uid"]]
 
     def _is_crashing(self, workload: Object) -> bool:
         if workload["kind"] != DEPLOYMENT:

@@ -18,6 +18,7 @@ from tests.properties.component_campaign.incidents.source import (
     INVALID,
     KINDS,
     NETWORK_POLICY,
+    POST_HOOK,
     PVC,
     VERSION,
     WEB,
@@ -30,6 +31,8 @@ from tests.properties.driver.result import Log
 from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
+TIMEOUT_SECONDS = 30
+"""The Component's `spec.timeout`."""
 IN_FLIGHT_SECONDS = 20.0
 """Seconds for which a pass that has begun may still follow a request that the user has replaced."""
 CALM_SECONDS = 30.0
@@ -63,6 +66,9 @@ class IncidentObserver:
         self._established: set[Key] = set()
         """The workloads that have not changed since all workloads were ready for `CALM_SECONDS`."""
         self._all_ready_since = inf
+        self._hook_start = inf
+        self._needed_by_hook: set[Key] = set()
+        """The objects that the running post hook may need."""
         cluster.api._store.observers.insert(0, self._observe)
 
     def record(self, commit: Commit, waits: bool) -> None:
@@ -117,6 +123,8 @@ class IncidentObserver:
 
     def _observe(self, _table: str, change: StoreEvent) -> None:
         live = change.new
+        if live.get("kind") == "Job" and live["metadata"]["name"] == POST_HOOK:
+            self._note_hook(change)
         if live.get("kind") not in KINDS:
             return
         key = live["kind"], live["metadata"]["name"]
@@ -134,6 +142,14 @@ class IncidentObserver:
                 self._check_change(key, change.old)
                 self._check_wave(key, version_of(live))
         self._note_readiness(key, live)
+
+    def _note_hook(self, change: StoreEvent) -> None:
+        if change.verb == "DELETED" or is_ready(change.new):
+            self._hook_start, self._needed_by_hook = inf, set()
+        elif change.old is None:
+            self._log("  the post hook starts")
+            self._hook_start = self._clock.monotonic()
+            self._needed_by_hook = self.objects.keys() & self._requests[-1].commit.keys()
 
     def _note_readiness(self, key: Key, live: Object) -> None:
         if key[0] == DEPLOYMENT and is_ready(live):
@@ -173,6 +189,9 @@ class IncidentObserver:
         successors = [other for (_, other_name), other in self.objects.items() if role_of(other_name) == role_of(name)]
         if kind == PVC and all(key in request.commit for request in requests):
             self.problems.append(f"PVC {name} is deleted, although the user has not removed it")
+        is_hook_running = self._clock.monotonic() < self._hook_start + TIMEOUT_SECONDS
+        if is_hook_running and key in self._needed_by_hook and kind not in ADMISSION_RULES:
+            self.problems.append(f"{kind} {name} is deleted while a hook that may need it is running")
         if role_of(name) == BUDGET and not successors:
             self.problems.append(f"the quota {name} is deleted before its successor exists")
         if role_of(name) == WEB and all(request.waits for request in requests):

@@ -24,6 +24,8 @@ BAD_IMAGE, HARMFUL = "bad image", "harmful"
 INVALID = ("unknown field", "other selector")
 WEB, WORKER, BUDGET = "web", "worker", "budget"
 """The roles of the workload that is renamed, of the workload that crashes, and of the quota that must always exist."""
+POST_HOOK = "backfill"
+"""A Job that runs long enough for the next commit to arrive meanwhile."""
 
 Key = tuple[str, str]
 """The kind and the name of an object."""
@@ -89,12 +91,14 @@ class Repository:
         self._rng = rng
         self._number = 0
         self.is_chart = rng.random() < 0.3
+        self._has_post_hook = self.is_chart and rng.random() < 0.6
         self._last_wave = 0 if self.is_chart else rng.choice((0, 1, 1, 2))
 
     def files(self, commit: Commit) -> dict[str, str]:
         text = yaml.safe_dump_all(item.manifest() for item in commit.values())
         if self.is_chart:
-            return chart(objects=text, hook=hook_job("migrate", "pre-upgrade", takes="never"))
+            name, event = (POST_HOOK, "post-upgrade") if self._has_post_hook else ("migrate", "pre-upgrade")
+            return chart(objects=text, hook=hook_job(name, event, takes="never"))
         return {"objects.yaml": text}
 
     def first_commit(self) -> Commit:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from hooks.common.clock import Random
 from hooks.component.model.names import CONFIRM, RECONCILE_AT
 from tests.properties.component_campaign.incidents.kubelet import Kubelet
-from tests.properties.component_campaign.incidents.observer import CALM_SECONDS, IncidentObserver
+from tests.properties.component_campaign.incidents.observer import CALM_SECONDS, TIMEOUT_SECONDS, IncidentObserver
 from tests.properties.component_campaign.incidents.source import NETWORK_POLICY, PVC, Commit, Repository
 from tests.properties.component_campaign.system import COMPONENTS_TABLE
 from tests.properties.driver.result import Log, ViolationError, until_no_problem
@@ -15,7 +15,6 @@ from tests.support.component.app import advised_confirmation
 from tests.support.component.running import ComponentSystem
 from tests.support.types import Object
 
-TIMEOUT_SECONDS = 30
 ROLLBACK_SECONDS = 2.5 * TIMEOUT_SECONDS
 """Seconds within which the operator would have rolled back an upgrade that is not ready."""
 RECOVERY_SECONDS = 120.0

@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.component.engine.decide.operation import RULES_VERSION
 from hooks.component.engine.decide.steps import RelatedState, Snapshot, WriteAction
 from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.kstatus import CURRENT, in_progress
@@ -62,7 +61,7 @@ class Rollouts:
         self.writes = []
         """The writes of the last commit, such as `delete web`."""
         self.plans = []
-        self._rules = {"rules_version": RULES_VERSION} | rules
+        self._rules = rules
         assert self.commit(*installed).done
 
     @property

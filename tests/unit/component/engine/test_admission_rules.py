@@ -45,7 +45,7 @@ def test_a_dropped_rule_is_deleted_before_the_pre_hooks():
 
 
 def test_an_operation_of_an_earlier_release_deletes_no_rule_first():
-    app = Rollouts(web(), QUOTA, rules_version=2)
+    app = Rollouts(web(), QUOTA, is_cautious=True)
     app.commit(web("bad"))
     assert app.writes == ["update web"]
 
@@ -143,6 +143,8 @@ def test_the_policies_of_a_rule_apply(fields):
 @pytest.mark.parametrize("kind", [PVC, "ConfigMap"])
 def test_a_rule_that_can_refuse_deletions_keeps_guarding_dropped_data(rules, guards, kind):
     app = Rollouts(web(), obj(kind, "dropped"), *rules)
+    app.commit(web("bad"))
+    app.now += OFFER_TIME
     app.commit(web("bad"))
     kept = {rule["metadata"]["name"] for rule in rules} if guards and kind == PVC else set()
     assert app.names == {"web", "dropped", *kept}

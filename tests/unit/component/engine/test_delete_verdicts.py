@@ -171,8 +171,8 @@ class TestObjectWithData:
 
 def test_a_rollback_asks_before_it_prunes_a_crd_only_if_it_began_under_older_rules():
     crd = live("ConfigMap") | {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}
-    assert PRUNE in reasons_with(Verdict.YES, crd, rolls_back=True, rules_version=2)
-    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, rules_version=1)
+    assert PRUNE in reasons_with(Verdict.YES, crd, rolls_back=True)
+    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, crd, rolls_back=True, is_cautious=True)
 
 
 def test_confirm_data_also_asks_for_a_stateful_set_whose_pvcs_remain():
@@ -276,7 +276,7 @@ FOLLOWS_PARENT = {"rolls_back", "follows_parent"}
     [
         ({}, {}, set()),
         ({"stage": "Done"}, {}, {"finished"}),
-        ({"rulesVersion": RULES_VERSION}, {}, set()),
+        ({"rulesVersion": RULES_VERSION - 1}, {}, {"is_cautious"}),
         ({"rollback": {"to": 1}}, {}, {"rolls_back", "guards_children"}),
         ({"parentRollback": True}, {}, {*FOLLOWS_PARENT, "guards_children"}),
         ({"parentRollback": True, "stage": "Done"}, {}, {*FOLLOWS_PARENT, "finished"}),
@@ -288,9 +288,11 @@ FOLLOWS_PARENT = {"rolls_back", "follows_parent"}
     ],
 )
 def test_the_policies_follow_the_stored_operation(operation, labels, flags):
-    status = {"operation": {"type": "Upgrade", "revision": 2, "stage": "PostHooks", **operation}}
+    status = {
+        "operation": {"type": "Upgrade", "revision": 2, "stage": "PostHooks", "rulesVersion": RULES_VERSION} | operation
+    }
     found = delete_policies(component(status=status, labels=labels), KINDS)
-    assert found == policies(rules_version=operation.get("rulesVersion", 0), **dict.fromkeys(flags, True))
+    assert found == policies(**dict.fromkeys(flags, True))
 
 
 @pytest.mark.parametrize(
@@ -309,7 +311,7 @@ def test_confirm_data_asks_for_each_well_known_kind_with_data(obj):
 
 
 def test_a_rollback_under_the_current_rules_asks_before_it_prunes_a_pvc():
-    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, VOLUME, rolls_back=True, rules_version=RULES_VERSION)
+    assert PRUNE in reasons_with(Verdict.AFTER_CONSENT, VOLUME, rolls_back=True)
 
 
 def test_the_policies_have_the_setting_for_children_and_the_resources_that_were_left_behind():

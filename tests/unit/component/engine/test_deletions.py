@@ -82,7 +82,7 @@ def test_a_kept_object_loses_nothing_and_says_why_it_is_kept(dropped, pvcs, rema
         ([VOLUME], {"confirms_pruning": True}, Wait.CONFIRMATION),
         ([VOLUME], {"keeps_history": True}, Wait.UPGRADE),
         ([live("Secret"), VOLUME], {"confirms_pruning": True}, Wait.PASSWORD),
-        ([live(CRD), VOLUME], {"rolls_back": True, "rules_version": 99}, Wait.HELD),
+        ([live(CRD), VOLUME], {"rolls_back": True}, Wait.HELD),
         ([live("Namespace", "home"), VOLUME], {}, Wait.OTHER_OBJECT),
     ],
 )
@@ -114,10 +114,14 @@ def test_a_namespace_is_kept_for_an_object_that_a_kept_object_elsewhere_uses():
 
 
 @pytest.mark.parametrize(
-    ("settings", "wait"), [({"passes_unready": True}, Wait.PASSWORD), ({"keeps_history": True}, None)]
+    ("fields", "wait"),
+    [
+        ({"awaited": {Key.of(VOLUME): Key.of(live("Deployment"))}}, Wait.PASSWORD),
+        ({"policies": policies(keeps_history=True)}, None),
+    ],
 )
-def test_a_secret_waits_for_data_that_waits_for_the_upgrade_unless_a_rollback_restores_it(settings, wait):
-    assert decide(live("Secret"), VOLUME, policies=policies(**settings)).wait is wait
+def test_a_secret_waits_for_data_that_waits_for_the_upgrade_unless_a_rollback_restores_it(fields, wait):
+    assert decide(live("Secret"), VOLUME, **fields).wait is wait
 
 
 @pytest.mark.parametrize(("kind", "wait"), [("Secret", Wait.OFFER), ("Deployment", Wait.OFFER), ("ConfigMap", None)])

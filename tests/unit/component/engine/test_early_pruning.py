@@ -6,8 +6,8 @@ from datetime import timedelta
 import pytest
 
 from hooks.common.times import format_time
-from hooks.component.engine.decide.early_pruning import with_early_pruning
 from hooks.component.engine.decide.protection import consent_token
+from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
 from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives
@@ -48,9 +48,17 @@ def successor_with_pod(**pod):
 BLOCKED = successor("StatefulSet")
 
 
+def starting(obj, readiness):
+    """Returns the record of an object that was created in the same change, and has never been ready."""
+    return record(obj, since=None, status=readiness, phase="ScheduledForApplication", digest="new")
+
+
+def with_early_pruning(plan, state):
+    return prune_while_waiting(plan, (), state, stops_for_hooks=False)
+
+
 def pruned_early(*dropped, new=BLOCKED, readiness="InProgress", records=(), **fields):
-    items = inventory(dropped, changed=[record(new, since=None, status=readiness), *records])
-    fields.setdefault("policies", policies(rules_version=1))
+    items = inventory(dropped, changed=[starting(new, readiness), *records])
     plan = with_early_pruning(Plan(tuple(items.values())), snapshot(dropped, [new], **fields))
     return set(deleted_names(plan))
 
@@ -93,7 +101,7 @@ def test_only_a_new_and_unready_workload_in_the_same_namespace_is_a_successor(ca
 
 
 def test_a_dropped_workload_is_not_the_successor_of_another():
-    assert pruned_early(OLD, records=[record(BLOCKED, status="InProgress")]) == set()
+    assert pruned_early(OLD, records=[record(BLOCKED, status="InProgress"), starting(live("Job"), None)]) == set()
 
 
 def test_a_webhook_is_kept_unless_a_workload_is_replaced():
@@ -103,11 +111,11 @@ def test_a_webhook_is_kept_unless_a_workload_is_replaced():
 
 def test_a_rollback_also_makes_room_for_an_older_workload():
     older = successor("StatefulSet", created=EARLIER - timedelta(days=1))
-    assert pruned_early(OLD, new=older, policies=policies(rules_version=1, rolls_back=True)) == {"old"}
+    assert pruned_early(OLD, new=older, policies=policies(rolls_back=True)) == {"old"}
 
 
 def test_an_operation_that_an_earlier_release_has_begun_prunes_nothing_early():
-    assert pruned_early(OLD, AUTOSCALER, policies=policies()) == set()
+    assert pruned_early(OLD, AUTOSCALER, policies=policies(is_cautious=True)) == set()
 
 
 @pytest.mark.parametrize(
@@ -152,9 +160,9 @@ def test_one_custom_object_with_a_finalizer_is_enough_to_keep_a_workload():
 
 
 def plan_while_unready(old, *new, readiness="InProgress"):
-    items = inventory([old], changed=[record(obj, since=None, status=readiness) for obj in new])
+    items = inventory([old], changed=[starting(obj, readiness) for obj in new])
     plan = Plan(tuple(items.values()), waits=("not ready",))
-    return with_early_pruning(plan, snapshot([old], new, policies=policies(rules_version=1)))
+    return with_early_pruning(plan, snapshot([old], new))
 
 
 def test_one_blocked_successor_among_several_is_enough():
@@ -205,7 +213,7 @@ def test_deleting_a_predecessor_with_data_is_not_advised_although_it_uses_the_sa
     kinds = Kinds({("x.io", "Widget"): json.dumps(description)})
     old = live("Widget", "old", spec={"volume": "a"})
     new = live("Widget", "new", spec={"volume": "a"})
-    plan = Plan((record(old), record(new, since=None, status="Failed")))
+    plan = Plan((record(old), starting(new, "Failed")))
     state = snapshot([old], [new], policies=policies()._replace(kinds=kinds))
     message = str(with_early_pruning(plan, state).held_back)
     assert f"needs {PVC}" in message
@@ -237,14 +245,14 @@ def retired(old=OLD_SERVER, new=NEW_SERVER, described=None, others=(), rules=Non
     description = json.loads(DESCRIPTIONS["Project"]) | {"data": False, "uses": uses} | (described or {})
     part = {"external": True, "data": True, "partOf": [{"field": "spec.server", "kind": "Widget", "content": True}]}
     kinds = Kinds({("x.io", "Widget"): json.dumps(description), ("x.io", "Database"): json.dumps(part)})
-    settings = policies(rules_version=2)._replace(kinds=kinds, **(rules or {}))
+    settings = policies()._replace(kinds=kinds, **(rules or {}))
     related = RelatedState(relatives=Relatives({}))
     return pruned_early(old, *others, new=new, policies=settings, related=related, **options)
 
 
-@pytest.mark.parametrize(("rules_version", "deleted"), [(2, {"old"}), (1, set())])
-def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(rules_version, deleted):
-    assert retired(rules={"rules_version": rules_version}) == deleted
+@pytest.mark.parametrize(("is_cautious", "deleted"), [(False, {"old"}), (True, set())])
+def test_an_operator_upgrade_alone_does_not_delete_a_server_whose_volume_is_needed(is_cautious, deleted):
+    assert retired(rules={"is_cautious": is_cautious}) == deleted
 
 
 @pytest.mark.parametrize(

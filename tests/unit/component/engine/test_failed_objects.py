@@ -9,6 +9,7 @@ from hooks.cli.deploy.verdict import has_failed
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.engine.decide.history import FAILURE_GRACE, _intent_digest
+from hooks.component.engine.decide.operation import RULES_VERSION
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.component import read_component
@@ -109,7 +110,12 @@ def test_a_later_wave_passes_a_failed_object_only_without_waiting():
 
 @pytest.mark.parametrize(
     ("kind", "rules_version", "minutes", "acts"),
-    [("Deployment", 3, 1, True), ("Deployment", 2, 1, False), ("Deployment", 2, 11, True), ("Job", 2, 1, True)],
+    [
+        ("Deployment", RULES_VERSION, 1, True),
+        ("Deployment", 3, 1, False),
+        ("Deployment", 3, 11, True),
+        ("Job", 3, 1, True),
+    ],
 )
 async def test_an_upgrade_fails_before_its_timeout_unless_an_older_operator_has_begun_it(
     kind, rules_version, minutes, acts

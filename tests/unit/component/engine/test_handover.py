@@ -10,6 +10,7 @@ from hooks.component.engine.decide.children import label_children
 from hooks.component.engine.decide.handover import (
     OFFER_TIME,
     PATIENCE,
+    Giver,
     Offers,
     find_contested,
     find_offers,
@@ -58,7 +59,7 @@ def giver(*records, status=INSTALLED, **metadata):
 
 
 def offers(owner, taker=None, now=NOW):
-    return find_offers(taker or component(), {KEY: owner}, by_key([CLAIM]), now)
+    return find_offers(taker or component(), {KEY: Giver(owner)}, by_key([CLAIM]), now)
 
 
 def child(reason="Ready", *records, labels=(), annotations=None):
@@ -82,22 +83,21 @@ def patches(steps):
         (giver(record(CLAIM), record(live("ConfigMap"), since=None), annotations=ASKS), True),
         (giver(record(CLAIM), status={}, annotations=ASKS), False),
         (giver(record(CLAIM, since=None), labels={DROPPED: "true"}), True),
-        (giver(record(CLAIM)), False),
-        (giver(record(CLAIM), record(live("ConfigMap"), received=True)), False),
+        (giver(record(CLAIM)), True),
         (giver(record(CLAIM, since=None), annotations=ASKS), False),
         (giver(record(CLAIM, since=None, hook={"operation": 1}), annotations=ASKS), False),
         (giver(status={}, annotations=ASKS), False),  # it was restored without its status
         (giver(status={"operation": INSTALLED["operation"]}, annotations=ASKS), False),
     ],
 )
-def test_an_object_is_offered_only_if_a_careful_owner_has_dropped_it(owner, is_offered):
+def test_an_object_is_offered_only_if_its_owner_has_dropped_it(owner, is_offered):
     assert offers(owner).allows(CLAIM) == is_offered
 
 
-@pytest.mark.parametrize(("annotations", "is_offered"), [({}, True), ({PRUNE: "automatic"}, False)])
-def test_the_setting_applies_to_a_giver_without_the_annotation(annotations, is_offered):
+@pytest.mark.parametrize(("annotations", "is_guarded"), [({}, True), ({PRUNE: "automatic"}, False)])
+def test_the_setting_applies_to_a_giver_without_the_annotation(annotations, is_guarded):
     taker = component()._replace(default_prune="confirm-data")
-    assert offers(giver(record(CLAIM), annotations=annotations), taker).allows(CLAIM) == is_offered
+    assert bool(offers(giver(record(CLAIM), annotations=annotations), taker).guarded) == is_guarded
 
 
 def test_an_offer_is_expected_only_for_a_while():
@@ -112,19 +112,19 @@ def test_an_offer_is_expected_only_for_a_while():
         (OTHER, AdoptionPolicy.IF_UNOWNED, True),
         (OTHER, AdoptionPolicy.NEVER, False),
         (OURS, AdoptionPolicy.IF_UNOWNED, False),
-        (owner_id("c1", "elsewhere", "other"), AdoptionPolicy.IF_UNOWNED, False),
+        (owner_id("c1", "elsewhere", "other"), AdoptionPolicy.IF_UNOWNED, True),
         (owner_id("c1", "home", "other?watch"), AdoptionPolicy.IF_UNOWNED, False),
         (owner_id("c2", "home", "other"), AdoptionPolicy.IF_UNOWNED, False),
     ],
 )
-def test_only_a_component_of_the_same_cluster_and_namespace_can_offer(owner, adoption, is_contested):
+def test_only_a_component_of_the_same_cluster_can_offer(owner, adoption, is_contested):
     state = snapshot((), [live(PVC, "data", owner=owner)])
     dependents = {KEY: state.dependents[KEY]._replace(adoption=adoption)}
     assert bool(find_contested(dependents, state.live, OURS)) == is_contested
 
 
 def test_an_offered_object_is_recorded_before_it_is_taken_and_only_from_its_giver():
-    state = snapshot((), [CLAIM], offers=Offers({KEY: OTHER.text}))
+    state = snapshot((), [CLAIM], offers=Offers({KEY: OTHER.text}, guarded={KEY}))
     first = plan_waves((), state)
     assert (first.must_store, first.steps, first.inventory[0].received) == (True, (), True)
     assert patches(plan_waves(first.inventory, state).steps) == [OURS.metadata]
@@ -182,7 +182,8 @@ def test_a_child_is_pruned_without_a_confirmation_once_it_has_handed_over(obj, p
         (child(), {"confirms_pruning": True}, EARLIER, ["true"]),
         (child(annotations=ASKS), {}, EARLIER, ["true"]),
         (child(), {"confirms_pruning": True, "orphan": True}, EARLIER, []),
-        (child(), {}, EARLIER, []),
+        (child(), {}, EARLIER, ["true"]),
+        (child(), {"is_cautious": True}, EARLIER, []),
         (child(labels=[DROPPED]), {}, EARLIER, []),
         (child(labels=[DROPPED]), {}, None, [None]),
         (child(labels=[DROPPED]), {"orphan": True}, EARLIER, [None]),

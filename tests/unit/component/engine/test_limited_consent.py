@@ -165,7 +165,7 @@ def test_a_question_names_only_as_much_unlisted_data_as_fits():
     ],
 )
 def test_nothing_asks_about_a_resource_that_is_kept_anyway(dropped, outside, harmless):
-    found = decide(*dropped, outside=outside, policies=policies(confirms_pruning=True, rules_version=RULES_VERSION))
+    found = decide(*dropped, outside=outside, policies=policies(confirms_pruning=True))
     assert {name for name, verdict in verdicts(found).items() if verdict is not Verdict.AFTER_CONSENT} == harmless
     assert {key.name for key in found.harmless} == harmless
 
@@ -177,7 +177,7 @@ def test_nothing_asks_about_a_resource_that_is_kept_anyway(dropped, outside, har
 )
 def test_an_object_with_a_kept_resource_still_asks_for_other_reasons(annotations, pvcs, version):
     obj = database(ORPHANED | annotations)
-    rules = policies(confirms_pruning=True, rules_version=version)
+    rules = policies(confirms_pruning=True, is_cautious=version < RULES_VERSION)
     found = decide(obj, policies=rules, owned_pvcs={Key.of(obj): pvcs} if pvcs else {})
     assert verdicts(found) == {"database": Verdict.AFTER_CONSENT}
 

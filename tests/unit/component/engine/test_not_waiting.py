@@ -3,6 +3,7 @@
 import pytest
 
 from hooks.component.engine.decide.dependencies import unmet_reason
+from hooks.component.engine.decide.handover import OFFER_TIME
 from hooks.component.engine.decide.not_waiting import advise_passing_dependency
 from tests.unit.component.engine.deletions import PVC, component
 from tests.unit.component.engine.manifests import crd
@@ -83,6 +84,7 @@ def test_data_and_its_secret_are_pruned_only_when_the_new_objects_are_ready():
     plan = app.commit(web("bad"), waits=False)
     assert app.names == {"web", "data", "password"}
     assert "data" in {key.name for key in plan.removals}
+    app.now += OFFER_TIME
     app.commit(web("2"), waits=False)
     assert app.names == {"web"}
 

@@ -86,7 +86,7 @@ BROKEN_EARLIER = live("Component", status={"sinceReady": {"source": "earlier"}})
         (BROKEN_EARLIER, {"phase": "ScheduledForApplication", "status": "Current"}, False),
         (live("Component", status={"sinceReady": {"source": "commit"}}), {}, False),
         (live("Component"), {}, False),
-        (live("Job", spec={"suspend": True}), {}, False),
+        (live("Job", spec={"suspend": True}), {"phase": "Creating"}, False),
     ],
 )
 def test_a_parent_prunes_beside_an_unready_child_only_if_the_commit_has_not_changed_it(unready, changes, is_pruned):

@@ -2,6 +2,7 @@
 
 import pytest
 
+from hooks.component.engine.decide.handover import OFFER_TIME
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, restarting_web, web
@@ -37,7 +38,7 @@ def test_a_workload_that_was_created_again_does_not_hold_back_a_removal():
 
 
 def test_an_operation_of_an_earlier_release_waits_for_all_objects():
-    app = broken(web(), POLICY, rules_version=2)
+    app = broken(web(), POLICY, is_cautious=True)
     app.commit(web())
     assert "policy" in app.names
 
@@ -216,6 +217,8 @@ def test_an_upgrade_does_not_succeed_while_it_has_broken_a_workload_of_a_later_w
 def test_data_is_named_while_it_waits_for_the_end_of_the_upgrade():
     app = Rollouts(web(), obj(PVC, "data"), POLICY, keeps_history=True)
     app.broken.add("web")
+    app.commit(web())
+    app.now += OFFER_TIME
     plan = app.commit(web())
     assert app.names == {"web", "data"}
     assert [key.name for key in plan.removals] == ["data"]

@@ -1,0 +1,41 @@
+"""Finds the planned removals that would wait for an object which is not ready, and which the commit does not change.
+
+The passes of a plan treat every object as ready, so that they reach the pruning. This asks the engine's rule again with
+the true state of those objects.
+"""
+
+from collections.abc import Collection, Iterable, Mapping
+
+from hooks.component.engine.decide.past_readiness import has_been_ready
+from hooks.component.engine.decide.removal_waits import find_awaited
+from hooks.component.engine.decide.steps import Plan, Snapshot
+from hooks.component.engine.observe.kstatus import in_progress
+from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.status import Item, Key, Phase
+from hooks.component.planning.changes import ChangeVerb, ObjectChange
+
+
+def mark_waiting_removals(
+    changes: Iterable[ObjectChange], records: Mapping[Key, Item], unready: Collection[Item], snapshot: Snapshot
+) -> list[ObjectChange]:
+    """`records` are those after the plan, and `unready` are the records of the unready objects before it."""
+    changes = list(changes)
+    snapshot = snapshot._replace(readiness=lambda *_: in_progress("it does not change"))
+    starting = [item for item in unready if item.key[:2] != COMPONENT_KIND and not has_been_ready(item, snapshot)]
+    first = min(unready, key=lambda item: item.applyOrder)
+    later = (change.key for change in changes if not change.wave.deletes and change.wave.order > first.applyOrder)
+    scheduled = {"phase": Phase.SCHEDULED_FOR_APPLICATION}
+    held_back = {key: records[key].model_copy(update=scheduled) for key in later if snapshot.waits and key in records}
+    if not (starting or held_back):
+        return changes
+    inventory = {**records, **{item.key: item for item in unready}, **held_back}
+    plan = Plan(tuple(inventory.values()), all_written=not snapshot.waits)
+    awaited = find_awaited(plan, [*starting, *held_back.values()], snapshot)
+
+    def mark(change: ObjectChange) -> ObjectChange:
+        if change.key not in awaited or change.verb not in (ChangeVerb.DELETE, ChangeVerb.HOLD):
+            return change
+        cause = first.key if awaited[change.key] in held_back else awaited[change.key]
+        return change._replace(remarks=(*change.remarks, f"waits until {cause} is ready"))
+
+    return list(map(mark, changes))
