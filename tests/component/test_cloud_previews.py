@@ -260,3 +260,23 @@ async def test_a_server_does_not_wait_for_one_that_another_component_removes(mon
         report = await cloud_plan.check_rendered(rendered, args=Namespace(), cluster=cluster)
         assert report.succeeds, as_text(report)
         assert "1 to add, 0 to change, 1 to destroy" in report.summary
+
+
+async def test_a_plan_says_which_removal_waits_for_a_stuck_object(monkeypatch: pytest.MonkeyPatch) -> None:
+    stuck = disk("next", projectReference="missing")
+    async with running_with_cloud(monkeypatch) as platform:
+        user = platform.user
+        await user.install(*NETWORK, security_rule(22), disk("former"))
+        await user.set_manifests(*NETWORK, security_rule(22), disk("former"), stuck)
+        await user.until_status("Processing", "BlockStorage default/next is not ready")
+        await user.clock.sleep(5)
+
+        output, _, _ = await plan_both(platform, *NETWORK, stuck)
+        remarks = {change.key.name: " ".join(change.remarks) for change in output.changes}
+        assert remarks == {"shop": "", "former": "WITH ITS DATA waits until BlockStorage default/next is ready"}
+
+        await user.set_manifests(*NETWORK, stuck)
+        await user.until_gone("SecurityRule", "shop")
+        await user.until_status("Processing", "BlockStorage default/former")
+        await user.clock.sleep(120)
+        assert "deletionTimestamp" not in (await user.live("BlockStorage", "former"))["metadata"]

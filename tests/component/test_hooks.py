@@ -7,6 +7,7 @@ import json
 
 import pytest
 
+from hooks.component.engine.decide import operation
 from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER  # the latter holds Jobs with unsaved results
 from hooks.component.names import KEY_SECRET
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget
@@ -311,7 +312,8 @@ async def test_the_new_post_hook_waits_for_its_objects_after_the_earlier_one_has
 
 @pytest.mark.quick
 async def test_an_operation_of_an_older_operator_still_waits_for_an_earlier_post_hook(user, monkeypatch) -> None:
-    monkeypatch.setattr("hooks.component.engine.decide.operation.RULES_VERSION", 2)
+    current = operation.next_operation
+    monkeypatch.setattr(operation, "next_operation", lambda old: current(old).model_copy(update={"rulesVersion": 3}))
     await upgrade_to_hanging_post_hook(user, {})
     await user.deploy_files(version_with_post_hook("good", "1s"))
     await user.until_status("Processing", "of an earlier operation is still running")

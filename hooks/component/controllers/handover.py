@@ -63,10 +63,6 @@ class OfferReader:
         for key in (*offers.givers, *offers.expected):
             self._keys.add(key)
             self._givers[contested[key]] = owners[key].component.raw
-            if key in offers.givers:  # a parent that has dropped the giver keeps it until the objects have passed
-                above = (parent for parent in owners[key].ancestors if parent.uid != self._taker.uid)
-                waiting = (parent for parent in above if not all(item.is_needed for item in parent.status.inventory))
-                self._givers |= {ComponentName.of(parent.raw): parent.raw for parent in waiting}
         return offers
 
     async def _read_giver(self, name: ComponentName) -> Giver | None:

@@ -6,7 +6,7 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.parents import must_wait_for_parent, parent_of
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.handover import has_handed_over_data, is_dropped
+from hooks.component.engine.read.handover import is_dropped, ready_reason
 from hooks.component.engine.report.outcome import RETRY_DELAY, Outcome, retrying
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import OperationStage, Reason, State
@@ -38,17 +38,18 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
 
 
 async def wake_parent_after_handover(component: Component, ports: Ports, deadline: Deadline) -> None:
-    """Tells the parent that it can prune this Component, once the stored status shows that.
+    """Tells the parent that it can prune this Component, or must ask, once the stored status shows that.
 
     A parent that waits only for a confirmation is Ready, and would not look again for minutes. After a failure, the
     next pass tries again.
     """
     name = parent_of(component.raw)
-    if name is None or not has_handed_over_data(component.raw):
+    reason = ready_reason(component.raw)
+    if name is None or reason not in (Reason.HANDED_OVER, Reason.PARTLY_HANDED_OVER):
         return
     parent = await ports.kube.get_shared(COMPONENT.plural, *name, deadline)
     if parent is not None and not isinstance(parent, KubeFailure):
-        await ports.labels.wake([parent], (component.uid, Reason.HANDED_OVER), deadline)
+        await ports.labels.wake([parent], (component.uid, reason), deadline)
 
 
 def explain_dropped(component: Component, outcome: Outcome) -> Outcome:

@@ -15,7 +15,7 @@ from hooks.component.engine.decide.takers import (
     has_unwritten_child,
 )
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.handover import needed_objects, unwritten_objects
+from hooks.component.engine.read.handover import needed_objects, unwritten_entries
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
@@ -51,7 +51,7 @@ class TakerReader:
         components = await self._list_components()
         peers = find_peers(self._giver.raw, components, artifact.digest if artifact else None)
         takers = Takers({}, tuple(map(ComponentName.of, peers.reading)), peers.has_other_sources)
-        if not (peers.undecided or any(map(unwritten_objects, peers.all))):
+        if not (peers.undecided or any(map(unwritten_entries, peers.all))):
             return takers
         contents = {key: await self._read_contents(key, live) for key, live in dropped.items()}
         source = qualified_source(self._giver.raw)

@@ -483,7 +483,7 @@ class ExistingObjects(ApiModel):
 
 
 class PendingChange(ApiModel):
-    """How the manifests differ from the inventory. Each object has the form GROUP/KIND/NAMESPACE/NAME."""
+    """How the manifests differ from the inventory. Each object is given by its kind and a digest of its name."""
 
     processingDigest: str
     """Version of the Component that has these manifests."""

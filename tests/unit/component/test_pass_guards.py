@@ -15,10 +15,11 @@ from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.dependencies import check_dependency_names, dependency_names
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.readiness import assess_readiness
+from hooks.component.engine.read.handover import entry_of
 from hooks.component.engine.report.outcome import failed
 from hooks.component.model.faults import refused
 from hooks.component.model.names import DROPPED, HOOK
-from hooks.component.model.status import Reason
+from hooks.component.model.status import Key, Reason
 from hooks.component.stored.manifests import StoredManifests
 from hooks.component.stored.release import OBJECTS_KEY, pack_json, read_by_digest
 from tests.unit.component.engine.deletions import OTHER, PVC, component, live, record
@@ -123,7 +124,7 @@ def test_a_dependency_in_another_namespace_needs_the_setting(namespace, setting,
     assert bool(dependency_names(raw, setting)) == is_allowed
 
 
-@pytest.mark.parametrize(("can_render", "offered"), [(True, (f"/{PVC}/home/dropped",)), (False, ())])
+@pytest.mark.parametrize(("can_render", "offered"), [(True, (entry_of(Key("", PVC, "home", "dropped")),)), (False, ())])
 async def test_a_waiting_component_offers_only_what_a_successful_render_lacks(monkeypatch, can_render, offered):
     ports = PassPorts()
     rendered = await ports.desired(login()) if can_render else refused("a lookup has failed")

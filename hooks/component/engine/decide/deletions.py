@@ -304,7 +304,7 @@ class _DeletionDecider:
             if verdict is Verdict.AFTER_CONSENT:
                 may_move = policies.confirms_pruning or item.received
             else:
-                has_data = bool(loss.objects) or (item.received and key[:2] == SECRET)
+                has_data = bool(loss) or (item.received and key[:2] == SECRET)
                 is_offered = has_data or policies.confirms_pruning or snapshot.takers.has_other_sources
                 is_due = verdict in (Verdict.YES, Verdict.AFTER_UPGRADE) and not policies.rolls_back
                 may_move = is_offered and is_due and key[:2] not in _REPLACED_IN_EACH_RELEASE

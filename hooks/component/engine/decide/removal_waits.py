@@ -92,12 +92,13 @@ class _WaitRule:
         return had_reference or key in relations.needed_by(user.key)
 
     def _may_succeed(self, new: Key, old: Key) -> bool:
-        """An object in a parent that stays, such as a rule in its security group, has its successor in that parent."""
+        """An object without data has its successor in its own parent, such as its security group, if that stays."""
         if not self._is_described(old):
             return new[:2] == old[:2] or {new[:2], old[:2]} <= SERVING_KINDS or is_custom(old)
         parents = self._relations.parents
         staying = {parent for parent in parents[old] if parent in self._snapshot.dependents}
-        return new[:2] == old[:2] and (new not in self._snapshot.live or staying <= parents[new])
+        may_be_anywhere = self._snapshot.has_data(old) or new not in self._snapshot.live
+        return new[:2] == old[:2] and (may_be_anywhere or staying <= parents[new])
 
     def _is_described(self, key: Key) -> bool:
         return key[:2] in self._kinds.related

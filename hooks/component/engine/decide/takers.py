@@ -20,7 +20,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.decide.dependencies import ComponentName, dependency_summary, qualified_source
 from hooks.component.engine.decide.parents import are_related, has_read, has_rendered, is_pinned, parent_of
 from hooks.component.engine.observe.ownership import is_deleting
-from hooks.component.engine.read.handover import is_dropped, pending_change, unwritten_objects
+from hooks.component.engine.read.handover import entry_of, is_dropped, pending_change, unwritten_entries
 from hooks.component.model.kinds import COMPONENT_KIND, CONFIG_MAP, SECRET
 from hooks.component.model.names import DROPPED, OWNER_ID
 from hooks.component.model.status import Key, Phase, State
@@ -136,7 +136,7 @@ def _is_reading(peer: Raw, digest: str | None) -> bool:
 
 
 def has_unwritten_child(component: Raw) -> bool:
-    return any(key[:2] == COMPONENT_KIND for key in unwritten_objects(component))
+    return any(entry.startswith(f"{COMPONENT_KIND[1]}/") for entry in unwritten_entries(component))
 
 
 def find_claims(contents: Mapping[Key, Collection[Key]], peers: Iterable[Raw]) -> Iterator[tuple[Key, Key, Raw]]:
@@ -144,8 +144,7 @@ def find_claims(contents: Mapping[Key, Collection[Key]], peers: Iterable[Raw]) -
 
     `contents` has each dropped object with itself and, for a child Component, with the objects below it.
     """
+    parts = {entry_of(part): (key, part) for key, found in contents.items() for part in found}
     for peer in peers:
-        claimed = unwritten_objects(peer)
-        for key, parts in contents.items() if claimed else ():
-            if found := claimed.intersection(parts):
-                yield key, min(found), peer
+        for entry in sorted(parts.keys() & unwritten_entries(peer)):
+            yield (*parts[entry], peer)

@@ -3,6 +3,7 @@
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.component.engine.read.component import confirms_pruning
+from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.read.workloads import values_at
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.kinds import SECRET
@@ -44,16 +45,15 @@ def pending_change(component: Raw) -> PendingChange | None:
 
 
 def entry_of(key: Key) -> str:
-    """Returns the object as `status.pendingChange` names it."""
-    return "/".join(key)
+    """Returns the object's entry in `status.pendingChange`. It hides the name, which may come from a secret value."""
+    return f"{key.kind}/{short_digest(*key)}"
 
 
-def unwritten_objects(component: Raw) -> set[Key]:
-    """Returns the objects whose manifests the Component has not written yet, as of its last render."""
-    entries = (str(entry).split("/", 3) for entry in values_at(component, "status", "pendingChange", "added", "*"))
+def unwritten_entries(component: Raw) -> set[str]:
+    """Returns the entries of the objects whose manifests the Component has not written yet, as of its last render."""
     records = values_at(component, "status", "inventory", "*")
     scheduled = (_key_of(record) for record in records if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION)
-    return {*scheduled, *(Key(*parts) for parts in entries if len(parts) == len(Key._fields))}
+    return {*map(entry_of, scheduled), *values_at(component, "status", "pendingChange", "added", "*")}
 
 
 def needed_objects(component: Raw) -> set[Key]:

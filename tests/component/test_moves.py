@@ -1,0 +1,176 @@
+"""An object that moves between Components in one commit keeps its UID, also under the default policy."""
+
+from __future__ import annotations
+
+import asyncio
+
+import pytest
+
+from tests.support.component.app import deployment
+from tests.support.component.git_team import child, folder, git_team
+from tests.support.component.rollbacks import claim
+from tests.support.component.upgrades import PVC, pod_mounting, workload
+from tests.support.component.user import config_map
+
+MOVED = claim("data"), workload("db", pod_mounting("data")), config_map("settings")
+CHILDREN = {"apps": ("left", "right"), "left": ("inner",), "right": (), "inner": ()}
+
+
+def repository(holder, *, without=(), extra=None, **specs):
+    """Returns the folders of `root` (which is `apps`), of its children `left` and `right`, and of `inner` in `left`."""
+    files = {}
+    for name in CHILDREN.keys() - set(without):
+        children = (child(other, **specs.get(other, {})) for other in CHILDREN[name] if other not in without)
+        moved = MOVED if name == holder else ()
+        files |= folder(name, config_map(f"base-{name}"), *children, *moved, *(extra or {}).get(name, ()))
+    return files
+
+
+def moved_uids(uids):
+    return {name: uid for name, uid in uids.items() if "base-" not in name}
+
+
+async def assert_moves(team, files, receiver):
+    uids = moved_uids(await team.uids())
+    output = await team.commit(files)
+    assert {name: output.verbs[name] for name in ("data", "db", "settings")} == dict.fromkeys(
+        ("data", "db", "settings"), "adopt"
+    )
+    assert set((await team.states()).values()) == {"Ready"}
+    assert moved_uids(await team.uids()) == uids
+    assert PVC in {item["kind"] for item in (await team.status(receiver))["inventory"]}
+    assert "pendingChange" not in await team.status(receiver)
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        pytest.param("left", "right", marks=pytest.mark.core),
+        pytest.param("apps", "left", marks=pytest.mark.core),
+        ("apps", "inner"),
+        ("inner", "right"),
+    ],
+)
+async def test_objects_move_in_each_direction_and_back(tmp_path, old, new):
+    async with git_team(tmp_path, repository(old)) as team:
+        await assert_moves(team, repository(new), new)
+        await assert_moves(team, repository(old), old.replace("apps", "root"))
+        assert await team.user.events(event_type="Warning") == []
+
+
+@pytest.mark.core
+@pytest.mark.parametrize(("old", "new"), [("inner", "apps"), ("inner", "right")])
+async def test_objects_leave_a_child_that_the_same_commit_removes(tmp_path, old, new):
+    async with git_team(tmp_path, repository(old)) as team:
+        await assert_moves(team, repository(new, without=("left", "inner")), new.replace("apps", "root"))
+        assert await team.user.get("Component", "left") is None
+
+
+async def test_a_removed_child_that_hands_over_only_a_part_of_its_data_needs_a_confirmation(tmp_path):
+    async with git_team(tmp_path, repository("left", without=["inner"], extra={"left": [claim("rest")]})) as team:
+        output = await team.commit(repository("apps", without=["left", "inner"]))
+        assert (output.verbs["data"], output.verbs["left"]) == ("adopt", "hold")
+        assert (await team.states())["left"] == "PartlyHandedOver"
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("depender", ["left", "right"])
+async def test_objects_move_between_components_of_which_one_depends_on_the_other(tmp_path, depender):
+    spec = {depender: {"dependencies": [{"name": "right" if depender == "left" else "left"}]}}
+    async with git_team(tmp_path, repository("left", **spec)) as team:
+        await assert_moves(team, repository("right", **spec), "right")
+
+
+async def test_two_components_exchange_objects(tmp_path):
+    other = (config_map("other"),)
+    async with git_team(tmp_path, repository("left", extra={"right": other})) as team:
+        await assert_moves(team, repository("right", extra={"left": other}), "right")
+
+
+async def test_objects_move_to_a_component_in_another_namespace(tmp_path):
+    def files(holder):
+        away = child("away", namespace="other") + "  namespace: default\n"
+        moved = MOVED if holder == "away" else ()
+        return repository(holder, extra={"apps": (away,)}) | folder("away", config_map("base-away"), *moved)
+
+    async with git_team(tmp_path, files("left")) as team:
+        uids = await team.uids()
+        await team.commit(files("away"))
+        assert (set((await team.states()).values()), await team.uids()) == ({"Ready"}, uids)
+
+
+@pytest.mark.core
+@pytest.mark.parametrize(
+    "obstacle",
+    [
+        {"extra": {"right": ("kind: [broken",)}},
+        {"right": {"path": "rihgt"}},
+        {"right": {"suspend": True}},
+        {"right": {"dependencies": [{"name": "missing"}]}},
+    ],
+    ids=["invalid-file", "mistyped-path", "suspended", "unmet-dependency"],
+)
+async def test_objects_are_kept_for_a_component_that_cannot_take_them_yet_and_others_are_pruned(tmp_path, obstacle):
+    async with git_team(tmp_path, repository("left", extra={"left": (config_map("retired"),)})) as team:
+        uids = moved_uids(await team.uids())
+        del uids["ConfigMap/retired"]
+        output = await team.plan(repository("right", **obstacle))
+        await team.merge(repository("right", **obstacle))
+        assert moved_uids(await team.uids()) == uids
+        assert (await team.states())["left"] == "Ready"
+        assert f"{PVC} default/data is kept until Component default/right has" in await team.message("left")
+        assert output.verbs["retired"] == "delete"
+        assert output.verbs["data"] in ("hold", "adopt"), output.text
+
+        await team.merge(repository("right"))
+        assert (set((await team.states()).values()), moved_uids(await team.uids())) == ({"Ready"}, uids)
+
+
+@pytest.mark.core
+async def test_objects_are_kept_for_a_new_child_of_a_suspended_component(tmp_path):
+    async with git_team(tmp_path, repository("right", without=["inner"], left={"suspend": False})) as team:
+        uids = moved_uids(await team.uids())
+        await team.merge(repository("inner", left={"suspend": True}))
+        assert moved_uids(await team.uids()) == uids
+
+
+async def test_objects_are_kept_for_a_new_child_in_a_later_wave(tmp_path):
+    wave = "annotations: {component-operator.cs.sap.com/apply-order: '1'}"
+    late = child("late").replace("annotations: {}", wave)
+    async with git_team(tmp_path, repository("left")) as team:
+        uids = moved_uids(await team.uids())
+        await team.merge(repository("", extra={"apps": (late,)}) | folder("late", *MOVED))
+        assert (set((await team.states()).values()), moved_uids(await team.uids())) == ({"Ready"}, uids)
+
+
+@pytest.mark.core
+async def test_a_namesake_in_a_suspended_component_keeps_nothing(tmp_path):
+    twin = {"right": (config_map("settings").replace("name: settings", "name: settings\n  namespace: other"),)}
+    async with git_team(tmp_path, repository("left", extra=twin)) as team:
+        await team.user.patch("Component", "right", {"spec": {"suspend": True}})
+        await team.merge(repository("", extra=twin))
+        assert await team.user.get("ConfigMap", "settings") is None
+
+
+async def test_an_object_is_pruned_when_the_component_for_which_it_was_kept_does_not_take_it(tmp_path):
+    commented = {"right": ("# " + claim("data").replace("\n", " "),)}
+    async with git_team(tmp_path, repository("left")) as team:
+        await team.user.patch("Component", "right", {"spec": {"suspend": True}})
+        await team.merge(repository("", extra=commented))
+        assert await team.user.get(PVC, "data")
+        await team.user.patch("Component", "right", {"spec": {"suspend": None}})
+        await team.user.until_gone(PVC, "data", within=90)
+
+
+async def test_a_broken_workload_of_the_taker_does_not_stop_a_move(tmp_path):
+    async with git_team(tmp_path, repository("left")) as team:
+        uids = moved_uids(await team.uids())
+        await team.merge(repository("right", extra={"right": (deployment("base-broken"),)}))
+        await asyncio.sleep(60)
+        assert (await team.message("left"), moved_uids(await team.uids())) == ("All objects are ready (2)", uids)
+
+
+async def test_moved_data_is_pruned_without_a_question_under_the_default_policy(tmp_path):
+    async with git_team(tmp_path, repository("left")) as team:
+        await team.merge(repository("right"))
+        assert (await team.commit(repository(""))).verbs["data"] == "delete"
