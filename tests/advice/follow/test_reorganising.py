@@ -113,9 +113,10 @@ async def chart_with_the_release_in_its_names(_tool: Tool) -> AsyncIterator[Scri
 async def split_without_the_policy(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
     settings = config_map("settings")
 
-    def split(prune: str) -> dict[str, str]:
-        apps = folder("apps", child("shop", prune=prune), child("db"))
-        return apps | folder("shop", settings) | folder("db", claim("data"))
+    def split(prune: str, suspend: bool = True) -> dict[str, str]:
+        """The file of `db` does not show the name, so `shop` cannot know of the move while `db` is suspended."""
+        apps = folder("apps", child("shop", prune=prune), child("db", suspend=suspend))
+        return apps | folder("shop", settings) | folder("db", claim("x").replace("name: x", 'name: {{ "data" }}'))
 
     whole = folder("shop", settings, claim("data"))
     with TemporaryDirectory() as checkout:
@@ -129,7 +130,8 @@ async def split_without_the_policy(_tool: Tool) -> AsyncIterator[ScriptedProblem
             async def annotate_and_split(advice) -> None:
                 policy[:] = [advice.action.rpartition(": ")[2]]
                 await team.commit(folder("apps", child("shop", prune=policy[0])) | whole)
-                await team.commit(split(*policy))
+                await team.merge(split(*policy))
+                await team.commit(split(*policy, suspend=False))
 
             async def has_same_objects() -> bool:
                 return await team.uids() == uids and "db" in await team.states()

@@ -126,9 +126,9 @@ RELEASE_FAULTS = {
         seed=56,
         finding="the password of .* has changed",
     ),
-    "any stored value may pass to a new call": PlantedFault(
-        "component.render.generated.layout:Layout.continuity",
-        always(True),
+    "the final check accepts every move": PlantedFault(
+        "component.render.generated.check:_Comparison._find_moved",
+        always(set()),
         seed=1,
         finding="has got the password of",
     ),

@@ -22,6 +22,7 @@ class Kind(StrEnum):
     UNPLANNED_OBJECT = "created or deleted but not planned"
     NOT_READY = "not Ready as predicted"
     FALSE_ALARM = "Ready against the prediction"
+    WRONG_WAIT = "pruned or kept against the prediction"
     LOST_IN_MOVE = "moved but deleted"
     WITHDRAWN = "withdrawn but created"
 
@@ -79,6 +80,12 @@ class Comparison:
         elif prediction.subjects is not None and prediction.says_ready:
             for key in sorted((effects.created | effects.deleted) - announced):
                 yield Difference(Kind.UNPLANNED_OBJECT, key, prediction)
+
+    def compare_waits(self, prediction: Prediction, effects: Effects) -> Iterator[Difference]:
+        """An object that was still starting for an earlier step may become ready, which ends the waits."""
+        for key, waits in sorted(prediction.waits_of_deletions.items()) if len(self.unfinished) == 1 else ():
+            if waits == (key in effects.deleted or key not in self._observer.live):
+                yield Difference(Kind.WRONG_WAIT, key, prediction)
 
     def compare_readiness(self, prediction: Prediction, repository: Repository) -> Iterator[Difference]:
         """A plan speaks for the objects of the repository, and for the cloud objects that it deletes."""

@@ -64,6 +64,12 @@ class Editor:
         owner = self._rng.choice([ROOT, *self.named("Component")])
         return f"add the broken {self._put('Deployment', owner, option=Option.BROKEN)}"
 
+    def add_stuck_address(self) -> str:
+        if not (self._has_components and self.named("Project")):
+            return ""
+        owner = self.repository[self._choose(*CLOUD_KINDS)].owner
+        return f"add the stuck {self._put('ElasticIP', owner, option=Option.BROKEN)}"
+
     def edit(self) -> str:
         if not (name := self._choose("ConfigMap", "Deployment", "StatefulSet", "BlockStorage")):
             return ""

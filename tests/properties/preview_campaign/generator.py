@@ -61,6 +61,7 @@ class _Generator:
             self._hurry: 3,
             self._outage: 2,
             self._withdraw: 2,
+            self._drop_beside_failure: 3,
             self._suspend: 3,
             self._edit_in_console: 2,
             self._roll_back: 3,
@@ -101,6 +102,11 @@ class _Generator:
         self._add_commit(summary)
         if self._rng.random() < 0.7:
             self._add_commit(self._editor.release_dropped_data())
+
+    def _drop_beside_failure(self) -> None:
+        if summary := self._editor.add_stuck_address() or self._editor.add_broken_workload():
+            self._add_commit(summary)
+            self._add_commit(self._editor.drop() or self._edit())
 
     def _hurry(self) -> None:
         self._commit(self._rng.choice(PAUSES))

@@ -82,6 +82,8 @@ def _cloud_spec(name: str, entry: Entry) -> Object:  # noqa: C901, PLR0911 - one
     match entry.kind, references:
         case "Project", []:
             return {}
+        case "ElasticIP", []:
+            return {"projectReference": {"name": "missing"}}
         case "VPC", [project]:
             return {"projectReference": project}
         case "Subnet", [vpc]:

@@ -34,6 +34,8 @@ class Prediction:
     kept: set[str] = field(default_factory=set)
     subjects: set[str] | None = None
     """All objects that change, if the command lists them."""
+    waits_of_deletions: dict[str, bool] = field(default_factory=dict)
+    """Whether each deletion waits, if the only problems are objects that are already stuck."""
     says_no_changes: bool = False
     says_ready: bool | None = None
     """None if the command does not say, or says that it cannot know."""
@@ -65,6 +67,10 @@ def read_plan(output: Output) -> Prediction:
     changes += plan.get("aruba", {}).get("changes", ())
     parts = [*components, plan.get("component", {}), plan.get("aruba", {})]
     remarks = [str(remark) for part in parts for remark in (*part.get("problems", ()), *part.get("notes", ()))]
+    problems = [problem for part in parts for problem in part.get("problems", ())]
+    is_only_stuck = problems and all(problem.startswith("Would wait for") for problem in problems)
+    deletions = (change for component in components for change in component["changes"] if change["action"] == "delete")
+    waits = {key_of(item["kind"], item["name"]): "waits until" in str(item["remarks"]) for item in deletions}
     return Prediction(
         "plan",
         "\n".join(remarks),
@@ -72,6 +78,7 @@ def read_plan(output: Output) -> Prediction:
         possible=risks.get("mayDeleteData", set()) | risks.get("deletesDataLater", set()),
         held=risks.get("holdsData", set()),
         subjects=_keys_of(changes),
+        waits_of_deletions=waits if is_only_stuck else {},
         says_no_changes=output.code == 0,
         says_ready=None if "unknown" in risks else output.code != 1,
     )

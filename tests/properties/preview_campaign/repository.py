@@ -10,7 +10,7 @@ ROOT = "app"
 PVC = "PersistentVolumeClaim"
 CLOUD_DATA_KINDS = ("BlockStorage", "DBaaS", "DBaaSDatabase", "Backup", "DBaaSBackup")
 DATA_KINDS = (PVC, *CLOUD_DATA_KINDS)
-NETWORK_KINDS = ("VPC", "Subnet", "SecurityGroup", "SecurityRule")
+NETWORK_KINDS = ("VPC", "Subnet", "SecurityGroup", "SecurityRule", "ElasticIP")
 CLOUD_KINDS = (*CLOUD_DATA_KINDS, *NETWORK_KINDS, "Project", "CloudServer", "BackupSchedule")
 KINDS = (*CLOUD_KINDS, PVC, "ConfigMap", "Deployment", "StatefulSet", "Component")
 
@@ -28,7 +28,7 @@ class Policy(StrEnum):
 class Option(StrEnum):
     NONE = ""
     BROKEN = "broken"
-    """A Deployment that never becomes ready."""
+    """A Deployment or an ElasticIP that never becomes ready."""
     DELETES_CLAIMS = "deletes-claims"
     """A StatefulSet with `whenDeleted: Delete`."""
     BOOTABLE = "bootable"

@@ -151,6 +151,7 @@ class PreviewingUser:
         effects = await self._wait_for_rest()
         self._compare_losses(prediction, effects)
         self._report(self._comparison.compare_changes(prediction, effects))
+        self._report(self._comparison.compare_waits(prediction, effects))
         if step.action is Action.ROLLBACK:
             self._report(self._comparison.compare_rollback(prediction, step.target))
         else:

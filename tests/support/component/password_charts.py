@@ -72,6 +72,16 @@ QUESTIONS = {
     "replaced user of a loop": (loop("other", "word"), loop("other", "guest"), "drop the generated value of word in"),
     "replaced only user of a loop": (loop("word"), loop("guest"), "generate a new one for guest in Secret default/db"),
     "replaced only Secret of a loop": (secret_for_each_user("db"), secret_for_each_user("guest"), "drop the generated"),
+    "new section above an edited one": (
+        text("db:", f"  password: {{{{ {WORD} }}}}"),
+        text("cache:", f"  password: {{{{ {WORD} }}}}", "db:", "  port: 5432", f"  password: {{{{ {WORD} }}}}"),
+        "drop the generated value of word in",
+    ),
+    "renamed key in a renamed template": (
+        chart(a=keys("db-password")),
+        chart(b=keys("password", value="uuidv4")),
+        "drop the generated value of db-password in",
+    ),
     "shifted helper with many calls": (
         built_from_many_calls("word"),
         built_from_many_calls("a", "word"),

@@ -3,13 +3,14 @@
 The check does not know how the values were chosen. It recognises a value by its seed and its digest, and where the
 stored calls cannot tell, by the texts of the stored, the live and the proposed object.
 
-`Continuity` names the reasons for a move, and `Reason` those for a change. A value that the user supplies replaces a
+`moves` has the reasons for a move, and `Reason` those for a change. A value that the user supplies replaces a
 generated one without a question, because no call fills its place any more.
 """
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from enum import Enum, auto
+from itertools import starmap
 from typing import NamedTuple
 
 from hooks.component.render.generated.calls import (
@@ -22,11 +23,11 @@ from hooks.component.render.generated.calls import (
     Place,
     fields_of,
     is_secret_function,
-    site_of,
+    is_text_function,
 )
-from hooks.component.render.generated.fields import words_of
 from hooks.component.render.generated.layout import Layout, Places, find_interchangeable
 from hooks.component.render.generated.lines import find_changed_data, find_lost_values, has_result
+from hooks.component.render.generated.moves import MoveJudge, has_changed_section
 
 Texts = Mapping[str, str]
 """The text of each field of one object, by its path."""
@@ -40,7 +41,7 @@ class Effect(Enum):
     OTHER_ARGUMENTS = auto()
     """The value keeps its seed, but its function has other arguments."""
     REPLACED = auto()
-    """Its place is gone, and a similar one is new. That may be another user, or the same one under a new name."""
+    """Its place is gone, and another one is new. That may be another user, or the same one under a new name."""
     DISPLACED = auto()
     """Its place gets the value of another call."""
     OVERWRITTEN = auto()
@@ -143,9 +144,17 @@ def _is_in_use(call: Call, holders: Sequence[Holder]) -> bool:
     return bool(found) and all(found)
 
 
-def _are_similar(key: str, other: str) -> bool:
-    """Whether one key extends the other, as `db-password` extends `password`."""
-    return words_of(key) <= words_of(other) or words_of(other) <= words_of(key)
+def _is_secret(function: str, is_unclear: bool) -> bool:
+    """Numbers are secret too if a helper builds a token from them."""
+    return is_secret_function(function) or (function not in SALTED_FUNCTIONS and is_unclear)
+
+
+def _may_replace(old: Call, new: Call) -> bool:
+    """A password does not continue as a private key. For another function at the same place, the texts decide."""
+    settings = ({(place.field, place.label) for place in call.places} for call in (old, new))
+    if old.function != new.function and set.intersection(*settings):
+        return False
+    return is_text_function(old.function) == is_text_function(new.function)
 
 
 def _interchangeable_in_data(places: Places) -> set[str]:
@@ -179,9 +188,9 @@ class _Comparison:
         return self._stored.calls[self._origins[position]] if position in self._origins else None
 
     def compare_calls(self, holders: Sequence[Holder]) -> Iterator[Change]:
-        """Yields at most one change for each call."""
-        lost = [old for old in self._layout.active if old not in self._successors]
-        lost = [old for old in lost if not self._layout.is_resting(self._stored.calls[old])]
+        """Yields the changes of at most one kind for each call."""
+        lost = self._find_lost()
+        moved = self._find_moved(holders, has_lost=bool(lost))
         displacing = dict(self._find_displacing(lambda place: place))
         displacing.update(self._find_displacing(lambda place: place._replace(block="")))
         displacing.update(self._find_displacing_retired())
@@ -191,30 +200,48 @@ class _Comparison:
             if is_from_live_object or not self._is_secret(position):
                 continue
             place = call.places[0]
-            if origin and not self._layout.continuity(self._origins[position], position):
+            if origin and position in moved:
                 yield Change(Effect.MOVED, place, origin.places[0])
             elif origin and origin.result != call.result and position not in self._imprecise:
                 if not _is_in_use(call, holders):
                     yield Change(Effect.OTHER_ARGUMENTS, place)
-            elif not origin and (similar := self._find_similar(position, lost)):
-                yield Change(Effect.REPLACED, place, similar.places[0])
+            elif not origin and (dropped := [old for old in lost if _may_replace(old, call)]):
+                yield from (Change(Effect.REPLACED, place, old.places[0]) for old in dropped)
             elif position in displacing:
                 yield Change(Effect.DISPLACED, displacing[position])
 
     def _is_secret(self, position: str) -> bool:
-        """Numbers are secret too if a helper builds a token from them."""
-        function = self._new[position].function
-        return is_secret_function(function) or (function not in SALTED_FUNCTIONS and position in self._unclear)
+        return _is_secret(self._new[position].function, position in self._unclear)
 
-    def _find_similar(self, position: str, lost: Sequence[str]) -> Call | None:
-        call = self._new[position]
-        keys = {place.key for place in call.places}
-        for old in lost:
-            candidate = self._stored.calls[old]
-            has_similar_key = any(_are_similar(place.key, key) for place in candidate.places for key in keys)
-            if candidate.function == call.function and (has_similar_key or site_of(old) == site_of(position)):
-                return candidate
-        return None
+    def _find_lost(self) -> list[Call]:
+        """Returns the stored calls whose secret values the render drops."""
+        unclear = self._unclear_stored
+        calls = ((old, self._stored.calls[old]) for old in self._layout.active if old not in self._successors)
+        secret = (call for old, call in calls if _is_secret(call.function, old in unclear))
+        return [call for call in secret if not self._layout.is_resting(call)]
+
+    def _find_moved(self, holders: Sequence[Holder], has_lost: bool) -> set[str]:
+        """Returns the calls that have the value of a stored call, and may be another user."""
+        layout, secret = self._layout, list(filter(self._is_secret, self._new))
+        moves = {at: (origin.places, self._new[at].places) for at in secret if (origin := self._origin(at))}
+        judge = MoveJudge(layout.active.values(), layout.new.values(), layout.value_words)
+        repeated = {at for at in moves if not layout.is_single(at)}
+        is_only_rename = not has_lost and len(moves) == len(secret)
+        renamable = {at for at in moves.keys() - repeated if is_only_rename and self._has_left_its_field(at)}
+        moved = judge.find_doubtful(moves, repeated, renamable)
+        for holder in holders:
+            existing = holder.stored or holder.live or {}
+            for at, (_, places) in moves.items():
+                own = (place for place in places if place.holder == holder.name)
+                texts = ((place, existing.get(place.path, ""), holder.proposed.get(place.path, "")) for place in own)
+                if any(starmap(has_changed_section, texts)):
+                    moved.add(at)
+        return moved
+
+    def _has_left_its_field(self, position: str) -> bool:
+        """Whether the same call of the same template had the value last time, in a field that no longer exists."""
+        is_same_call = self._origins[position] == position and position in self._layout.active
+        return is_same_call and not self._layout.has_fields(self._stored.calls[position])
 
     def _find_displacing(self, identify: Callable[[Place], Hashable]) -> Iterator[tuple[str, Place]]:
         """Yields the calls that are new at a place which a stored value has left. `identify` says which are equal."""

@@ -16,8 +16,8 @@ from hooks.component.render.generated.calls import (
     is_text_function,
 )
 from hooks.component.render.generated.fields import field_texts, words_of
-from hooks.component.render.generated.layout import Continuity, Layout, name_words
-from hooks.component.render.generated.matching import match_calls
+from hooks.component.render.generated.layout import Layout, name_words
+from hooks.component.render.generated.matching import Continuity, find_continuity, match_calls
 from hooks.component.render.generated.places import MANY_CALLS, MIN_SEARCHED_LENGTH, Located, Search, Trial, locate
 from hooks.component.render.generated.seeds import Drawn, Seeds
 
@@ -67,7 +67,7 @@ def keep_values(first: Kept, templates: Templates, stored: CallTable, found: Map
     located, functions = _locate(first, templates, stored)
     layout = Layout(stored, located.places, located.texts, templates.value_words)
     pairs = match_calls(layout, functions, located.imprecise)
-    by_position = {new for new, old in pairs.items() if layout.continuity(old, new) is Continuity.SAME_POSITION}
+    by_position = {new for new, old in pairs.items() if find_continuity(layout, old, new) is Continuity.SAME_POSITION}
     if by_position and _has_new_copy(first, templates, stored):
         pairs = {new: old for new, old in pairs.items() if new not in by_position}
     unmatched = layout.active.keys() - pairs.values()

@@ -40,8 +40,13 @@ def find_lost_values(call: Call, place: Place, old: str, new: str) -> list[str]:
 
 def has_result(call: Call, place: Place, text: str) -> bool:
     """Whether the text has the unchanged result of the call."""
-    candidates = [value for pattern in _patterns(place) for value in _captures(pattern, text)]
-    return any(_is_result(call, value) for value in (*candidates, *_WORD.findall(text), *_private_keys(text)))
+    candidates = (*values_at(place, text), *_WORD.findall(text), *_private_keys(text))
+    return any(_is_result(call, value) for value in candidates)
+
+
+def values_at(place: Place, text: str) -> list[str]:
+    """Returns the values in the lines that look like that of the place."""
+    return [value for pattern in _patterns(place) for value in _captures(pattern, text)]
 
 
 def _is_result(call: Call, value: str) -> bool:

@@ -17,6 +17,8 @@ class ReleaseObserver:
         """The cluster is new, and the user has not changed the source since the backup."""
         self.confirmed_length = False
         """The user has confirmed an upgrade that changes the length of the users' passwords."""
+        self.confirmed_services = False
+        """The user has confirmed an upgrade that gives the passwords of the services other places."""
         self._passwords: dict[str, str] = {}
         self._accounts: dict[str, str] = {}
         """The first account of each password that has ever existed."""
@@ -50,7 +52,7 @@ class ReleaseObserver:
 
     def _check_passwords(self, passwords: dict[str, str]) -> None:
         for account, password in passwords.items():
-            may_change = self.confirmed_length and account in USERS
+            may_change = self.confirmed_length if account in USERS else self.confirmed_services
             if self._passwords.get(account, password) != password and not may_change:
                 self.problems.append(f"the password of {account} has changed")
             self._passwords[account] = password

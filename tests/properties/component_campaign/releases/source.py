@@ -21,6 +21,8 @@ SERVICES = ("cache", "queue", "search", "mail")
 USERS = ("ann", "bob", "eve", "joe", "kim")
 """Accounts in a loop over the values."""
 LOOPS = ("keys", "looked-up keys", "Secrets", "one file")
+LAYOUTS = ("keys", "Secrets", "YAML", "INI", "env")
+"""Where the passwords of the services are."""
 BLOCKS = {"template error": "set the value host", "missing Secret": "absent", "failed pre hook": "migrate failed"}
 """What can block an upgrade, and a part of the message about it."""
 
@@ -37,6 +39,11 @@ class Version(NamedTuple):
     number: int = 1
     file_suffix: int = 1
     block: str = ""
+    layout: str = "keys"
+    key: str = "password"
+    """The last part of the key or the label of a service's password."""
+    has_ports: bool = False
+    """Each section of a configuration file begins with another setting."""
 
     def files(self) -> dict[str, str]:
         templates = {
@@ -47,6 +54,8 @@ class Version(NamedTuple):
             "install": hook_job("install", "pre-install"),
             "migrate": hook_job("migrate", "pre-upgrade", takes="failed" if self.block == "failed pre hook" else "1s"),
         }
+        if self.layout == "Secrets":  # in one template, a replaced service would look like a renamed Secret
+            templates |= {f"{name}{self.file_suffix}": self._service_secret(name) for name in self.services}
         if self.block == "template error":
             templates["host"] = '{{ required "set the value host" .Values.host }}'
         return chart(**templates) | {"values.yaml": json.dumps({"users": self.users})}
@@ -58,15 +67,31 @@ class Version(NamedTuple):
     def objects(self) -> set[tuple[str, str]]:
         """Returns the kind and name of each object that is no hook."""
         secrets = [f"login-{user}" for user in self.users] if self.loop == "Secrets" else ["logins"]
+        secrets += [f"services-{name}" for name in self.services] if self.layout == "Secrets" else ["services"]
         return {
             ("Deployment", "web"),
             ("ConfigMap", "settings"),
-            *(("Secret", name) for name in ("services", *secrets)),
+            *(("Secret", name) for name in secrets),
         }
 
     def _services_template(self) -> str:
-        lines = (f"  {service}: {{{{ randAlphaNum 16 | b64enc }}}}\n" for service in self.services)
-        return _secret("services") + "".join(lines)
+        value, key = "{{ randAlphaNum 16 }}", self.key
+        if self.layout == "Secrets":
+            return ""
+        if self.layout == "keys":
+            return _secret("services", "stringData") + "".join(f"  {name}-{key}: x{value}\n" for name in self.services)
+        forms = {
+            "YAML": ("NAME:", "  port: 1", f"  {key}: x{value}"),
+            "INI": ("[NAME]", "port = 1", f"{key} = x{value}"),
+            "env": ("", "NAME_port=1", f"NAME_{key}=x{value}"),
+        }
+        heading, port, password = forms[self.layout]
+        lines = [line for line in (heading, port if self.has_ports else "", password) if line]
+        text = "".join(f"    {line.replace('NAME', name)}\n" for name in self.services for line in lines)
+        return f"{_secret('services', 'stringData')}  config: |\n{text}"
+
+    def _service_secret(self, name: str) -> str:
+        return _secret(f"services-{name}", "stringData") + f"  {self.key}: x{{{{ randAlphaNum 16 }}}}\n"
 
     def _users_template(self) -> str:
         password = f"(randAlpha {self.length} | sha256sum)" if self.is_hashed else f"(randAlpha {self.length})"
@@ -104,6 +129,9 @@ def read_passwords(secret: Object) -> dict[str, str]:
     if not name.startswith(("services", "login")):
         return {}
     texts = {key: b64decode(value).decode() for key, value in secret["data"].items()}
+    if name.startswith("services"):
+        text = "\n".join(f"{name} {key} {value}" for key, value in texts.items())
+        return dict(re.findall(rf"({'|'.join(SERVICES)}).*?\b(x\w{{16}})\b", text, re.DOTALL))
     if "file" in texts:
         return dict(re.findall(r"name: (\w+)\n  password: (\w+)", texts["file"]))
     return {name.removeprefix("login-"): texts["password"]} if "password" in texts else texts
@@ -112,19 +140,25 @@ def read_passwords(secret: Object) -> dict[str, str]:
 def draw_version(rng: Random) -> Version:
     services = tuple(rng.sample(SERVICES, rng.randint(1, 2)))
     users = tuple(rng.sample(USERS, rng.randint(1, 3)))
-    return Version(services, users, loop=rng.choice(LOOPS), is_hashed=rng.random() < 0.25)
+    return Version(services, users, rng.choice(LOOPS), is_hashed=rng.random() < 0.25, layout=rng.choice(LAYOUTS))
 
 
 def edit(version: Version, rng: Random) -> Version:
-    """Returns the next version, with one or two edits."""
-    for _ in range(rng.randint(1, 2)):
-        subject = rng.choice(("services", "users", "users", "users", "files", "files", "length"))
+    """Returns the next version, with up to three edits."""
+    for _ in range(rng.randint(1, 3)):
+        subject = rng.choice(("services", "users", "files") * 3 + ("length", "layout", "key", "key", "ports", "ports"))
         if subject == "services":
             version = version._replace(services=_edit_names(version.services, SERVICES, rng))
         elif subject == "users":
             version = version._replace(users=_edit_names(version.users, USERS, rng))
         elif subject == "files":
             version = version._replace(file_suffix=version.file_suffix + 1)
+        elif subject == "layout":
+            version = version._replace(layout=rng.choice(LAYOUTS))
+        elif subject == "key":
+            version = version._replace(key=rng.choice(("password", "admin_password", "secret")))
+        elif subject == "ports":
+            version = version._replace(has_ports=not version.has_ports)
         else:
             version = version._replace(length=version.length + 1)
     return version
@@ -144,9 +178,14 @@ def _edit_names(names: tuple[str, ...], pool: tuple[str, ...], rng: Random) -> t
     return tuple(edited)
 
 
+def rearranges_services(before: Version, after: Version) -> bool:
+    """Whether the passwords of the services are at other places afterwards."""
+    return (before.layout, before.key, before.has_ports) != (after.layout, after.key, after.has_ports)
+
+
 def may_ask(before: Version, after: Version, lengths: set[int]) -> bool:
-    """Whether the edit replaces an account, or changes the length of a password. `lengths` were used so far."""
+    """Whether the edit replaces an account, or changes a password's place or length. `lengths` were used so far."""
     old, new = {*before.services, *before.users}, {*after.services, *after.users}
     is_replaced = bool(old - new) and bool(new - old)
     has_returned = bool(new - old) and lengths != {after.length}
-    return is_replaced or has_returned or before.length != after.length
+    return is_replaced or has_returned or before.length != after.length or rearranges_services(before, after)

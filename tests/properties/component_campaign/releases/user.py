@@ -8,7 +8,14 @@ from hooks.common.clock import Random
 from hooks.component.model.names import CONFIRM
 from hooks.component.names import KEY_SECRET
 from tests.properties.component_campaign.releases.observer import ReleaseObserver
-from tests.properties.component_campaign.releases.source import BLOCKS, Version, draw_version, edit, may_ask
+from tests.properties.component_campaign.releases.source import (
+    BLOCKS,
+    Version,
+    draw_version,
+    edit,
+    may_ask,
+    rearranges_services,
+)
 from tests.properties.component_campaign.system import COMPONENTS_TABLE, check_reapply
 from tests.properties.driver.result import Log, ViolationError, until_no_problem
 from tests.support.component.app import advised_confirmation
@@ -93,11 +100,12 @@ class ReleaseUser:
         if question := self._question():
             if not may_ask(before, version, self._lengths):
                 raise ViolationError(f"the upgrade asks without a reason: {self._message()}")
-            if self._rng.random() < 0.3:
+            if self._rng.random() < 0.3 or "which may be another user" in self._message():
                 await self._publish(self._running)
             else:
                 self._log("the user confirms")
                 self.observer.confirmed_length = version.length != self._running.length
+                self.observer.confirmed_services = rearranges_services(self._running, version)
                 await self._kubectl.annotate("Component", "app", {CONFIRM: question})
         await self._expect_ready()
 
@@ -160,7 +168,7 @@ class ReleaseUser:
         self._running = version
         self._lengths.add(version.length)
         observer.forget_removed_accounts()
-        observer.confirmed_length = False
+        observer.confirmed_length = observer.confirmed_services = False
 
     async def _expect(self, condition: Callable[[], object], expected: str) -> None:
         """Waits for a condition. A problem that the observer has found ends the seed."""

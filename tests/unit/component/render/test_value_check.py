@@ -4,9 +4,9 @@ import pytest
 
 from hooks.component.render.generated.calls import GUESSED, OTHER, OWN, Call, GeneratedValues, Place, result_digest
 from hooks.component.render.generated.check import Effect, Holder, Reason, Stored, find_changes
-from hooks.component.render.generated.layout import Continuity, Layout
+from hooks.component.render.generated.layout import Layout
 from hooks.component.render.generated.lines import find_changed_data, find_lost_values, has_result
-from hooks.component.render.generated.matching import match_calls
+from hooks.component.render.generated.matching import Continuity, find_continuity, match_calls
 from hooks.component.render.generated.trials import TrialBudget
 
 
@@ -58,16 +58,18 @@ ANN, BOB = at(line=f"ann={OWN}"), at(line=f"bob={OWN}")
         ([call("a")], [call("b", at("other"), value="live")], None),
         ([call("a", function="randInt")], [call("b", function="randInt")], None),
         ([call("a", function="bcrypt")], [call("b", function="bcrypt")], None),
-        ({"one.1": call("a")}, {"two.1": call("b", at("other"))}, None),
+        ({"one.1": call("a")}, {"two.1": call("b", at("other"))}, Effect.REPLACED),
         ({"one.1": call("a")}, {"two.1": call("b", at(name="other"))}, Effect.REPLACED),
         ({"one.1": call("a")}, {"two.1": call("b", at("db-word", "other"))}, Effect.REPLACED),
         ({"one.1": call("a", at("db-word"))}, {"two.1": call("b", at(name="other"))}, Effect.REPLACED),
         ([call("a")], [call("b", at("other"))], Effect.REPLACED),
-        ([call("a")], [call("b", at("other"), function="uuidv4")], None),
+        ([call("a")], [call("b", at("other"), function="uuidv4")], Effect.REPLACED),
+        ([call("a")], [call("b", at("other"), function="genCA")], None),
+        ([call("a", function="randInt")], [call("b", at("other"))], None),
         ([call("a", is_retired=True)], [call("b")], Effect.DISPLACED),
         ([call("a", is_retired=True), call("b")], [call("b")], None),
-        ([call("a", at(block="ann")), call("b", at(block="bob"))], [call("b", at(block="ann"))], Effect.DISPLACED),
-        ([call("a", ANN), call("b", BOB)], [call("b", ANN._replace(block="moved"))], Effect.DISPLACED),
+        ([call("a", at(block="ann")), call("b", at(block="bob"))], [call("b", at(block="ann"))], Effect.MOVED),
+        ([call("a", ANN), call("b", BOB)], [call("b", ANN._replace(block="moved"))], Effect.MOVED),
         ([call("a", ANN), call("b", BOB)], [call("b", BOB._replace(block="moved"))], None),
     ],
 )
@@ -143,11 +145,65 @@ def test_other_arguments_change_nothing_if_all_live_objects_have_the_new_value()
     assert verdicts(stored, [new], current, holder("hash", "other", name="copy")) == {Effect.OTHER_ARGUMENTS}
 
 
+def singles(*calls):
+    return {f"site{number}.1": item for number, item in enumerate(calls)}
+
+
+def env(label, block=""):
+    return at(line=f"{label}={OWN}", block=block)
+
+
+@pytest.mark.parametrize(
+    ("stored", "new", "is_doubtful"),
+    [
+        pytest.param([at()], [at("db-word")], False, id="longer key"),
+        pytest.param([at()], [at(name="login")], False, id="renamed Secret"),
+        pytest.param([at("db-word")], [at("cache-word")], True, id="replaced part of a key"),
+        pytest.param([at()], [at("cache-word"), at("db-word")], True, id="split key"),
+        pytest.param([at(), at("old")], [at("db-word")], True, id="rename beside a removal"),
+        pytest.param([at("api-key")], [at("API_KEY"), at("new")], False, id="spelling beside a new key"),
+        pytest.param([env("PASS")], [env("export PASS")], False, id="longer label"),
+        pytest.param([env("DB_PASS")], [env("SESSION_KEY")], True, id="other label"),
+        pytest.param([env("PASS")], [env("CACHE_PASS"), env("DB_PASS")], True, id="split label"),
+        pytest.param([env("PASS", "a")], [env("PASS", "b"), env("KEY")], False, id="only line with its label"),
+        pytest.param([env("PASS", "a")], [env("PASS", "b"), env("PASS", "c")], True, id="one of two equal lines"),
+        pytest.param([env("PASS", "a")], [env("PASS", "a"), env("PASS", "c")], False, id="same block"),
+        pytest.param([at("a"), at("a-b")], [at("a-b-c"), at("a-b-d")], True, id="two renames that fit alike"),
+        pytest.param([at(name="a"), at(name="b")], [at(name="c"), at(name="d")], False, id="two renamed Secrets"),
+        pytest.param([at(name="a"), at(name="b")], [at(name="new-b"), at(name="new-a")], True, id="exchanged Secrets"),
+        pytest.param([at("0/a", user="ann")], [at("1/a", user="ann"), at("0/a", user="bob")], False, id="same user"),
+    ],
+)
+def test_the_check_judges_a_move_whatever_the_matcher_has_proposed(stored, new, is_doubtful):
+    """Each new place gets the value of the stored place with the same index."""
+    old_calls, new_calls = (singles(*map(call, "abc", places)) for places in (stored, new))
+    assert (Effect.MOVED in verdicts(old_calls, new_calls)) == is_doubtful
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "has_moved"),
+    [
+        ("db:\n  PASS=secret", "cache:\n  PASS=secret", True),
+        ("db:\n  auth:\n    PASS=secret", "cache:\n  auth:\n    PASS=secret", True),
+        ("[db]\nPASS=secret", "[db]\n[cache]\nPASS=secret", True),
+        ("db {\n  PASS=secret\n}", "cache {\n  PASS=secret\n}", True),
+        ("db:\n  PASS=secret", "all:\n  other:\n  db:\n    port: 1\n    PASS=secret", False),
+        ("- name: ann\n  PASS=secret", "- name: bob\n  PASS=secret", True),
+        ("users:\n- name: ann\n  PASS=secret", "users:\n- name: bob\n- name: ann\n  PASS=secret", False),
+        ("# note:\n  PASS=secret", "PASS=secret", False),
+        ("other:\nPASS=secret", "PASS=secret", False),
+    ],
+)
+def test_the_texts_show_that_a_value_is_in_another_section(old, new, has_moved):
+    calls = singles(call("secret", env("PASS")))
+    assert verdicts(calls, calls, holder(new, old)) == ({Effect.MOVED} if has_moved else set())
+
+
 def test_a_guessed_place_passes_its_value_only_to_the_same_call_while_its_field_exists():
     def continuity(position="loop.1", has_field=True, is_retired=False):
         stored = {"loop.1": call("a", at(block=GUESSED), is_retired=is_retired)}
         texts = {at().field: "a"} if has_field else {}
-        return Layout(stored, {position: [at("token", "other")]}, texts, ()).continuity("loop.1", position)
+        return find_continuity(Layout(stored, {position: [at("token", "other")]}, texts, ()), "loop.1", position)
 
     assert continuity() is Continuity.SAME_POSITION
     assert continuity(position="loop.2") is None
@@ -161,12 +217,7 @@ def test_the_texts_decide_about_a_value_whose_stored_place_was_guessed():
 
 @pytest.mark.parametrize("stored", [[], [call("password2", ANN, is_retired=True)]])
 def test_a_new_label_does_not_excuse_the_loss_of_a_value(stored):
-    assert verdicts(stored, [call("password2", BOB)], holder("bob=password2", "ann=password1")) == {Effect.OVERWRITTEN}
-
-
-def test_one_similar_key_is_enough_to_suspect_a_rename():
-    stored = {"one.1": call("a", at(), at("url"))}
-    assert verdicts(stored, {"two.1": call("b", at(name="other"))}) == {Effect.REPLACED}
+    assert Effect.OVERWRITTEN in verdicts(stored, [call("password2", BOB)], holder("bob=password2", "ann=password1"))
 
 
 def test_a_user_may_return_to_a_file_while_another_one_leaves_it():
@@ -210,13 +261,13 @@ def test_a_token_that_leaves_one_object_and_appears_in_another_has_moved(remaini
 )
 def test_a_value_of_a_loop_passes_only_to_the_same_user(old, new, position, continuity):
     layout = Layout({"loop.1": call("a", old), "loop.9": call("b", at("last"))}, {position: [new]}, {}, ())
-    assert layout.continuity("loop.1", position) is continuity
+    assert find_continuity(layout, "loop.1", position) is continuity
 
 
 def test_a_holder_counts_as_renamed_only_if_the_template_has_given_it_the_new_name():
     def continuity(new, position="one.1", texts=(), is_retired=False):
         stored = {"one.1": call("a", is_retired=is_retired)}
-        return Layout(stored, {position: [new]}, dict(texts), {"guest", "word"}).continuity("one.1", position)
+        return find_continuity(Layout(stored, {position: [new]}, dict(texts), {"guest", "word"}), "one.1", position)
 
     assert continuity(at(name="login")) is Continuity.RENAMED_HOLDER
     assert continuity(at(name="guest")) is None
