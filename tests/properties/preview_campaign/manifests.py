@@ -77,7 +77,7 @@ def _workload_spec(name: str, entry: Entry) -> Object:
     return spec
 
 
-def _cloud_spec(name: str, entry: Entry) -> Object:  # noqa: C901, PLR0911 - one case for each kind
+def _cloud_spec(name: str, entry: Entry) -> Object:  # noqa: C901, PLR0911, PLR0912 - one per kind
     references = [{"name": need} for need in entry.needs]
     match entry.kind, references:
         case "Project", []:

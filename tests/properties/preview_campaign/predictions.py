@@ -68,7 +68,7 @@ def read_plan(output: Output) -> Prediction:
     parts = [*components, plan.get("component", {}), plan.get("aruba", {})]
     remarks = [str(remark) for part in parts for remark in (*part.get("problems", ()), *part.get("notes", ()))]
     problems = [problem for part in parts for problem in part.get("problems", ())]
-    is_only_stuck = problems and all(problem.startswith("Would wait for") for problem in problems)
+    is_only_stuck = problems and all(str(problem).startswith("Would wait for") for problem in problems)
     deletions = (change for component in components for change in component["changes"] if change["action"] == "delete")
     waits = {key_of(item["kind"], item["name"]): "waits until" in str(item["remarks"]) for item in deletions}
     return Prediction(

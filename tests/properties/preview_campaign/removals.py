@@ -21,6 +21,8 @@ def check_removals(steps: Sequence[Step], prediction: Prediction, effects: Effec
         yield Difference(Kind.LOST_IN_MOVE, key, prediction)
     for old, new in pairwise(commits):
         names = old.repository.keys() - new.repository.keys() if new.target == WITHDRAWAL else ()
+        if any(old.repository[name].policy for name in names):  # a protected or kept object stays, with what it needs
+            continue
         for key in sorted(effects.written_in_cloud & {key_of(old.repository[name].kind, name) for name in names}):
             yield Difference(Kind.WITHDRAWN, key, prediction)
 

@@ -37,9 +37,8 @@ class MoveJudge:
         The `repeated` calls are in a loop or a helper. Only the `renamable` ones may have been renamed.
         """
         unproven = {at: move for at, move in moves.items() if not self._is_proven(move, at in repeated)}
-        return {
-            at for at, move in unproven.items() if not (at in renamable and self._is_rename(move, unproven.values()))
-        }
+        renamed = {at for at in unproven if at in renamable and self._is_rename(unproven[at], unproven.values())}
+        return unproven.keys() - renamed
 
     def _is_proven(self, move: Move, is_repeated: bool) -> bool:
         """Outside a loop, another name next to the password is the same user under a new name."""
