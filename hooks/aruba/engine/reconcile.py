@@ -26,8 +26,9 @@ from hooks.aruba.engine.observe.deletion import observe_deletion
 from hooks.aruba.engine.observe.deletion_facts import DeletionState
 from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, is_deletion_recent
 from hooks.aruba.engine.observe.detach_guard import block_protected_detach
-from hooks.aruba.engine.observe.diff import prioritize_changes
+from hooks.aruba.engine.observe.diff import Diff, prioritize_changes
 from hooks.aruba.engine.observe.exchanges import detach_first, forget_moved
+from hooks.aruba.engine.observe.group_switch import await_new_rules
 from hooks.aruba.engine.observe.job_durations import JobDurationEstimator
 from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.overwrite_consent import check_sibling_consent
@@ -132,10 +133,7 @@ async def _run_pass(
     deletion = deletion or await observe_deletion(ctx, observation, cache.candidates, ports, deadline)
     owners = await find_owners(ctx, observation, ports.kube, deadline)
 
-    diff = with_rotation(ctx, diff_with_replacement(ctx, observation), observation.ready)
-    diff = await block_protected_detach(ctx, diff, ports.kube, deadline)
-    diff = prioritize_changes(ctx, await detach_first(ctx, diff, ports.kube, deadline))
-
+    diff = await _find_changes(ctx, observation, ports, deadline)
     assessment = assess(ctx, observation, diff, deletion, owners)
     step = restrict_step(assessment.decided_step, ctx)
 
@@ -155,6 +153,14 @@ async def _run_pass(
         cache.replies.record(call.parent, reply)
         cache.durations.record_pass(ctx, observation, done=step in (Step.DONE, Step.UPDATE))
     return reply
+
+
+async def _find_changes(ctx: Context, observation: Observation, ports: Ports, deadline: Deadline) -> Diff:
+    """Compares the spec with the resource, and holds back the changes that must wait for other objects."""
+    diff = with_rotation(ctx, diff_with_replacement(ctx, observation), observation.ready)
+    diff = await block_protected_detach(ctx, diff, ports.kube, deadline)
+    diff = await await_new_rules(ctx, diff, ports.kube, deadline)
+    return prioritize_changes(ctx, await detach_first(ctx, diff, ports.kube, deadline))
 
 
 async def _observe_cloud(ctx: Context, ports: Ports, deadline: Deadline) -> Observation:

@@ -8,6 +8,7 @@ from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.adoption_scope import may_adopt
+from hooks.aruba.engine.observe.group_switch import find_switching_server
 from hooks.aruba.engine.observe.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
 from hooks.aruba.engine.observe.ownership import check_no_rival, foreign_tag
@@ -19,7 +20,7 @@ from hooks.aruba.model.ports import Ports
 from hooks.aruba.model.replaced import Replaced, mark_replaced
 from hooks.aruba.model.states import StateClass
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import Patched
+from hooks.common.kube_types.results import KubeFailure, Patched
 
 
 async def delete_replaced(assessment: Assessment, ports: Ports, deadline: Deadline) -> Outcome:
@@ -52,6 +53,8 @@ async def _delete_if_ours(assessment: Assessment, old: Replaced, ports: Ports, d
         return _unproven_failure(assessment, old)
     if old.is_being_deleted(now) or state_of(assessment, live) in (StateClass.DELETING, StateClass.IN_PROGRESS):
         return Done()
+    if server := await find_switching_server(assessment, old, live, ports.kube, deadline):
+        return server if isinstance(server, KubeFailure) else Done(awaited=str(server))
     return await _send_delete(assessment, old, live, ports, deadline)
 
 

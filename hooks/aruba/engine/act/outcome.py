@@ -36,6 +36,8 @@ class Done(NamedTuple):
     """The fingerprint of the Secret value that the cloud has accepted."""
     resize: OpenResize | None = None
     """The record of the resize that the step has begun or continued."""
+    awaited: str = ""
+    """The server that still needs the replaced resource, which was therefore not deleted."""
 
 
 Outcome = Done | Patched | Stale | Failure | KubeFailure

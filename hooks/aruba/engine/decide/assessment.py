@@ -77,8 +77,8 @@ class Assessment(Context):
     @property
     def attach_blockers(self) -> tuple[str, ...]:
         """Why referenced objects cannot be attached to the existing resource yet, one clause each."""
-        references = self.references
-        return tuple(dict.fromkeys((*references.update_waits, *self.diff.waits)))
+        rules = (f"{rule} is not in effect yet" for rule in self.diff.awaited_rules)
+        return tuple(dict.fromkeys((*self.references.update_waits, *self.diff.waits, *rules)))
 
     @property
     def resource_path(self) -> str:

@@ -30,7 +30,7 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadl
     messages: list[Message] = []
     for pending in diff.changes:
         field = ctx.kind.by_name[pending.fields[0]]
-        detached = await _list_by_ids(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
+        detached = await list_by_ids(ctx, field, pending.remove, kube, deadline) if field.exclusive else []
         if isinstance(detached, KubeFailure):
             return diff._replace(failure=detached)
         reasons = await _find_protected(ctx, detached, kube, deadline)
@@ -43,7 +43,7 @@ async def block_protected_detach(ctx: Context, diff: Diff, kube: KubePort, deadl
     return diff._replace(changes=tuple(changes), protected=tuple(messages))
 
 
-async def _list_by_ids(
+async def list_by_ids(
     ctx: Context, field: FieldSpec, ids: frozenset[str], kube: KubePort, deadline: Deadline
 ) -> list[OtherObject] | KubeFailure:
     """Returns the objects of these resources."""

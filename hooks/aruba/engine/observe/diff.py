@@ -102,6 +102,8 @@ class Diff(NamedTuple):
     """Parents that the cloud shows and that differ from those the resource was created in."""
     waits: tuple[str, ...] = ()
     """Why referenced objects cannot be attached yet, one clause each."""
+    awaited_rules: tuple[OtherObject, ...] = ()
+    """The rules that must be in effect before the server switches to their security group."""
     digest: str = ""
     """Digest of the desired values; empty while the ID of a reference is unknown."""
     protected: tuple[Message, ...] = ()
@@ -370,8 +372,8 @@ def _plan_change(
     managed = managed_ids(ctx, field) if ids_known else frozenset()
     ready = frozenset(reference.id.lower() for reference in references if reference.ready)
     add, remove = (wanted - attached) & ready, (attached & managed) - wanted
-    if not field.many and not wanted <= attached | add:
-        return  # the server keeps its address until the new one is ready
+    if not (field.many and field.exclusive) and not wanted <= attached | add:
+        remove = frozenset()  # the server keeps its address, subnet or group until the new one is ready
     if add or remove:
         yield PendingChange(change, names, digest([change.name, add, remove]), add, remove)
 

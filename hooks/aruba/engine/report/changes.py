@@ -82,6 +82,9 @@ def report_without_effect(assessment: Assessment) -> PassReport | None:
 def report_deleting_replaced(assessment: Assessment, outcome: Outcome) -> PassReport:
     """Reports that the new resource is ready, while the replaced resource is still in effect."""
     text = f"Waiting until the cloud has deleted the replaced resource {assessment.pending_replaced[0].id}"
+    if isinstance(outcome, Done) and outcome.awaited:
+        old_id = assessment.pending_replaced[0].id
+        text = f"The replaced resource {old_id} is kept until {outcome.awaited} has its new security group"
     begins = assessment.previous.phase not in (Phase.UPDATING, Phase.FAILED)
     sent = isinstance(outcome, Done) and outcome.live is not None
     after = requeue.USUAL_FIRST_POLL if begins or sent else next_poll(assessment)
@@ -133,6 +136,9 @@ def report_up_to_date(assessment: Assessment, outcome: Outcome) -> PassReport:
         return _active_report(assessment, message, "SecretUnavailable", "False", True)
     if assessment.attach_blockers:
         message = assessment.references.describe_wait(assessment.attach_blockers)
+        if rules := tuple(rule.object_name for rule in assessment.diff.awaited_rules):
+            text = "The server keeps its security groups until these rules of the new groups are in effect"
+            message = Message(f"{text}: {', '.join(map(str, rules))}", objects=rules)
         if assessment.previous.was_active:
             return _active_report(assessment, message, "WaitingForReferences", "False")
         return PassReport(Phase.WAITING, Reason.SYNCHRONIZING, "", "WaitingForReferences").with_message(message)
@@ -401,7 +407,7 @@ def _active_report(
     now = assessment.now
     age, uid = assessment.settings.listing_age, assessment.parent.metadata.uid
     after = (requeue.resync_times(age, assessment.path or "", uid, now)[1] - now).total_seconds() + 0.1
-    if assessment.diff.protected:
-        after = min(after, requeue.MAX_WAIT)  # no event tells when the protection ends
+    if assessment.diff.protected or assessment.diff.awaited_rules:
+        after = min(after, requeue.MAX_WAIT)  # no event tells when the protection ends, or when a rule is ready
     report = PassReport(Phase.ACTIVE, Reason.SYNCHRONIZED, "", reason, ready, stalled=stalled, requeue_after=after)
     return report.with_message(message)
