@@ -114,7 +114,8 @@ def _highlight_change(change: ObjectChange) -> Iterator[Highlight]:
     elif change.verb is ChangeVerb.RECREATE and change.key[:2] not in RUN_KINDS:
         yield Highlight(Risk.REPLACES, str(change.key))
     elif change.endangers_data:
-        yield from _highlight_loss(Risk.HOLDS_DATA, change.key, change.loss)
+        risk = Risk.DELETES_DATA_LATER if change.is_claimed else Risk.HOLDS_DATA
+        yield from _highlight_loss(risk, change.key, change.loss)
     if change.irreversible:
         yield Highlight(Risk.IRREVERSIBLE, str(change.key))
 

@@ -58,6 +58,8 @@ class ObjectChange(NamedTuple):
     """The changed fields that cannot be set back."""
     after_resume: bool = False
     """It happens only after a suspension has ended."""
+    is_claimed: bool = False
+    """It is held for another Component that may take it, not for a confirmation."""
 
     @property
     def loses_data(self) -> bool:
@@ -100,7 +102,7 @@ def hold_change(item: Item, loss: DataLoss, claim: str | None = None) -> ObjectC
     remark = f"is kept until you confirm its deletion {loss.describe()}" if loss else "is kept until the confirmation"
     if claim:
         remark = f"is kept {claim}" + (f"; otherwise it is deleted {loss.describe()}" if loss else "")
-    return ObjectChange(Wave.of(item), ChangeVerb.HOLD, item.key, remarks=(remark,), loss=loss)
+    return ObjectChange(Wave.of(item), ChangeVerb.HOLD, item.key, remarks=(remark,), loss=loss, is_claimed=bool(claim))
 
 
 def direct_change(before: Raw | None, after: Raw) -> ObjectChange | None:

@@ -61,7 +61,7 @@ class _WaitRule:
             return True
         if self._has_changed_with(item, other) and not self._are_relations_known(item, other):
             return True
-        return self._may_use(other, item.key) or (other.is_needed and self._may_succeed(other.key, item.key))
+        return self._may_use(other, item) or (other.is_needed and self._may_succeed(other.key, item.key))
 
     def _has_changed_with(self, item: Item, other: Item) -> bool:
         """Says whether the other object has changed when this one was dropped, or later. A child's files count too."""
@@ -76,17 +76,16 @@ class _WaitRule:
             return False
         return not any(new.key[:2] == item.key[:2] and self._has_changed_with(item, new) for new in self._needed)
 
-    def _may_use(self, user: Item, key: Key) -> bool:
+    def _may_use(self, user: Item, item: Item) -> bool:
         """The old Pods of a workload, or the resource of a changed object, may use what its manifest does not name."""
         is_new = user.is_needed and user.phase is Phase.CREATING and user.readyWith is None
-        kind, relations = user.key[:2], self._relations
+        key, kind, relations = item.key, user.key[:2], self._relations
         if not self._is_described(user.key):
             may_run = not is_new or kind in RUN_KINDS or is_custom(user.key)
             return self._snapshot.has_data(key) or (may_run and not self._is_described(key))
-        if not user.is_needed:  # it also needs the parts of what it uses, such as the rules of a security group
-            return key in relations.needed_by(user.key) or bool(
-                relations.parents[key] & {user.key, *relations.used[user.key]}
-            )
+        if not user.is_needed:  # it also needs the parts that were dropped with it, such as its group's rules
+            wholes = {user.key, *relations.used[user.key]} if self._has_changed_with(item, user) else {user.key}
+            return key in relations.needed_by(user.key) or bool(relations.parents[key] & wholes)
         references = (*self._kinds[kind].partOf, *self._kinds[kind].uses)
         had_reference = not is_new and any(target_kind(kind, reference) == key[:2] for reference in references)
         return had_reference or key in relations.needed_by(user.key)

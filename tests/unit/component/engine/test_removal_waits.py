@@ -125,6 +125,12 @@ def test_a_waiting_cloud_object_keeps_what_it_uses_and_the_parts_of_that():
     assert waiting([old, live("Secret", "login")], new, OLDER_CHANGE, records=[later]) == {"old", "login"}
 
 
+def test_a_part_that_is_dropped_later_does_not_wait_with_a_user_of_its_parent():
+    old, new = cloud("Machine", "old", network="net"), cloud("Machine", "new", network="other")
+    later = record(SUBNET, since=EARLIER + timedelta(minutes=1))
+    assert waiting([old, SUBNET], new, OLDER_CHANGE, records=[later]) == {"old"}
+
+
 def test_a_waiting_parent_keeps_its_parts():
     assert waiting([NETWORK, SUBNET], cloud("Network", "new"), OLDER_CHANGE) == {"net", "sub"}
 
