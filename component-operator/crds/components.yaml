@@ -480,12 +480,31 @@ spec:
                   type: string
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                 retryInterval:
-                  description: 'Reconciliation interval while the Component waits for other Components. Default: requeueInterval.'
+                  description: 'Reconciliation interval while the Component waits for other Components. Default: requeueInterval.
+                    It is also the pause before each of spec.retries, which is otherwise 30s.'
                   type: string
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
+                retries:
+                  description: Retries after a failed installation or upgrade. By default, there are none, so that no migration
+                    runs twice.
+                  type: object
+                  properties:
+                    install:
+                      description: 'Retries of the installation. Default: 0.'
+                      type: integer
+                      format: int32
+                      minimum: -1
+                      maximum: 100
+                    upgrade:
+                      description: 'Retries of each upgrade. An automatic rollback follows the last one. Default: spec.rollback.retries.'
+                      type: integer
+                      format: int32
+                      minimum: -1
+                      maximum: 100
+                  nullable: true
                 timeout:
-                  description: 'Time allowed for the objects to become ready. Reconciliation continues after it expires.
-                    Default: requeueInterval.'
+                  description: 'Time allowed for each Helm hook, and for the objects to become ready. Reconciliation continues
+                    after it expires. Default: requeueInterval.'
                   type: string
                   pattern: ^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$
                 wait:
@@ -650,8 +669,26 @@ spec:
                       type: string
                       format: date-time
                     digest:
-                      description: Digest of the values and files in use. A change starts the next operation.
+                      description: Digest of the values and files in use.
                       type: string
+                    result:
+                      description: What these render. Other values or files start the next operation, unless they have the
+                        same result.
+                      type: object
+                      properties:
+                        values:
+                          description: Short digest of the values.
+                          type: string
+                        objects:
+                          description: Short digest of the objects.
+                          type: string
+                        hooks:
+                          description: Short digest of the Helm hooks.
+                          type: string
+                      required:
+                        - values
+                        - objects
+                        - hooks
                     processingDigest:
                       description: Last version of the Component known to belong to this operation.
                       type: string
@@ -706,7 +743,7 @@ spec:
                       required:
                         - offset
                     retries:
-                      description: Retries of this upgrade so far.
+                      description: Retries of this installation or upgrade so far.
                       type: integer
                       format: int64
                     rollback:
@@ -724,8 +761,8 @@ spec:
                           description: Short digest of the spec and annotations. A change ends the rollback.
                           type: string
                         rejectedRevision:
-                          description: The revision that a person has rejected. If it is not set, any change of values or
-                            files ends the rollback.
+                          description: The failed or rejected revision. If it is not set, any change of values or files
+                            ends the rollback.
                           type: integer
                           format: int64
                         rejected:

@@ -117,7 +117,7 @@ async def test_reconcile_tries_a_failed_upgrade_again_and_resume_does_not(user) 
     await deploy_versions(user, count=1)  # installs version 1, with automatic rollbacks
     await user.set_manifests(*version_manifests("2", takes="never"))  # its Deployment never becomes ready
     await until_rolled_back(user)
-    assert "reconcile" not in await kubectl("component why app")
+    assert "kubectl component reconcile app" in await kubectl("component why app")
     await kubectl("component suspend app")
     assert "(RolledBack)" in await kubectl("component resume app")
     await kubectl("component reconcile app")

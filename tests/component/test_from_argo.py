@@ -7,12 +7,12 @@ import json
 
 import pytest
 
-from tests.support.component.app import advised_commands, job
-from tests.support.component.runs import with_helm_annotations
+from tests.support.component.app import advised_commands, job, manifest
+from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.scenarios_argo import ARGO, MANAGER, SCENARIOS, data_of, hook, settings
 from tests.support.component.scenarios_protection import change_manifests, deploy
 from tests.support.component.scenarios_transitions import reapply, with_metadata
-from tests.support.component.user import User, config_map
+from tests.support.component.user import User, config_map, crd_manifest
 from tests.support.rendering import chart
 
 IMAGES = [f"example.org/migrate:{number}" for number in (1, 2, 3)]
@@ -120,3 +120,68 @@ async def test_a_running_hook_finishes_before_its_next_version_starts(user, runs
     await user.set_status("Job", "migrate", ready=1)
     await change_manifests(user, "app", hook("Job", "migrate", "PreSync", IMAGES[1], apply_order=-1))
     assert (runs.take_started(), runs.killed) == (["migrate", "migrate"], [])
+
+
+def as_source(is_chart: bool, **manifests: str) -> dict[str, str]:
+    return chart(**manifests) if is_chart else {f"{name}.yaml": text for name, text in manifests.items()}
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("is_chart", [False, True], ids=["folder", "chart"])
+async def test_argos_annotation_wins_and_otherwise_a_helm_hook_runs_in_each_release(user, runs, is_chart) -> None:
+    def release(text: str) -> dict[str, str]:
+        return as_source(
+            is_chart,
+            a=config_map("a", text=text),
+            skipped=with_helm_annotations(hook("Job", "skipped", "Skip", IMAGES[0]), hook="pre-install,pre-upgrade"),
+            moved=with_helm_annotations(in_wave(hook("Job", "moved", "Sync", IMAGES[0]), 1), hook="pre-install"),
+            after=hook_job("after", "post-install"),
+            second=hook_job("a-second", "pre-upgrade", hook_weight=2),
+            first=hook_job("b-first", "pre-install", hook_weight=1),
+            test=hook_job("test", "test"),
+        )
+
+    for number in (1, 2):
+        await user.install_files(release(str(number)), as_revision=number, argoOrder=True)
+        assert runs.take_started() == ["b-first", "a-second", "moved", "after"]
+
+
+@pytest.mark.core
+async def test_a_delete_hook_of_a_chart_runs_only_at_the_deletion(user, runs) -> None:
+    await user.install_files(chart(a=config_map("a"), hook=hook_job("wipe", "pre-delete")), argoOrder=True)
+    assert runs.take_started() == []
+    await user.remove()
+    assert runs.take_started() == ["wipe"]
+
+
+WORKFLOW = with_metadata(manifest("Workflow", "migrate", "argoproj.io/v1"), **{f"{ARGO}/hook": "PreSync"})
+
+
+@pytest.mark.core
+@pytest.mark.parametrize(
+    ("refused", "text"),
+    [
+        pytest.param(hook_job("wipe", "pre-delete"), "for a deletion or a failure", id="delete hook"),
+        pytest.param(hook_job("wipe", "pre-upgrade,post-delete"), "for a deletion or a failure", id="also for that"),
+        pytest.param(hook("Job", "both", "PreSync,PostSync", IMAGES[0]), "of several phases", id="two phases"),
+        pytest.param(WORKFLOW, "only a Job or a Pod", id="Workflow"),
+        pytest.param(job("x").replace("name: x", "generateName: x-"), "metadata.generateName", id="generated name"),
+    ],
+)
+async def test_what_cannot_be_done_as_argo_does_is_refused_by_name(user, runs, refused, text) -> None:
+    await user.install_crd(crd_manifest("argoproj.io", "Workflow"))
+    await user.deploy(config_map("a"), refused, argoOrder=True, skipTemplates=True)
+    await user.until_status("Error", text)
+    assert (runs.started, await user.get("ConfigMap", "a")) == ([], None)
+
+
+@pytest.mark.core
+async def test_the_highest_wave_is_deleted_first(user) -> None:
+    await user.install(in_wave(config_map("credentials"), -1), in_wave(config_map("user"), 1), argoOrder=True)
+    await user.patch("ConfigMap", "user", {"metadata": {"finalizers": ["example.org/needs-credentials"]}})
+    await user.delete("Component", "app")
+    await asyncio.sleep(120)
+    assert await user.get("ConfigMap", "credentials")
+    await user.patch("ConfigMap", "user", {"metadata": {"finalizers": None}})
+    await asyncio.sleep(120)
+    assert await user.get("ConfigMap", "credentials") is None

@@ -179,14 +179,15 @@ async def test_an_edit_that_a_program_repeats_causes_one_event(user) -> None:
     assert len(await repair_events(user)) == 1
 
 
-async def test_after_an_automatic_rollback_no_advice_deploys_the_failed_version(user) -> None:
+async def test_after_an_automatic_rollback_the_advice_for_an_edit_does_not_deploy_the_failed_version(user) -> None:
     await deploy_versions(user, count=1)  # the ConfigMap `a` and the Deployment `web`, among others
     await user.set_manifests(*version_manifests("2", takes="never"))
     await until_rolled_back(user)
     assert await repair_events(user) == []
     await set_image(user)
     text = await Commands(user)("component why app")
-    assert (f"changed {IMAGE_FIELD}" in in_one_line(text), "reconcile" in text) == (True, False)
+    assert (f"changed {IMAGE_FIELD}" in in_one_line(text), text.count("reconcile")) == (True, 1)
+    assert "If the cause was elsewhere, try the same version again" in in_one_line(text)
 
 
 async def test_scaling_by_hand_is_reverted_unless_an_autoscaler_decides(user) -> None:

@@ -40,11 +40,12 @@ async def test_each_event_is_posted_once_with_revision_and_token(cluster, user) 
     await user.until_status("Error")
 
     for event, body in zip(await events(user, "Component"), receiver.bodies, strict=True):
+        annotations, token = event["metadata"]["annotations"], "core.cs.sap.com/token"
         assert body == {
             **{field: event[field] for field in ("involvedObject", "reason", "message")},
             "severity": "error" if event["reason"] == "Error" else "info",
             "timestamp": event["lastTimestamp"],
-            "metadata": event["metadata"]["annotations"] | forwarded,
+            "metadata": annotations | forwarded | {token: f"{annotations[token]}:{event['metadata']['name']}"},
             "reportingController": "component-operator.cs.sap.com",
             "reportingInstance": socket.gethostname(),
         }

@@ -80,7 +80,7 @@ async def revision_numbers(user: AppUser) -> list[int]:
 async def test_commits_that_change_no_object_do_not_evict_the_previous_release(user) -> None:
     await upgrade_to_bad(user)
     for number in range(4):
-        await commit(user, release("bad") | {"README.md": str(number)})
+        await commit(user, release("bad") | {"values.yaml": f"unused: {number}"})
     assert (await revision_numbers(user), len(await history_secrets(user))) == ([1, 6], 2)
     printed = await Commands(user)("component history app")
     assert "in use  changed: ConfigMap/a; same objects since revision 2" in printed

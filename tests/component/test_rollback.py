@@ -52,7 +52,7 @@ async def test_an_upgrade_that_times_out_is_undone_until_the_next_change(user) -
     await deploy_versions(user, count=1)
     await user.set_manifests(*version_manifests("2", takes="never"))
     message = await until_rolled_back(user)
-    assert (message.startswith("The upgrade failed: "), "reconcile" in message) == (True, False)
+    assert (message.startswith("The upgrade failed: "), "was elsewhere" in message) == (True, True)
     assert "Not finished within 20s. Deployment default/web is not ready" in message
     assert (await config_map_text(user), await user.get("ConfigMap", "only-2")) == ("1", None)
     await user.delete("ConfigMap", "only-1")

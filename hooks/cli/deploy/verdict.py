@@ -7,7 +7,8 @@ from datetime import timedelta
 
 from hooks.common.kube_types.conditions import ready_condition
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_undo, is_upgrading
+from hooks.component.engine.decide.history import FAILURE_GRACE, has_nothing_to_undo, has_retry, is_upgrading
+from hooks.component.engine.decide.operation import hook_attempts
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.health_checks import kinds_that_can_fail
 from hooks.component.model.kinds import JOB
@@ -42,7 +43,8 @@ def has_failed(live: Raw, unchanged_for: timedelta) -> bool:
         grace = min(FAILURE_GRACE, component.timeout)
         return not _can_remediate(component) and unchanged_for >= max(2 * grace, _SHORTEST_WAIT)
     if _has_failed_object(component):
-        return True
+        has_failed_run = any(item.failedIn for item in (*component.status.inventory, *component.hooks))
+        return not (has_failed_run and _has_retry(component))
     # An object that still starts may be the webhook that refuses another one.
     starting = any(item.status is Readiness.IN_PROGRESS for item in component.status.inventory)
     return reason == Reason.TIMEOUT or (unchanged_for >= FAILURE_GRACE and not starting)
@@ -84,11 +86,11 @@ def _was_rejected(component: Component) -> bool:
 
 def _has_failed_object(component: Component) -> bool:
     """Whether a Job, a Helm hook or a health check has failed in this attempt. Its controller has given up."""
-    attempt = component.status.operation.version if component.status.operation else ""
+    attempts = hook_attempts(component.raw, component.status.operation) if component.status.operation else ()
     kinds = {JOB, *kinds_that_can_fail(component.spec)}
     needed = (item for item in component.status.inventory if item.key[:2] in kinds and item.is_needed)
     written = (item for item in needed if item.phase is not Phase.SCHEDULED_FOR_APPLICATION)
-    has_failed_hook = any(item.failedIn == attempt and not item.is_test for item in component.hooks)
+    has_failed_hook = any(item.failedIn in attempts and not item.is_test for item in component.hooks)
     return has_failed_hook or any(item.status is Readiness.FAILED for item in written)
 
 
@@ -107,5 +109,4 @@ def _can_remediate(component: Component) -> bool:
 
 
 def _has_retry(component: Component) -> bool:
-    policy, operation = component.spec.rollback if component.spec else None, component.status.operation
-    return policy is not None and operation is not None and operation.retries < policy.retries
+    return component.status.operation is not None and has_retry(component, component.status.operation)

@@ -32,7 +32,7 @@ DRIFT_POLL = 5.0
 """Seconds between two passes if `drift: correct` is set for a kind that is not watched. Each costs about four
 requests, plus one for each kind and Namespace."""
 CONFIG_POLL = 30.0
-"""Seconds between two passes with a restart policy. Only the render shows which ConfigMaps and Secrets count."""
+"""Seconds between two passes with a restart policy or `spec.valuesFrom`, whose Secrets are usually not watched."""
 SECOND_PASS_DELAY = 0.2
 """Seconds after the first pass of a Component, which a change of its source does not wake yet."""
 MIN_BLOCKED_POLL, MAX_BLOCKED_POLL = 0.05, 60.0
@@ -113,7 +113,8 @@ def poll_delays(component: Component, outcome: Outcome, call: SyncCall, now: dat
             yield SOURCE_POLL
         elif wakes and component.status.state is None:
             yield SECOND_PASS_DELAY
-    if outcome.follows_config:
+    reads_values = component.spec and component.spec.valuesFrom and not component.spec.suspend
+    if outcome.follows_config or (reads_values and not component.deleting):
         yield CONFIG_POLL
     components = related.get(f"{COMPONENT.kind}.{COMPONENT.api_version}", {})
     if outcome.blockers and components.keys().isdisjoint(outcome.blockers):

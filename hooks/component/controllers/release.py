@@ -21,7 +21,7 @@ from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.act.rollout import ReadTakers, Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, is_unfinished_post_hook
-from hooks.component.engine.decide.operation import began_under_older_rules
+from hooks.component.engine.decide.operation import began_under_older_rules, hook_attempts
 from hooks.component.engine.decide.reapply import mark_for_reapply
 from hooks.component.engine.decide.records import has_applied_changes
 from hooks.component.engine.decide.steps import Plan
@@ -39,6 +39,7 @@ from hooks.component.engine.report.outcome import (
     rollout_outcome,
     with_waiting_removals,
 )
+from hooks.component.model import remedies
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import TEST, annotations_of
 from hooks.component.model.messages import explain, sentences
@@ -293,6 +294,11 @@ class _StageRunner:
         if self.operation.stage is not OperationStage.DONE and (unfinished := await self._finish_if_ready(plan)):
             return unfinished
         outcome = rollout_outcome(plan)
+        if plan.edited:
+            names = list_first(list(map(str, plan.edited)))
+            cause = f"Edited in the cluster, and not restored by this upgrade: {names}"
+            restore = self.component.advisor.for_component(remedies.RESTORE_EDITED)
+            outcome = outcome.with_sentences(after=explain(cause, restore))
         return _with_placeholders(outcome, self._desired) if plan.done else outcome
 
     async def _finish_if_ready(self, plan: Plan) -> Outcome | None:
@@ -337,7 +343,8 @@ class _StageRunner:
     def _hook_event(self, name: str) -> HookEvent:
         component = self.component
         hooks = self._desired.hooks.get(name, ())
-        return HookEvent(name, self.operation.revision, hooks, component.uid, component.timeout)
+        attempts = hook_attempts(component.raw, self.operation)
+        return HookEvent(name, self.operation.revision, hooks, component.uid, component.timeout, attempts=attempts)
 
 
 def _with_placeholders(outcome: Outcome, desired: Desired) -> Outcome:

@@ -205,7 +205,7 @@ def _lasting_operation(operation: Operation) -> Operation:
     rollback = operation.rollback
     if rollback and rollback.is_automatic:
         rollback = rollback.model_copy(update={"failure": ""})
-    forgotten = {"processingDigest": None, "storedHooks": None, "deleteHooksIn": (), "retries": 0}
+    forgotten = {"processingDigest": None, "storedHooks": None, "deleteHooksIn": (), "retries": 0, "result": None}
     progress = {"stage": stage, "nothingWritten": False, "allWritten": False}
     return operation.model_copy(update=forgotten | progress | {"rollback": rollback})
 

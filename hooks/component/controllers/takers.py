@@ -62,7 +62,7 @@ class TakerReader:
             claims |= dict.fromkeys(await self._search_files(contents, peer, used_folders), reason)
         for key, part, peer in find_claims(contents, peers.all):
             self._claimants[ComponentName.of(peer)] = peer
-            claims[key] = f"until Component {ComponentName.of(peer)} has taken over {'it' if part == key else part}"
+            claims[key] = f"until Component {ComponentName.of(peer)} has taken {'it' if part == key else part} over"
         return takers._replace(claims=claims)
 
     async def _list_components(self) -> list[Raw]:

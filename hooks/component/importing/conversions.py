@@ -25,6 +25,8 @@ from hooks.component.sources import flux as sources
 FLUX_HISTORY, MAX_HISTORY, MAX_RETRIES = 5, 10, 100
 RELEASE_TIMEOUT = "5m"
 """The default of a HelmRelease."""
+FLUX_RETRY_INTERVAL = "5m"
+_RETRY_ON_FAILURE = "RetryOnFailure"
 _SOURCE_FIELDS = {kind.name: kind.field for kind in sources.KINDS}
 _GITOPS_MANAGERS = (KUSTOMIZATION.controller, SAP_OPERATOR_NAME)
 _OPERATIONS = ("install", "upgrade", "rollback", "uninstall")
@@ -326,11 +328,27 @@ def tests(item: Translated) -> Parts:
 def remediation(item: Translated) -> Parts:
     flux = item.flux
     retries, last = flux.get("upgrade.remediation.retries") or 0, flux.get("upgrade.remediation.remediateLastFailure")
-    remediates = (retries > 0 if last is None else last) and flux.get("upgrade.strategy.name") != "RetryOnFailure"
+    remediates = (retries > 0 if last is None else last) and flux.get("upgrade.strategy.name") != _RETRY_ON_FAILURE
     history = min(flux.get("maxHistory") or FLUX_HISTORY, MAX_HISTORY)
     if remediates and retries >= 0:
         yield {"rollback": {"history": history, "retries": min(retries, MAX_RETRIES)}}
     elif flux.get("maxHistory"):
         yield {"rollback": {"history": history, "automatic": False}}
     if retries < 0:
-        yield ImportNote("spec.upgrade.remediation.retries: without a limit, a Component does not roll back")
+        yield ImportNote("spec.upgrade.remediation.retries: without a limit, a Component retries, and never rolls back")
+    yield from _retries(item, has_rollback=bool(remediates and retries >= 0))
+
+
+def _retries(item: Translated, has_rollback: bool) -> Parts:
+    """With a rollback, `spec.rollback.retries` has those of an upgrade."""
+    flux, limits, intervals = item.flux, {}, []
+    for action in ("install",) if has_rollback else ("install", "upgrade"):
+        if flux.get(f"{action}.strategy.name") == _RETRY_ON_FAILURE:
+            limits[action] = -1
+            intervals.append(flux.get(f"{action}.strategy.retryInterval") or FLUX_RETRY_INTERVAL)
+        elif count := flux.get(f"{action}.remediation.retries"):
+            limits[action] = max(-1, min(count, MAX_RETRIES))
+    if limits:
+        yield {"retries": limits} | ({"retryInterval": intervals[-1]} if intervals else {})
+    if len(set(intervals)) > 1:
+        yield ImportNote("spec.install.strategy.retryInterval: the interval of upgrades applies to all retries")

@@ -192,8 +192,9 @@ OF_HELM_RELEASE = (
         "Set only if the HelmRelease runs all tests and does not ignore their failures",
     ),
     FluxField(
-        "maxHistory upgrade.strategy.name upgrade.remediation.retries upgrade.remediation.remediateLastFailure",
-        "rollback",
+        "maxHistory {install,upgrade}.strategy.name {install,upgrade}.strategy.retryInterval "
+        "{install,upgrade}.remediation.retries upgrade.remediation.remediateLastFailure",
+        "rollback retries retryInterval",
         to.remediation,
     ),
     _lacking("valuesFrom.literal", "The value is read as with --set"),
@@ -201,10 +202,9 @@ OF_HELM_RELEASE = (
     _lacking("install.createNamespace", "Missing Namespaces are always created", True),
     _lacking("{install,rollback,test,uninstall}.timeout", "One timeout applies to all operations"),
     _lacking(
-        "install.strategy.name {install,upgrade}.strategy.retryInterval install.remediation.retries "
         "install.remediation.remediateLastFailure install.replace upgrade.remediation.strategy",
-        "A failed release is never uninstalled, and the Component keeps trying",
-        *(False, "RetryOnFailure", "rollback"),
+        "A failed release is never uninstalled",
+        *(False, "rollback"),
     ),
     _lacking("uninstall.disableWait", "A deletion waits until the objects are gone"),
     _lacking("{install,upgrade,rollback}.disableWaitForJobs", "A Component waits for Jobs, even if spec.wait is false"),

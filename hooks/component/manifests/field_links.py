@@ -51,6 +51,7 @@ FIELD_LINKS = {
     "spec.healthCheckExprs": "../../../apps/order.md#define-readiness-yourself",
     "spec.bundledHealthChecks": "../../../apps/order.md#objects-of-other-operators",
     "spec.argoOrder": "../../../apps/from-argo.md",
+    "spec.retries": "../../../apps/upgrades.md#retry-a-failed-release",
     "spec.rollback": "../../../apps/upgrades.md",
     "spec.rollback.history": "../../../apps/upgrades.md#where-revisions-are-stored",
     "spec.rollback.automatic": "../../../apps/upgrades.md#roll-back-automatically",

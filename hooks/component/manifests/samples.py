@@ -90,6 +90,7 @@ COMPONENTS = {
             "missingNamespacesPolicy": "Create",
             "requeueInterval": "10m",
             "retryInterval": "1m",
+            "retries": {"install": 3, "upgrade": 1},
             "timeout": "5m",
             "rollback": {"history": 3, "retries": 1, "automatic": True},
             "ignoreFields": [{"kind": "Deployment", "paths": ["/spec/replicas"]}],

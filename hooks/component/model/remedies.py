@@ -234,6 +234,18 @@ RETRY = Remedy(
     "Correct the cause. To run it again without a change of the source",
     "kubectl component reconcile {name} -n {namespace}",
 )
+RETRY_UPGRADE = Remedy(
+    "retry-upgrade",
+    "An upgrade was rolled back automatically, and the cause was not in the source.",
+    "If the cause was elsewhere, try the same version again",
+    "kubectl component reconcile {name} -n {namespace}",
+)
+RESTORE_EDITED = Remedy(
+    "restore-edited",
+    "An upgrade has not written an object that somebody has edited, because its manifest is unchanged.",
+    "To restore what the source says",
+    "kubectl component reconcile {name} -n {namespace}",
+)
 UNDO_ROLLBACK = Remedy(
     "undo-rollback",
     "You have rolled a Component back with the command `rollback`, so the operator does not apply the current source.",

@@ -257,6 +257,15 @@ class RollbackSpec(ApiModel):
     """If false, only the rollback command starts a rollback. Default: true."""
 
 
+class Retries(ApiModel):
+    """How often a failed Helm hook, test or temporary Job runs again without a command. -1 means without a limit."""
+
+    install: Annotated[int, Field(ge=-1, le=100)] = 0
+    """Retries of the installation. Default: 0."""
+    upgrade: Annotated[int, Field(ge=-1, le=100)] | None = None
+    """Retries of each upgrade. An automatic rollback follows the last one. Default: spec.rollback.retries."""
+
+
 class ComponentSpec(ApiModel):
     """Manifests that the operator applies to a cluster, keeps in sync and deletes."""
 
@@ -327,9 +336,14 @@ class ComponentSpec(ApiModel):
     requeueInterval: Duration | None = None
     """Reconciliation interval of a ready Component. Default: 10m."""
     retryInterval: Duration | None = None
-    """Reconciliation interval while the Component waits for other Components. Default: requeueInterval."""
+    """Reconciliation interval while the Component waits for other Components. Default: requeueInterval.
+
+    It is also the pause before each of spec.retries, which is otherwise 30s.
+    """
+    retries: Retries | None = None
+    """Retries after a failed installation or upgrade. By default, there are none, so that no migration runs twice."""
     timeout: Duration | None = None
-    """Time allowed for the objects to become ready. Reconciliation continues after it expires. Default: requeueInterval."""  # noqa: E501 - one text, shown whole by kubectl explain
+    """Time allowed for each Helm hook, and for the objects to become ready. Reconciliation continues after it expires. Default: requeueInterval."""  # noqa: E501 - one text, shown whole by kubectl explain
     wait: bool | None = None
     """If false, objects that are not ready hold back no later wave, no pruning and no dependent Component.
 

@@ -372,7 +372,7 @@ class Rollback(ApiModel):
     intent: str = ""
     """Short digest of the spec and annotations. A change ends the rollback."""
     rejectedRevision: int | None = None
-    """The revision that a person has rejected. If it is not set, any change of values or files ends the rollback."""
+    """The failed or rejected revision. If it is not set, any change of values or files ends the rollback."""
     rejected: str | None = None
     """Short digest of the rejected objects. New values or files end the rollback only if they render others."""
     rejectedHooks: str | None = None
@@ -383,6 +383,17 @@ class Rollback(ApiModel):
     @property
     def is_automatic(self) -> bool:
         return self.failure is not None
+
+
+class OperationResult(ApiModel):
+    """Identifies what an installation or an upgrade applies."""
+
+    values: str
+    """Short digest of the values."""
+    objects: str
+    """Short digest of the objects."""
+    hooks: str
+    """Short digest of the Helm hooks."""
 
 
 class Operation(ApiModel):
@@ -401,7 +412,9 @@ class Operation(ApiModel):
     revision.
     """
     digest: str | None = None
-    """Digest of the values and files in use. A change starts the next operation."""
+    """Digest of the values and files in use."""
+    result: OperationResult | None = None
+    """What these render. Other values or files start the next operation, unless they have the same result."""
     processingDigest: str | None = None
     """Last version of the Component known to belong to this operation."""
     storedHooks: str | None = None
@@ -411,7 +424,7 @@ class Operation(ApiModel):
     takeover: Takeover | None = None
     """Set if the chart was installed before the Component existed."""
     retries: int = 0
-    """Retries of this upgrade so far."""
+    """Retries of this installation or upgrade so far."""
     rollback: Rollback | None = None
     """Set in a rollback; digest then refers to the abandoned values and files."""
     parentRollback: bool = False
@@ -425,7 +438,7 @@ class Operation(ApiModel):
 
     @property
     def version(self) -> str:
-        """Identifies the attempt. Failed Jobs and Helm hooks are retried when it changes."""
+        """Identifies the attempt. Failed Jobs are retried when it changes."""
         return f"{self.processingDigest}#{self.retries}" if self.retries else self.processingDigest or ""
 
     @property

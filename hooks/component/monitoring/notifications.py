@@ -48,6 +48,7 @@ class FluxNotifier:
         if not self._address():
             return
         metadata = _commit_metadata(status, announcement) | _flux_metadata(component) | event["metadata"]["annotations"]
+        metadata[f"{GROUP}/token"] += f":{event['metadata']['name']}"  # Flux would drop a failure that returns
         if not announcement.is_failure and status.get("state") != State.READY:
             metadata = _without_commit(metadata, status)
         payload = {

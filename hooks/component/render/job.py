@@ -63,8 +63,8 @@ class RenderJob(NamedTuple):
     """The Component's Namespace, whose fair share of the workers the job uses. `namespace` is chosen by the user."""
     release: int = 1
     """`.Release.Revision`; 1 is the installation, unless there is a `takeover`."""
-    last_operation: tuple[str, int, float, int] | None = None
-    """The digest, `release`, `revised` and `renewal` of the last operation. That operation continues if its digest is
+    last_operation: tuple[str, int, float, int, bool] | None = None
+    """The digest, `release`, `revised`, `renewal` and `argo_order` of the last operation. It continues if its digest is
     empty or matches the values and files. Otherwise the job's own fields describe the next operation.
     """
     skip_crds: bool = False
@@ -82,6 +82,8 @@ class RenderJob(NamedTuple):
     flux_syntax: bool = False
     """`spec.postBuild.syntax` is `Flux`."""
     test_hooks: bool = False
+    argo_order: bool = False
+    """Helm hooks get the phases that Argo CD gives them."""
     renewal: int = 0
     """Unless it is 0, the random values that force a restart or a new run follow from this number."""
     single_values: tuple[tuple[str, str, bytes], ...] = ()
@@ -156,7 +158,8 @@ class RenderContext:
         """The API groups that the templates have asked about; None if they have read the list of all APIs."""
         self.pending_apis: list[str] = []
         """The APIs of a chart's own CRDs that count as served, although they are not yet."""
-        self.inputs = self.values = ""
+        self.inputs = self.values = self.defaults = ""
+        self.follows_operation = False
         self.crds: list[str] | None = None
         self.notes = ""
         self.warnings: set[TextWarning] = set()

@@ -13,6 +13,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+from hooks.common.kube_types.objects import dig
 from hooks.common.kustomize_program import kustomize_command, read_error
 from hooks.component.render.documents import find_objects, read_map, read_objects
 from hooks.component.render.fault import BadInput
@@ -220,7 +221,8 @@ def _run_kustomize(tree: Mapping[str, bytes], folder: str, origin: str) -> bytes
         result = subprocess.run(command, input=b"", env=_OFFLINE_ENV, capture_output=True, check=False)  # noqa: S603 - no shell
     if result.returncode != 0:
         cause = _clean_error(result.stderr.decode(errors="replace"), scratch)
-        raise BadInput(_locate_yaml_error(cause, folder, tree) or f"{origin}: {cause or 'kustomize was stopped'}")
+        located = _locate_yaml_error(cause, folder, tree) or _locate_generated_name(cause, tree)
+        raise BadInput(located or f"{origin}: {cause or 'kustomize was stopped'}")
     return result.stdout
 
 
@@ -237,6 +239,16 @@ def _locate_yaml_error(cause: str, folder: str, tree: Mapping[str, bytes]) -> st
         except BadInput as fault:
             return str(fault)
     return f"{path}, line {error['line']}: {error['text']}"
+
+
+def _locate_generated_name(cause: str, tree: Mapping[str, bytes]) -> str | None:
+    """Names the object that has `generateName` in place of a name, which kustomize reports as a missing folder."""
+    for path in sorted(tree) if "missing metadata.name" in cause else ():
+        for obj in find_objects({path: tree[path]})[0] if b"generateName" in tree[path] else ():
+            if (prefix := dig(obj, "metadata", "generateName")) and not dig(obj, "metadata", "name"):
+                step = "write only metadata.name, because the name must be the same in every reconciliation"
+                return f"{path}: {obj['kind']} {prefix} has metadata.generateName: {step}"
+    return None
 
 
 def _clean_error(errors: str, scratch: str) -> str:

@@ -16,6 +16,7 @@ from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.errors import REQUIRED
 from hooks.component.archive import CHART_FILE
 from hooks.component.render import kustomize, sops
+from hooks.component.render.argo_hooks import with_argo_phases
 from hooks.component.render.documents import read_values
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import apply_ignore_file, files_below
@@ -40,6 +41,7 @@ from hooks.component.render.text_warnings import TextWarning
 MAX_FAULT_LENGTH = 2000
 _LITERAL_LIST = re.compile(rb'\b(?:list|tuple)((?: +"[^"\n]*")+)')
 _USES_TIME = re.compile(rb"\b(now|tpl)\b")
+_USES_OPERATION = re.compile(rb"\bnow\b|\.Release\b(?!\.(Name|Namespace|Service)\b)")
 
 
 def run_job(
@@ -59,6 +61,7 @@ def run_job(
         details: dict[str, Any] = {"blank": context.blank, "unavailable": context.unavailable}
         details |= {"inputs": context.inputs, "crds": context.crds, "generated": context.generated}
         details["api_groups"] = None if context.api_groups is None else sorted(context.api_groups)
+        details |= {"follows_operation": context.follows_operation, "defaults": context.defaults}
         details["warnings"] = sorted(context.warnings)
         data = reply(objects=objects, values=context.values, notes=context.notes, **details)
     except BadInput as fault:
@@ -107,8 +110,9 @@ def _render_objects(
     values = combine_values(job, [(path, plain[path]) for path, _ in job.values_files])
     job = job._replace(files=decrypt(job.files))
     is_chart = posixpath.join(job.folder, CHART_FILE) in job.files
+    context.values = values_digest(values)
     if is_chart:
-        used_files, context.values = chart_files(job), values_digest(values)
+        used_files = chart_files(job)
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = _continue_operation(job, context.inputs)
         find_apis = partial(find_pending_apis, final_job, used_files, values, context, engine)
@@ -120,7 +124,7 @@ def _render_objects(
         kept = render_first(first_job)
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = _continue_operation(job, context.inputs)
-        if final_job.revised != first_job.revised and any(map(_USES_TIME.search, used_files.values())):
+        if _may_render_differently(first_job, final_job, used_files):
             kept = render_first(final_job)
     if 0 < len(kept.seeds.drawn) <= MAX_CALLS:
         words = _value_words(values, job.variables, used_files)
@@ -134,10 +138,26 @@ def _render_objects(
         kept = keep_values(kept, templates, stored, dict(job.found_values))
     objects, drawn = _with_renewed_triggers(kept, partial(render, final_job), final_job.renewal)
     context.warnings = warnings_by_render[id(kept.objects)]
+    context.follows_operation = bool(drawn) or _mentions_operation(values, used_files)
     context.generated = describe_values(kept, stored, drawn)
+    _check_decrypted(objects, values, job)
+    return objects
+
+
+def _check_decrypted(objects: list[dict[str, Any]], values: dict[str, Any], job: RenderJob) -> None:
     check_objects_decrypted(objects, decrypts=job.keys is not None)
     check_values_decrypted(values, objects)
-    return objects
+
+
+def _may_render_differently(first: RenderJob, second: RenderJob, files: Mapping[str, bytes]) -> bool:
+    """Compares the jobs of a folder for two operations."""
+    has_other_time = first.revised != second.revised and any(map(_USES_TIME.search, files.values()))
+    return has_other_time or first.argo_order != second.argo_order
+
+
+def _mentions_operation(values: dict[str, Any], files: Mapping[str, bytes]) -> bool:
+    """A value can be a template too."""
+    return any(map(_USES_OPERATION.search, (json.dumps(values).encode(), *files.values())))
 
 
 def _render_once(
@@ -155,7 +175,8 @@ def _render_once(
     else:
         objects = render_chart(job, chart, values, context, engine)
         files = {posixpath.join(job.folder, path): content for path, content in chart.items()}
-    return _apply_post_build(objects, files, job, chart is not None, context)
+    objects = _apply_post_build(objects, files, job, chart is not None, context)
+    return with_argo_phases(objects, chart is not None) if job.argo_order else objects
 
 
 def _render_with_own_apis(
@@ -264,9 +285,9 @@ def _continue_operation(job: RenderJob, inputs: str | None) -> RenderJob:
     """Returns the job as a part of the last operation, unless that had other inputs."""
     if job.last_operation is None:
         return job
-    digest, release, revised, renewal = job.last_operation
+    digest, release, revised, renewal, argo_order = job.last_operation
     continues = not digest or inputs in (None, digest)
-    return job._replace(release=release, revised=revised, renewal=renewal) if continues else job
+    return job._replace(release=release, revised=revised, renewal=renewal, argo_order=argo_order) if continues else job
 
 
 def _inputs_digest(job: RenderJob, values: dict[str, Any], files: Mapping[str, bytes]) -> str:

@@ -63,7 +63,9 @@ class RenderResult(NamedTuple):
     inputs: str = ""
     """Digest of the values and of the files that were used."""
     values: str = ""
-    """Digest of the values of a chart alone."""
+    """Digest of the values alone."""
+    defaults: str = ""
+    """Digest of the values in the chart's own `values.yaml`."""
     crds: tuple[str, ...] | None = None
     """The names of the CRDs in the folders `crds`; None if the source is not a chart."""
     advice: tuple[Advice, ...] = ()
@@ -76,6 +78,8 @@ class RenderResult(NamedTuple):
     warnings: tuple[TextWarning, ...] = ()
     retry_after: float | None = None
     """Set if a template has declared `fault` temporary: the seconds until the next attempt, or 0 for the default."""
+    follows_operation: bool = False
+    """The templates may use the number, the type or the time of the operation, or a random function."""
 
 
 class WorkerStopped(NamedTuple):
@@ -264,6 +268,8 @@ def read_reply(reply: bytes) -> RenderResult | WorkerQuery:
             crds = None if (names := message.get("crds")) is None else tuple(map(str, names))
             advice = (remedy.advise(),) if (remedy := remedies.BY_NAME.get(str(message.get("remedy")))) else ()
             result = result._replace(notes=str(message.get("notes", "")))
+            result = result._replace(follows_operation=bool(message.get("follows_operation")))
+            result = result._replace(defaults=str(message.get("defaults", "")))
             result = result._replace(warnings=tuple(_read_warning(*item) for item in message.get("warnings", ())))
             if (seconds := message.get("retry_after")) is not None:
                 result = result._replace(retry_after=float(seconds))

@@ -441,6 +441,23 @@ async def failed_hook(problem: Problem) -> None:
     await problem.deploy(OLD, hook_job("migrate", "pre-install", takes="TAKES").replace("TAKES", FAILS_UNTIL_FIXED))
 
 
+async def rolled_back_in_an_outage(problem: Problem) -> None:
+    await problem.install(OLD, **HISTORY)
+    await problem.set_manifests(NEW, job("check", ready_after="TAKES").replace("TAKES", FAILS_UNTIL_FIXED))
+
+
+async def ends_the_outage(problem: Problem) -> None:
+    await problem.user.apply(config_map("fixed"))
+
+
+async def edit_that_an_upgrade_leaves(problem: Problem) -> None:
+    await problem.install(OLD)
+    await asyncio.sleep(5)
+    await problem.user.patch("ConfigMap", "a", {"data": {"text": "edited"}})
+    await asyncio.sleep(5)
+    await problem.set_manifests(OLD, config_map("b"))
+
+
 async def job_with_the_name_of_a_hook(problem: Problem) -> None:
     await problem.user.apply(job("migrate"))
     await problem.deploy(OLD, hook_job("migrate", "pre-install"))
@@ -784,6 +801,8 @@ CASES = as_cases(  # each row: remedy, what produces the problem, what the advic
         Row(KEEP_DOLLARS, changed_text("a$$b"), publishes(config_map("a", text="a$b")), has_text("a$b")),
         Row(remedies.RESTORE_FILES, empty_source, publishes(VOLUME)),
         Row(remedies.RESTORE_CLAIM, dropped_claim, publishes(VOLUME, workload("db", pod_mounting("files")))),
+        Row(remedies.RETRY_UPGRADE, rolled_back_in_an_outage, ends_the_outage, has_text("new")),
+        Row(remedies.RESTORE_EDITED, edit_that_an_upgrade_leaves, solved=has_text("old")),
         Row(remedies.RETRY, failed_hook, lambda problem: problem.user.apply(config_map("fixed"))),
         Row(
             remedies.MOVE,

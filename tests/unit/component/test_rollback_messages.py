@@ -56,7 +56,8 @@ def test_a_rollback_is_not_finished_while_it_waits_only_for_an_object_that_it_re
 def test_an_automatic_rollback_quotes_the_failure_and_is_an_error():
     rollback = operation(type="Rollback", rollback={"to": 1, "failure": "It broke"})
     result = with_rollback_status(Outcome(State.READY, Reason.READY, Message("Ready")), rollback, component())
-    assert (result.state, result.reason, result.message.advice) == (State.ERROR, Reason.ROLLED_BACK, ())
+    assert (result.state, result.reason) == (State.ERROR, Reason.ROLLED_BACK)
+    assert [advice.name for advice in result.message.advice] == ["retry-upgrade"]
     assert result.message.cause.startswith("The upgrade failed: It broke. Rolled back to revision 1. Correct the")
 
 

@@ -59,6 +59,9 @@ spec:
   missingNamespacesPolicy: Create
   requeueInterval: 10m
   retryInterval: 1m
+  retries:
+    install: 3
+    upgrade: 1
   timeout: 5m
   rollback:
     history: 3

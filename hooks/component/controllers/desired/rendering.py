@@ -25,7 +25,14 @@ from hooks.component.controllers.desired.own_writes import OwnView
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.decide.jobs import PURGE_PHASES
-from hooks.component.engine.decide.operation import current_operation, expected_inputs, last_operation, next_operation
+from hooks.component.engine.decide.operation import (
+    began_under_older_rules,
+    current_operation,
+    expected_inputs,
+    hook_attempts,
+    last_operation,
+    next_operation,
+)
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.component import Component, creation_time
@@ -257,7 +264,7 @@ async def _read_stored_hooks(
 ) -> list[Raw] | None:
     """Returns the Helm hooks as they were rendered when the operation began, or when a failed hook was last retried."""
     own_hooks = (item for item in component.hooks if item.hook and item.hook.operation == operation.revision)
-    retrying = any(item.failedIn not in (None, operation.version) for item in own_hooks)
+    retrying = any(item.failedIn not in (None, *hook_attempts(component.raw, operation)) for item in own_hooks)
     if not operation.storedHooks or retrying or (component.spec and component.spec.skipHooks):
         return None
     return await ports.releases.read_hooks(component, release, operation.storedHooks, deadline)
@@ -403,7 +410,8 @@ def build_job(component: Raw, files: Mapping[str, str | bytes], secrets: Referen
         component_namespace=meta["namespace"],
         release=upcoming.release_revision,
         takeover=_describe_takeover(takeover) if takeover else None,
-        last_operation=_describe_operation(last, parsed, created) if last else None,
+        last_operation=_describe_operation(last, parsed, created, spec) if last else None,
+        argo_order=bool(spec.argoOrder),
         renewal=_renewal(upcoming),
         test_hooks=wants_tests(component),
         chart_version=chart_version,
@@ -415,8 +423,11 @@ def _describe_takeover(takeover: Takeover) -> tuple[int, dict[str, tuple[str, st
     return takeover.offset, {kept.replaces: (kept.namespace, kept.name, kept.key) for kept in takeover.values}
 
 
-def _describe_operation(last: Operation, status: ComponentStatus, created: datetime) -> tuple[str, int, float, int]:
-    return expected_inputs(last, status), last.release_revision, (last.startedAt or created).timestamp(), _renewal(last)
+def _describe_operation(
+    last: Operation, status: ComponentStatus, created: datetime, spec: ComponentSpec
+) -> tuple[str, int, float, int, bool]:
+    started, argo_order = last.startedAt or created, bool(spec.argoOrder) and not began_under_older_rules(last)
+    return expected_inputs(last, status), last.release_revision, started.timestamp(), _renewal(last), argo_order
 
 
 def _short_digest(status: Raw) -> str:

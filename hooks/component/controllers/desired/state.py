@@ -11,6 +11,7 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.completeness import check_complete
 from hooks.component.controllers.desired.existing_values import read_existing_values
 from hooks.component.controllers.desired.inputs import Inputs
+from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.controllers.desired.passwords import Question, ValueKeeper
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.rendering import Desired, RenderRequest, render_and_validate
@@ -19,13 +20,15 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.takeover.helm_release import is_installed, takeover_operation
 from hooks.component.controllers.takeover.replaced import ReplacedReader
+from hooks.component.engine.decide.history import digest_manifests
 from hooks.component.engine.decide.operation import continue_release, last_operation
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.digest import short_digest
 from hooks.component.engine.report.outcome import Attempt
 from hooks.component.engine.report.status import attempt_fields
 from hooks.component.model.faults import Fault
-from hooks.component.model.status import Operation
+from hooks.component.model.status import Operation, OperationResult
 from hooks.component.render.files import files_below, resolve_path
 from hooks.component.render.generated.check import Reason, Stored
 from hooks.component.render.process import RenderResult
@@ -69,7 +72,9 @@ async def _render_checked(renders: _Renders, component: Component) -> Desired | 
     if fault := check_complete(component, desired.rendered, desired.objects, desired.hook_names):
         return fault
     result = await renders.check_values(desired)
-    return result._replace(seed_fingerprint=renders.seed.fingerprint) if isinstance(result, Desired) else result
+    if not isinstance(result, Desired):
+        return result
+    return renders.with_result(result)._replace(seed_fingerprint=renders.seed.fingerprint)
 
 
 class _Renders:
@@ -106,7 +111,11 @@ class _Renders:
         return RandomSeed(self._component, self._ports, self._deadline, predecessor, has_stored_seeds=has_seeds)
 
     async def _render(
-        self, continued: Operation | None, found_values: Mapping[str, str] = MappingProxyType({})
+        self,
+        continued: Operation | None,
+        found_values: Mapping[str, str] = MappingProxyType({}),
+        *,
+        is_comparison: bool = False,
     ) -> Desired | Fault:
         """Renders once. `continued` is an operation that continues even if the values or files have changed."""
         component, self._continued = self._component, continued
@@ -114,7 +123,7 @@ class _Renders:
         extra = {"operation": continued.model_dump(mode="json") | digest_field} if continued else {}
         for_templates = component._replace(raw=component.raw | {"status": self._status | extra})
         request = RenderRequest(
-            self._inputs, self._release, self.seed.read, found_values, self._compared_as is not None
+            self._inputs, self._release, self.seed.read, found_values, is_comparison or self._compared_as is not None
         )
         return await render_and_validate(for_templates, request, self._target, self._ports, self._deadline)
 
@@ -122,8 +131,37 @@ class _Renders:
         if self._compared_as:
             return await self._render(self._compared_as)
         if last := last_operation(self._component.status):
-            return await self._render(last if self._inputs.only_resumed else None)
+            desired = await self._render(last if self._inputs.only_resumed else None)
+            return await self._continue_if_same(desired, last) if isinstance(desired, Desired) else desired
         return await self._render_first_operation()
+
+    async def _continue_if_same(self, desired: Desired, last: Operation) -> Desired | Fault:
+        """Continues the last operation if the new files have its result, as after an edit of another environment."""
+        if desired.operation.revision == last.revision or last.rollback or last.result is None:
+            return desired
+        result = self._result_of(desired)
+        if result.values != last.result.values or (result != last.result and not desired.rendered.follows_operation):
+            return desired
+        continued = await self._render(last, is_comparison=True)
+        if isinstance(continued, Desired) and self._result_of(continued) == last.result:
+            return continued
+        self._continued = None
+        return desired
+
+    def with_result(self, desired: Desired) -> Desired:
+        """Records the result in the operation. Within one version of the Component, only a lookup can change it."""
+        operation, last = desired.operation, self._component.status.operation
+        is_known = operation.result and last and last.processingDigest == operation.processingDigest
+        if self._compared_as or (is_known and not lookups_of(desired.rendered)):
+            return desired
+        return desired._replace(operation=operation.model_copy(update={"result": self._result_of(desired)}))
+
+    def _result_of(self, desired: Desired) -> OperationResult:
+        rendered = desired.rendered
+        objects, hooks = digest_manifests(rendered.objects, rendered.crds, desired.namespace)
+        spec = self._component.raw["spec"]
+        values = short_digest(rendered.values, rendered.defaults, *map(spec.get, ("name", "namespace", "postBuild")))
+        return OperationResult(values=values, objects=objects, hooks=hooks or "")
 
     async def _render_first_operation(self) -> Desired | Fault:
         """Renders for an install, or for an upgrade if the chart is already installed."""

@@ -65,7 +65,8 @@ def _report_unfinished(outcome: Outcome, rollback: Rollback, component: Componen
 def _report_finished(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
     result = f"Rolled back to revision {rollback.to}{'' if rollback.is_automatic else ', as requested'}"
     before = sentences(_describe_failure(rollback), result)
-    advice = explain("Correct the source or the values to upgrade again", _advise_undo(rollback, component))
+    retry = component.advisor.for_component(remedies.RETRY_UPGRADE) if rollback.is_automatic else Message()
+    advice = explain("Correct the source or the values to upgrade again", retry, _advise_undo(rollback, component))
     after = sentences(_describe_removed(outcome, rollback, component), advice)
     is_ready = outcome.state is State.READY
     if is_ready:

@@ -1,4 +1,4 @@
-"""Detects a failed upgrade, and retries it or starts a rollback."""
+"""Detects a failed installation or upgrade, and retries it or starts a rollback."""
 
 from collections.abc import Iterable
 
@@ -6,52 +6,79 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import or_failure
 from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.failed_objects import rolls_back_only_after_timeout
-from hooks.component.engine.decide.history import end_of_grace, has_nothing_to_undo, is_upgrading, rollback_operation
+from hooks.component.engine.decide.history import (
+    end_of_grace,
+    has_nothing_to_undo,
+    has_retry,
+    is_upgrading,
+    retry_limit,
+    rollback_operation,
+)
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome
 from hooks.component.engine.report.status import stored_message
 from hooks.component.model.messages import describe_rolling_back, sentences
-from hooks.component.model.status import Item, Operation, Phase, Reason, State
+from hooks.component.model.status import Item, Operation, OperationType, Phase, Reason, State
 
 _MAX_FAILURE_LENGTH = 1000
 _GRACE_POLL_DELAY = 10.0
 """Seconds between two passes that see whether the error was temporary."""
 _ROLLBACK_FOLLOWS = "If the error persists, an automatic rollback follows"
+_RETRY_FOLLOWS = "If the error persists, a retry follows"
 _NO_HISTORY = "No rollback is possible, because no earlier revision is stored: deploy or commit the previous files"
 
 
 async def remediate(component: Component, outcome: Outcome, ports: Ports, deadline: Deadline) -> Outcome:
-    """Turns the outcome of a failed upgrade into a retry or a rollback. Any other outcome is returned unchanged."""
+    """Turns the outcome of a failed release into a retry or a rollback. Any other outcome is returned unchanged."""
     policy, now = component.spec.rollback if component.spec else None, ports.clock.now()
     operation, since = outcome.operation or component.status.operation, component.status.processingSince
-    if not (policy and policy.automatic and operation and is_upgrading(operation)):
+    if operation is None or outcome.is_pruning_blocked or outcome.has_only_older_faults:
         return outcome
-    if outcome.is_pruning_blocked or outcome.has_only_older_faults:
+    if policy and policy.automatic and is_upgrading(operation):
+        timed_out = since is not None and now >= since + component.timeout
+        if timed_out and _has_advanced(component, outcome):  # after downtime of the operator, a wave gets its full time
+            return outcome._replace(resets_timeout=True)
+        if not _has_upgrade_failed(outcome, operation, timed_out) or has_nothing_to_undo(component, operation):
+            return outcome
+    elif not (has_retry(component, operation) and _has_failed_run(outcome)):
         return outcome
-    timed_out = since is not None and now >= since + component.timeout
-    if timed_out and _has_advanced(component, outcome):  # after downtime of the operator, a new step gets its full time
-        return outcome._replace(resets_timeout=True)
+    is_retry = has_retry(component, operation)
+    if (remaining := (end_of_grace(component, now, is_retry) - now).total_seconds()) > 0:
+        return _announce(outcome, remaining, is_retry) if is_retry or component.status.history else outcome
+    if is_retry:
+        return _retry(component, outcome, operation)
+    return await _roll_back(component, outcome, operation, ports, deadline)
+
+
+def _has_upgrade_failed(outcome: Outcome, operation: Operation, timed_out: bool) -> bool:
     has_failed = outcome.state is State.ERROR
-    if outcome.waits_for_objects:
-        must_time_out = rolls_back_only_after_timeout(operation, outcome.inventory or ())
-        has_failed = timed_out or (has_failed and not must_time_out)
-    if not has_failed or has_nothing_to_undo(component, operation):
-        return outcome
-    if (remaining := (end_of_grace(component, now) - now).total_seconds()) > 0:
-        return _announce(outcome, remaining) if component.status.history else outcome
-    return await _retry_or_roll_back(component, outcome, operation, policy.retries, ports, deadline)
+    if not outcome.waits_for_objects:
+        return has_failed
+    return timed_out or (has_failed and not rolls_back_only_after_timeout(operation, outcome.inventory or ()))
 
 
-async def _retry_or_roll_back(
-    component: Component, outcome: Outcome, operation: Operation, max_retries: int, ports: Ports, deadline: Deadline
+def _has_failed_run(outcome: Outcome) -> bool:
+    """The operator tries everything else again anyway, so that needs no retry unless a rollback would follow."""
+    records = (*(outcome.inventory or ()), *(outcome.hooks or ()))
+    return outcome.state is State.ERROR and any(item.failedIn for item in records)
+
+
+def _as_processing(outcome: Outcome) -> Outcome:
+    changes = outcome._replace(state=State.PROCESSING, requeue_after=REQUEUE_NOW)
+    return changes._replace(waits_for_objects=False, resets_timeout=True)
+
+
+def _retry(component: Component, outcome: Outcome, operation: Operation) -> Outcome:
+    number, limit = operation.retries + 1, retry_limit(component, operation)
+    subject = "installation" if operation.type is OperationType.INSTALL else "upgrade"
+    count = f"{number} of {limit}" if limit > 0 else f"attempt {number + 1}"
+    processing = _as_processing(outcome).with_sentences(before=f"Retrying the {subject} ({count})")
+    return processing._replace(reason=Reason.RETRYING, operation=operation.model_copy(update={"retries": number}))
+
+
+async def _roll_back(
+    component: Component, outcome: Outcome, operation: Operation, ports: Ports, deadline: Deadline
 ) -> Outcome:
-    processing = outcome._replace(
-        state=State.PROCESSING, requeue_after=REQUEUE_NOW, waits_for_objects=False, resets_timeout=True
-    )
-    if (retries := operation.retries + 1) <= max_retries:
-        processing = processing.with_sentences(before=f"Retrying the upgrade ({retries} of {max_retries})")
-        retried = operation.model_copy(update={"retries": retries})
-        return processing._replace(reason=Reason.RETRYING, operation=retried)
     history = component.status.history
     if not history:
         return outcome.with_sentences(after=_NO_HISTORY)
@@ -63,13 +90,13 @@ async def _retry_or_roll_back(
     progress = describe_rolling_back(target.revision, is_requested=False)
     message = sentences(f"The upgrade failed: {outcome.message.cause}", progress)
     rollback = rollback_operation(target, operation, component, _quote_failure(component, outcome))
-    return processing._replace(reason=Reason.ROLLING_BACK, message=message, waits=None, operation=rollback)
+    return _as_processing(outcome)._replace(reason=Reason.ROLLING_BACK, message=message, waits=None, operation=rollback)
 
 
-def _announce(outcome: Outcome, remaining: float) -> Outcome:
-    """Says that a rollback is coming, and requeues for the time when it is due."""
-    delay = min(outcome.requeue_after or _GRACE_POLL_DELAY, remaining)
-    return outcome.with_sentences(after=_ROLLBACK_FOLLOWS)._replace(requeue_after=delay)
+def _announce(outcome: Outcome, remaining: float, is_retry: bool) -> Outcome:
+    """Says that a retry or a rollback is coming, and requeues for the time when it is due."""
+    delay = min(outcome.requeue_after or max(_GRACE_POLL_DELAY, remaining / 2), remaining)
+    return outcome.with_sentences(after=_RETRY_FOLLOWS if is_retry else _ROLLBACK_FOLLOWS)._replace(requeue_after=delay)
 
 
 def _quote_failure(component: Component, outcome: Outcome) -> str:

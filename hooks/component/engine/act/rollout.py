@@ -238,6 +238,7 @@ class Rollout(NamedTuple):
             advisor=component.advisor,
             timeout=component.timeout,
             operation=operation.revision if operation else 0,
+            upgraded_at=operation.startedAt if operation and operation.type is OperationType.UPGRADE else None,
             source_digest=component.status.lastAttemptedDigest,
             is_installing=operation is None or operation.type is OperationType.INSTALL,
             inspects_pvcs=operation is not None and operation.rulesVersion > 0,

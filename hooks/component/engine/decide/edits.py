@@ -5,7 +5,7 @@ shows it. What controllers fill in is no edit. No result has the value of a fiel
 """
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator, Sequence
 from datetime import datetime
 from enum import StrEnum
 from typing import Any, NamedTuple
@@ -32,7 +32,8 @@ from hooks.component.engine.decide.managed_fields import (
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.ignore_rules import Pointer
-from hooks.component.model.names import DIGEST, SAP_OPERATOR_NAME
+from hooks.component.engine.read.workloads import POD_ANNOTATIONS
+from hooks.component.model.names import CONFIG_DIGESTS, DIGEST, RESTARTED_FOR, SAP_OPERATOR_NAME
 
 _EXEMPT_MANAGERS = frozenset(
     (SAP_OPERATOR_NAME, PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER, ROLLOUT_MANAGER, "aruba-hooks", "kubectl-aruba")
@@ -84,6 +85,7 @@ def find_edits(
 
     `live` may have only its metadata. Then the result can have fields whose values equal those of the manifest.
     """
+    manifest = manifest and _without_restart_marks(manifest)
     entries = live["metadata"].get("managedFields") or ()
     own = merged_fields([entry for entry in entries if entry.get("manager") == SAP_OPERATOR_NAME])
     exempt: set[tuple[str, ...]] = {("f:metadata", "f:annotations", f"f:{name}") for name in _BOOKKEEPING_ANNOTATIONS}
@@ -131,6 +133,21 @@ def describe_edits(edits: Iterable[FieldEdit]) -> str:
         change = FieldChange.CHANGED if edit.change is FieldChange.SET else edit.change  # "kubectl-set set" is unclear
         groups.setdefault((edit.manager or "somebody", change), []).append(edit.field)
     return "; ".join(f"{manager} {change} {list_first(fields)}" for (manager, change), fields in groups.items())
+
+
+def _without_restart_marks(manifest: Raw) -> Raw:
+    """The operator changes these annotations without a new manifest, so they say nothing about the last write."""
+    for path in (("metadata", "annotations"), POD_ANNOTATIONS):
+        manifest = _without_keys(manifest, path, (CONFIG_DIGESTS, RESTARTED_FOR))
+    return manifest
+
+
+def _without_keys(value: Any, path: Sequence[str], keys: Container[str]) -> Any:
+    if not isinstance(value, dict) or (path and path[0] not in value):
+        return value
+    if not path:
+        return {name: member for name, member in value.items() if name not in keys}
+    return value | {path[0]: _without_keys(value[path[0]], path[1:], keys)}
 
 
 def _is_restore(entry: Raw) -> bool:

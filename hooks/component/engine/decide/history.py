@@ -138,10 +138,29 @@ def has_nothing_to_undo(component: Component, operation: Operation) -> bool:
     return operation.nothingWritten or status.history[-1].manifests == current_digest
 
 
-def end_of_grace(component: Component, now: datetime) -> datetime:
+def end_of_grace(component: Component, now: datetime, is_retry: bool = False) -> datetime:
     """Returns when the stored status will have shown an error for long enough."""
     since = next((entry.lastTransitionTime for entry in component.status.conditions if entry.status == "False"), None)
+    if is_retry and component.spec and component.spec.retries and component.spec.retryInterval:
+        return (since or now) + timedelta(seconds=component.retry_after)
     return (since or now) + min(FAILURE_GRACE, component.timeout)
+
+
+def has_retry(component: Component, operation: Operation) -> bool:
+    limit = retry_limit(component, operation)
+    return limit < 0 or operation.retries < limit
+
+
+def retry_limit(component: Component, operation: Operation) -> int:
+    """Returns how often the operation is retried after a failure; -1 if there is no limit."""
+    spec = component.spec
+    if spec is None or operation.stage is OperationStage.DONE or operation.rollback:
+        return 0
+    if operation.type is OperationType.INSTALL:
+        return spec.retries.install if spec.retries else 0
+    if spec.retries and spec.retries.upgrade is not None:
+        return spec.retries.upgrade
+    return spec.rollback.retries if spec.rollback and spec.rollback.automatic else 0
 
 
 def rollback_operation(
@@ -152,11 +171,14 @@ def rollback_operation(
     It keeps the stored Helm hooks of the last operation until it stores its own.
     """
     status, automatic = component.status, failure is not None
+    result = last.result if automatic else None  # for a request, the caller renders the source
     rollback = Rollback(
         to=target.revision,
         failure=failure,
         intent=_intent_digest(component, automatic),
-        rejectedRevision=None if automatic else rejected_revision(last),
+        rejectedRevision=rejected_revision(last) if result or not automatic else None,
+        rejected=result.objects if result else None,
+        rejectedHooks=result.hooks if result else None,
         removed=last.rollback.removed if last.rollback else (),
     )
     changes = {
@@ -164,6 +186,7 @@ def rollback_operation(
         "stage": OperationStage.PRE_HOOKS,
         "revision": status.revision or last.revision,
         "retries": 0,
+        "result": None,
         "nothingWritten": is_unchanged_since_success(last),
         "allWritten": False,
         "rulesVersion": RULES_VERSION,
@@ -173,7 +196,7 @@ def rollback_operation(
 
 
 def rejected_revision(last: Operation) -> int:
-    """Returns the revision that a request for a rollback rejects. Going back further rejects the same revision."""
+    """Returns the revision that a rollback rejects. Going back further rejects the same revision."""
     return (last.rollback and last.rollback.rejectedRevision) or last.revision
 
 

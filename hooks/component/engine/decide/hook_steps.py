@@ -61,6 +61,8 @@ class HookEvent(NamedTuple):
     """How long a Helm hook of an earlier operation may continue to run."""
     request: str = ""
     """Identifies a requested run of the tests. Its delete policies are applied later, so that the logs can be read."""
+    attempts: tuple[str, ...] = ()
+    """The IDs of the current attempt, of which a failure records the first. By default, that of the snapshot."""
 
 
 def is_settled(item: Item) -> bool:
@@ -84,6 +86,7 @@ class _HookPlanner:
         self._event = event
         self._snapshot = snapshot
         self._hooks = {hook.key: hook for hook in event.hooks}
+        self._attempts = event.attempts or (snapshot.attempt_id,)
 
     def plan(self) -> Plan:
         for item in list(self._records.values()):
@@ -164,7 +167,7 @@ class _HookPlanner:
     def _should_retry(self, item: Item) -> bool:
         run = _run_of(item)
         deleted_by_hand = not run.expires and item.key not in self._snapshot.live
-        return run.result is HookResult.FAILED and (item.failedIn != self._snapshot.attempt_id or deleted_by_hand)
+        return run.result is HookResult.FAILED and (item.failedIn not in self._attempts or deleted_by_hand)
 
     def _new_record(self, hook: Dependent, previous: Item | None) -> Item:
         event = self._event
@@ -222,7 +225,7 @@ class _HookPlanner:
             expires = has_ttl(live) or helm.FAILED in _delete_policies(live)
             message = one_line(cause, _MAX_REASON_LENGTH)
             failure = {"result": HookResult.FAILED, "message": message, "expires": expires}
-            self._update_record(item, failure, status=Readiness.FAILED, failedIn=self._snapshot.attempt_id)
+            self._update_record(item, failure, status=Readiness.FAILED, failedIn=self._attempts[0])
             return self._build_plan(store=True)
         if is_deleting(live):  # a person has stopped it, and it starts again
             return self._start(hook, item, live)

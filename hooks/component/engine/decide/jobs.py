@@ -8,10 +8,9 @@ from datetime import datetime, timedelta
 
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.read.gitops_annotations import ARGO_HOOK
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import JOB, RUN_KINDS, has_ttl
-from hooks.component.model.names import PURGE_ORDER
+from hooks.component.model.names import ARGO_HOOK, PURGE_ORDER
 from hooks.component.model.status import Item, Key, Phase
 
 PURGE_PHASES = (Phase.SCHEDULED_FOR_COMPLETION, Phase.COMPLETING, Phase.COMPLETED)

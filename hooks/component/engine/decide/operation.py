@@ -1,9 +1,11 @@
 """Decides whether the last operation continues, or a new install or upgrade begins.
 
-An upgrade follows from a digest of the values and files in use, which the render computes. `status.revision` counts
-more changes than that, because dependencies and timeouts need it to.
+An upgrade follows from a digest of the values and files in use, which the render computes, unless they have the same
+result as before (`desired.state`). `status.revision` counts more changes, because dependencies and timeouts need that.
 """
 
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.read.digest import component_digest, short_digest
 from hooks.component.model.status import ComponentStatus, Operation, OperationStage, OperationType
 
 RULES_VERSION = 4
@@ -23,6 +25,15 @@ def began_under_older_rules(operation: Operation | None) -> bool:
     So an upgrade of the operator does not by itself write or prune anything. The next operation has the current rules.
     """
     return operation is not None and operation.rulesVersion < RULES_VERSION
+
+
+def hook_attempts(component: Raw, operation: Operation) -> tuple[str, str]:
+    """Returns the ID of the current attempt of the Helm hooks, and the ID that earlier releases have used for it.
+
+    A failed hook runs again when it changes: with the operation, a retry, the spec or an annotation, but not with files
+    that leave the result as it is.
+    """
+    return short_digest(component_digest(component, {}), operation.revision, operation.retries), operation.version
 
 
 def last_operation(status: ComponentStatus) -> Operation | None:

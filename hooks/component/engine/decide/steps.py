@@ -117,6 +117,8 @@ class Snapshot(NamedTuple):
     """The Component's `spec.timeout`."""
     operation: int = 0
     """The revision in which the current operation began."""
+    upgraded_at: datetime | None = None
+    """When that operation began, if it is an upgrade."""
     source_digest: str | None = None
     """The digest of the source's files."""
     is_installing: bool = False
@@ -177,6 +179,8 @@ class Plan(NamedTuple):
     """Asks for that confirmation."""
     remarks: tuple[Message, ...] = ()
     """Sentences about data that is kept, although the manifests no longer ask for it."""
+    edited: tuple[Key, ...] = ()
+    """The objects whose manual edits the upgrade has left in place."""
     throttled: KubeFailure | None = None
     """The 429 that has ended the writes."""
     error_code: int = 0

@@ -24,6 +24,7 @@ from hooks.component.engine.decide.past_readiness import awaits_write, has_older
 from hooks.component.engine.decide.pruning import PrunePlanner
 from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
 from hooks.component.engine.decide.records import update_records, without_rollback_marks
+from hooks.component.engine.decide.remaining_edits import find_remaining_edits
 from hooks.component.engine.decide.reverts import pause_reverted_deletions
 from hooks.component.engine.decide.schemas import find_ready_crds, is_defined_by
 from hooks.component.engine.decide.shared_crds import uses_shared_crd
@@ -78,7 +79,8 @@ def _plan_writes(planner: _WavePlanner, records: dict[Key, Item], snapshot: Snap
         return planner.build()._replace(waves_ready=True)
     pruner = PrunePlanner(records if snapshot.policies.rolls_back else without_rollback_marks(records), snapshot)
     pruner.remarks += (*planner.remarks, *planner.describe_crds_of_others())
-    return pruner.plan_pruning()._replace(waves_ready=True)
+    plan = pruner.plan_pruning()._replace(waves_ready=True)
+    return plan._replace(edited=find_remaining_edits(plan.inventory, snapshot)) if plan.done else plan
 
 
 def plan_taking_offers(inventory: Sequence[Item], snapshot: Snapshot) -> Plan:

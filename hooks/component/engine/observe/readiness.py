@@ -3,10 +3,11 @@
 import json
 import re
 from collections.abc import Callable, Mapping
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.times import parse_time
 from hooks.component.engine.observe.kstatus import (
     CURRENT,
     ReadinessResult,
@@ -19,9 +20,9 @@ from hooks.component.engine.observe.kstatus import (
 from hooks.component.engine.read.status_hints import HintFault, StatusHints, read_hints
 from hooks.component.engine.read.workloads import value_at, values_at
 from hooks.component.model.health_checks import Rule
-from hooks.component.model.kinds import API_SERVICE, CRD, DAEMON_SET, DEPLOYMENT, JOB, POD
+from hooks.component.model.kinds import API_SERVICE, CRD, DAEMON_SET, DEPLOYMENT, JOB, POD, is_custom
 from hooks.component.model.names import HOOK_RUN, SAP_OPERATOR_NAME, STATUS_HINT
-from hooks.component.model.status import Readiness
+from hooks.component.model.status import Key, Readiness
 
 REQUIRED_CONDITIONS: dict[tuple[str, str], tuple[str, ...]] = {
     CRD: ("Established", "NamesAccepted"),
@@ -29,12 +30,17 @@ REQUIRED_CONDITIONS: dict[tuple[str, str], tuple[str, ...]] = {
     JOB: ("Complete",),
 }
 """Conditions that must be True in addition. For kstatus, a Job is Current as soon as it has started."""
+REACTION_TIME = timedelta(seconds=5)
+"""The time in which a controller is expected to update the status of an object after a write."""
 ReadinessCheck = Callable[[Raw, datetime], ReadinessResult | HintFault]
 
 
 def assess_readiness(obj: Raw, now: datetime) -> ReadinessResult | HintFault:
     """Returns the readiness of a live object, and what the object waits for."""
-    return CURRENT if _is_always_ready(obj) else assess_status(obj, now)
+    if _is_always_ready(obj):
+        return CURRENT
+    result = assess_status(obj, now)
+    return (result == CURRENT and _check_age(obj, now)) or result
 
 
 def assess_status(obj: Raw, now: datetime) -> ReadinessResult | HintFault:
@@ -82,9 +88,24 @@ def assess_with_check(live: Raw, rule: Rule, result: ReadinessResult, now: datet
     is_numeric = isinstance(dict_at(live, "status").get("observedGeneration"), int)
     if outdated := check_generation(live if is_numeric else {"metadata": live["metadata"]}):
         return outdated
+    if result.ready and (too_early := _check_age(live, now)):
+        return too_early
     if result.ready and not rule.field and _hints_of(live) != StatusHints():
         return assess_status(live, now)
     return result
+
+
+def _check_age(obj: Raw, now: datetime) -> ReadinessResult | None:
+    """Distrusts the status of a custom object right after a write, if it does not say which generation it is about."""
+    meta, status = dict_at(obj, "metadata"), dict_at(obj, "status")
+    if not status or not is_custom(Key(*group_kind(obj), "", "")) or meta.get("generation", 1) == 1:
+        return None
+    if "observedGeneration" in status or any(values_at(status, "conditions", "*", "observedGeneration")):
+        return None
+    own = (entry for entry in values_at(meta, "managedFields", "*") if value_at(entry, "manager") == SAP_OPERATOR_NAME)
+    times = filter(None, (parse_time(value_at(entry, "time")) for entry in own))
+    is_recent = any(time - REACTION_TIME < now < time + REACTION_TIME for time in times)
+    return in_progress("its status has no observedGeneration, and may be older than its spec") if is_recent else None
 
 
 def _hints_of(obj: Raw) -> StatusHints | HintFault:

@@ -12,6 +12,7 @@ from hooks.component.engine.read.described import (
     field_values,
     find_successors,
     has_handed_over,
+    lacks_resource,
     referenced_key,
     resource_id,
 )
@@ -92,6 +93,8 @@ class Relations:
 
     def _targets(self, key: Key, obj: Raw, reference: Reference) -> Iterator[Key]:
         """Anybody can write a reference. Without the proof of an ID, another team could block a deletion."""
+        if reference.field.startswith("status.") and lacks_resource(key, obj, self._kinds):
+            return  # until it has a resource, the object follows its spec, whatever its status has derived from that
         kind = target_kind(key[:2], reference)
         recorded = {str(value).lower() for value in field_values(obj, reference.idField or "") if value}
         has_resource = not self._kinds[key[:2]].idField or resource_id(key, obj, self._kinds)

@@ -8,11 +8,10 @@ from collections.abc import Iterable, Sequence
 
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest
-from hooks.component.engine.read.gitops_annotations import ARGO_HOOK, ARGO_WAVE
 from hooks.component.engine.read.validation import MemberIndex
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import RUN_KINDS
-from hooks.component.model.names import APPLY_ORDER, RECONCILE_POLICY
+from hooks.component.model.names import APPLY_ORDER, ARGO_HOOK, ARGO_WAVE, DELETE_ORDER, RECONCILE_POLICY
 from hooks.component.model.status import Key
 
 _PHASE_OFFSETS = {"presync": -20_000, "sync": 0, "postsync": 20_000}
@@ -23,10 +22,10 @@ _INTEGER = re.compile(r"[-+]?[0-9]{1,18}")
 
 def with_argo_order(dependents: Sequence[Dependent]) -> tuple[Dependent, ...]:
     """Returns the dependents with their waves, and with hooks that run in each release. Own annotations win."""
-    ordered = [obj if _has_own_order(obj) else obj._replace(apply_order=_argo_wave(obj)) for obj in dependents]
+    ordered = [_in_argo_waves(obj) for obj in dependents]
     index = MemberIndex(ordered)
     release = digest(sorted(obj.digest for obj in ordered if not obj.unmanaged))
-    return tuple(_with_release_digest(_before_members(obj, index), release) for obj in ordered)
+    return tuple(_with_release_digest(_around_members(obj, index), release) for obj in ordered)
 
 
 def find_ignored_order(dependents: Iterable[Dependent]) -> list[Key]:
@@ -38,8 +37,22 @@ def _has_own_order(dependent: Dependent) -> bool:
     return APPLY_ORDER in annotations_of(dependent.body)
 
 
+def _in_argo_waves(dependent: Dependent) -> Dependent:
+    """Argo CD deletes and prunes the highest wave first."""
+    wave = _argo_wave(dependent)
+    return _with_waves(dependent, wave, -wave)
+
+
+def _with_waves(dependent: Dependent, apply_order: int, delete_order: int) -> Dependent:
+    annotations = annotations_of(dependent.body)
+    return dependent._replace(
+        apply_order=dependent.apply_order if APPLY_ORDER in annotations else apply_order,
+        delete_order=dependent.delete_order if DELETE_ORDER in annotations else delete_order,
+    )
+
+
 def _argo_wave(dependent: Dependent) -> int:
-    """A hook of several phases runs in the first one. As in Argo CD, an invalid sync wave counts as 0."""
+    """An object of several phases is applied in the first one. As in Argo CD, an invalid sync wave counts as 0."""
     phases = annotation_values(dependent.body, ARGO_HOOK) & _PHASE_OFFSETS.keys()
     offset = min((_PHASE_OFFSETS[phase] for phase in phases), default=0)
     text = annotations_of(dependent.body).get(ARGO_WAVE, "")
@@ -47,12 +60,10 @@ def _argo_wave(dependent: Dependent) -> int:
     return offset + max(-_MAX_WAVE, min(wave, _MAX_WAVE))
 
 
-def _before_members(dependent: Dependent, index: MemberIndex) -> Dependent:
-    """Moves a Namespace or a CRD into the first wave that needs it."""
-    if _has_own_order(dependent):
-        return dependent
-    waves = (member.apply_order for member in index.members_of(dependent.key, dependent.managed_types))
-    return dependent._replace(apply_order=min((dependent.apply_order, *waves)))
+def _around_members(dependent: Dependent, index: MemberIndex) -> Dependent:
+    """Moves a Namespace or a CRD into the first wave that needs it, and into the last such delete wave."""
+    group = [dependent, *index.members_of(dependent.key, dependent.managed_types)]
+    return _with_waves(dependent, min(obj.apply_order for obj in group), max(obj.delete_order for obj in group))
 
 
 def _with_release_digest(dependent: Dependent, release: str) -> Dependent:

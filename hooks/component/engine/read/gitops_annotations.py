@@ -6,7 +6,7 @@ What users have told their previous tool still counts. docs/reference/component-
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.helm import annotation_values, annotations_of
 from hooks.component.model.kinds import JOB
-from hooks.component.model.names import RESOURCE_POLICY
+from hooks.component.model.names import ARGO_HOOK, RESOURCE_POLICY
 from hooks.component.model.policies import UpdatePolicy
 from hooks.component.model.status import Key
 
@@ -15,8 +15,6 @@ FLUX_RECONCILE = "kustomize.toolkit.fluxcd.io/reconcile"
 FLUX_SSA = "kustomize.toolkit.fluxcd.io/ssa"
 FLUX_DRIFT = "helm.toolkit.fluxcd.io/driftDetection"
 ARGO_OPTIONS = "argocd.argoproj.io/sync-options"
-ARGO_HOOK = "argocd.argoproj.io/hook"
-ARGO_WAVE = "argocd.argoproj.io/sync-wave"
 PROTECTING_KEYS = (RESOURCE_POLICY, FLUX_PRUNE, ARGO_OPTIONS)
 """The labels and annotations that can protect an object from deletion."""
 _KEEPING_KEYS = frozenset({*PROTECTING_KEYS, FLUX_RECONCILE, FLUX_SSA})

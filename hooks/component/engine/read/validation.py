@@ -13,7 +13,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.read.annotations import AnnotationReader, own_delete_policy, read_interval
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import object_digest
-from hooks.component.engine.read.gitops_annotations import ARGO_HOOK, is_create_only
+from hooks.component.engine.read.gitops_annotations import is_create_only
 from hooks.component.engine.read.ignore_rules import fields_left_to_cluster, pointers_for
 from hooks.component.engine.read.known_kinds import KindDefinition, KnownKinds, Scope, UnknownKind, read_kind_definition
 from hooks.component.engine.read.manifest import Manifest, read_manifest
@@ -23,7 +23,7 @@ from hooks.component.model.advisor import Advisor
 from hooks.component.model.descriptions import Kinds, default_kinds
 from hooks.component.model.faults import Fault, format_value, invalid
 from hooks.component.model.helm import annotation_values, annotations_of
-from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, SERVING_KINDS, covers_kind, has_ttl
+from hooks.component.model.kinds import API_SERVICE, CRD, JOB, NAMESPACE, RUN_KINDS, SERVING_KINDS, covers_kind, has_ttl
 from hooks.component.model.messages import explain
 from hooks.component.model.policies import (
     AdoptionPolicy,
@@ -41,6 +41,11 @@ MAX_OBJECTS = 3500
 """Limits the inventory. etcd refuses a Component with about 3,700 objects."""
 
 DEFAULT_REAPPLY = timedelta(hours=1)
+_UNSUPPORTED_HOOK_KINDS = (
+    *(("argoproj.io", kind) for kind in ("Workflow", "AnalysisRun")),
+    *(("tekton.dev", kind) for kind in ("PipelineRun", "TaskRun")),
+)
+"""Their objects run once. Argo CD creates them again in each sync, and waits for their result."""
 
 
 class DependentDefaults(NamedTuple):
@@ -176,24 +181,33 @@ def check_pruning(
 def check_argo_hooks(
     inventory: Sequence[Item], dependents: Sequence[Dependent], chart: bool, defaults: DependentDefaults
 ) -> Fault | None:
-    """Refuses new objects that Argo CD would create only at some point of a sync or a deletion.
+    """Refuses new objects that Argo CD would create only at some point of a sync or a deletion, unless we do that too.
 
     Helm applies such objects of a chart with all others, so there only those for a deletion or a failure are refused.
+    With `spec.argoOrder`, such a Job would run in each release, so it is also refused if it has run before.
     """
-    recorded = {item.key for item in inventory}
+    digests = {item.key: item.digest for item in inventory}
     faults: list[Message | str] = []
     without_wave: list[str] = []
     for dependent in dependents:
-        events = annotation_values(dependent.body, ARGO_HOOK)
-        if not events or dependent.unmanaged or dependent.key in recorded:
+        key, events = dependent.key, annotation_values(dependent.body, names.ARGO_HOOK)
+        if not events or dependent.unmanaged:
             continue
+        hook = f"{key} is an Argo CD hook ({names.ARGO_HOOK} or {names.HOOK})"
         if events - {"presync", "sync", "postsync"}:
-            hook = f"{dependent.key} is an Argo CD hook ({ARGO_HOOK}), but would be applied like any other object"
-            faults.append(f"{hook}: make it a delete or rollback hook of a chart ({names.HOOK}), or remove it")
+            if key not in digests or (defaults.argo_order and digests[key] != dependent.digest):
+                step = f"make it a delete or rollback hook of a chart ({names.HOOK}), or remove it"
+                faults.append(f"{hook} for a deletion or a failure, but would be applied like any other object: {step}")
+        elif key in digests:
+            continue
+        elif defaults.argo_order and key[:2] in _UNSUPPORTED_HOOK_KINDS:
+            faults.append(f"{hook}, but only a Job or a Pod can run in each release: start it from a Job")
+        elif defaults.argo_order and key[:2] in RUN_KINDS and len(events) > 1:
+            faults.append(f"{hook} of several phases, but would run in only one: use one {key.kind} for each phase")
         elif not (chart or defaults.argo_order or names.APPLY_ORDER in annotations_of(dependent.body)):
-            without_wave.append(str(dependent.key))
-    if without_wave:
-        cause = f"These hooks of Argo CD ({ARGO_HOOK}) would be applied like other objects: {list_first(without_wave)}"
+            without_wave.append(str(key))
+    if listed := list_first(without_wave):
+        cause = f"These hooks of Argo CD ({names.ARGO_HOOK}) would be applied like other objects: {listed}"
         faults.append(
             explain(cause, defaults.advisor.for_component(remedies.USE_ARGO_ORDER, remedies.ARGO_ORDER_PATCH))
         )

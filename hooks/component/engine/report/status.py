@@ -7,6 +7,7 @@ After an error, the pause is as long as the error has lasted, from 1 s to 5 minu
 of 1 to 5 %, so that Components do not stay due at the same time.
 """
 
+from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -28,7 +29,7 @@ from hooks.component.model.health_checks import HEALTH_CHECK_INTERVAL, kinds_tha
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.source_revisions import source_revisions
 from hooks.component.model.spec import ApiModel
-from hooks.component.model.status import Reason, State
+from hooks.component.model.status import HookResult, Item, Key, OperationStage, Reason, State
 
 MAX_POLL_DELAY = 10.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
@@ -48,7 +49,8 @@ def build_reply(
     changes = attempt_fields(stored, outcome.attempt, now) | _record_fields(component, outcome)
     changes["lastHandledReconcileAt"] = reconcile_at
     deleting = component.raw["metadata"].get("deletionTimestamp")
-    changes["processingSince"] = since = None if deleting else _processing_since({**stored, **changes}, outcome, now)
+    since = None if deleting else _processing_since(component, {**stored, **changes}, outcome, now)
+    changes["processingSince"] = since
     without_timeout = outcome
     if isinstance(component, Component):
         outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
@@ -128,11 +130,25 @@ def _dump(part: ApiModel) -> Raw:
     return part.model_dump(mode="json", exclude_defaults=True)
 
 
-def _processing_since(status: Raw, outcome: Outcome, now: datetime) -> Any:
+def _has_next_step(component: Component | UnreadableComponent, outcome: Outcome) -> bool:
+    """Says whether the pass has reached another stage or Helm hook. As with Helm, each gets the whole timeout."""
+    if not isinstance(component, Component) or component.status.operation is None or outcome.operation is None:
+        return False
+    before, after = component.status.operation, outcome.operation
+    has_next_stage = before.stage is not after.stage and after.stage is not OperationStage.DONE
+    return has_next_stage or bool(_reached_runs(outcome.hooks or ()) - _reached_runs(component.hooks))
+
+
+def _reached_runs(hooks: Iterable[Item]) -> set[tuple[Key, str, bool]]:
+    started = ((item.key, item.hook) for item in hooks if item.hook and item.lastAppliedAt)
+    return {(key, run.id, run.result is HookResult.SUCCEEDED) for key, run in started}
+
+
+def _processing_since(component: Component | UnreadableComponent, status: Raw, outcome: Outcome, now: datetime) -> Any:
     """Returns the time since when objects are applied but not ready."""
     if outcome.state is State.READY or outcome.reason is Reason.SUSPENDED:
         return None
-    earlier = None if outcome.resets_timeout else status.get("processingSince")
+    earlier = None if outcome.resets_timeout or _has_next_step(component, outcome) else status.get("processingSince")
     return earlier or (format_time(now) if outcome.waits_for_objects else None)
 
 

@@ -55,7 +55,7 @@ class MoveJudge:
         if old.holder != new.holder or words_of(old.path) != words_of(new.path):
             return False
         before, after = self._counts
-        shared = set(_marks(old)) & set(_marks(new)) if _extends(old.label, new.label) else ()
+        shared = set(_marks(old)) & set(_marks(new)) if _has_same_setting(old, new) else ()
         is_unique = any(before[old.field, mark] <= 1 == after[new.field, mark] for mark in shared)
         return is_unique or (old.line, old.block) == (new.line, new.block)
 
@@ -64,7 +64,7 @@ class MoveJudge:
         before, after = move
         if not (_name_words(after) - _name_words(before)).isdisjoint(self._value_words):
             return False
-        if not any(_extends(old.path, new.path) and _extends(old.label, new.label) for old, new in product(*move)):
+        if not any(_extends(old.path, new.path) and _has_same_setting(old, new) for old, new in product(*move)):
             return False  # as from `cache-password` to `queue-password`
         fit, holders = _fit(before, after), {place.holder for place in before}
         for other_before, other_after in (other for other in all_renames if other is not move):
@@ -99,6 +99,12 @@ def _find_headings(value: str, text: str) -> Iterator[set[str]]:
             parents.append((depth, content))
         elif _NAMED_ITEM.fullmatch(line):
             parents.append((start, content))
+
+
+def _has_same_setting(old: Place, new: Place) -> bool:
+    """Compares the names before two values. The scheme of a URL, or a prefix such as `v1-`, names no user."""
+    labels = (place.label.rpartition("://")[2] for place in (old, new))
+    return _extends(*(label if re.search(r"[=:>\s]", label) else "" for label in labels))
 
 
 def _extends(text: str, other: str) -> bool:

@@ -23,7 +23,7 @@ from hooks.component.render.helm.dialect import SERVED_PREFIX, Dialect
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.helm.functions import api_versions
 from hooks.component.render.helm.ignore import apply_helmignore
-from hooks.component.render.job import RenderContext, RenderJob
+from hooks.component.render.job import RenderContext, RenderJob, values_digest
 
 _VERSION_CHECK_PATH = "templates/~operator"
 """Helm's commands check `kubeVersion`, but its engine does not. The engine renders files in reverse name order."""
@@ -75,6 +75,7 @@ def render_chart(
 
     dialect = Dialect(job, context)
     files = _prepare_chart(_unpack(job, chart), job.folder, (), dialect)
+    context.defaults = values_digest(_read_yaml(chart, job.folder, "values.yaml"))
     if job.chart_version:
         files[CHART_FILE] = _with_version_of_flux(files, job)
     context.blank = all(is_blank(decode_text(content)) for path, content in files.items() if _MANIFEST.fullmatch(path))
@@ -96,7 +97,9 @@ def render_chart(
     only_in_folder = {key: crd for key, crd in crds.items() if key not in in_templates}
     shared = only_in_folder if job.skip_crds else crds
     context.crds = [name for kind, name in shared if kind == "CustomResourceDefinition"]
-    return translate_annotations([*only_in_folder.values(), *objects], job.rollback_hooks, job.test_hooks)
+    return translate_annotations(
+        [*only_in_folder.values(), *objects], job.rollback_hooks, job.test_hooks, job.argo_order
+    )
 
 
 def _kind_and_name(obj: Raw) -> tuple[str, str]:
@@ -246,7 +249,7 @@ def _without_rejecting_keywords(schema: Any, has_names: bool = False) -> Any:
 
 
 def translate_annotations(
-    objects: list[dict[str, Any]], rollback_hooks: bool, test_hooks: bool = False
+    objects: list[dict[str, Any]], rollback_hooks: bool, test_hooks: bool = False, argo_order: bool = False
 ) -> list[dict[str, Any]]:
     """Drops the Helm hooks that cannot run, and sets the delete policy. Helm also skips unknown events."""
     result, runnable = [], EVENTS.union(ROLLBACK_EVENTS if rollback_hooks else (), TEST_EVENTS if test_hooks else ())
@@ -260,7 +263,8 @@ def translate_annotations(
                         "add it with spec.postBuild.patches"
                     )
             events = annotation_values(item, names.HOOK)
-            if events and (events.isdisjoint(runnable) or events - _KNOWN_EVENTS):
+            is_for_argo = argo_order and names.ARGO_HOOK in annotations
+            if events and not is_for_argo and (events.isdisjoint(runnable) or events - _KNOWN_EVENTS):
                 continue
             if "keep" in annotation_values(item, names.RESOURCE_POLICY):
                 annotations[names.DELETE_POLICY] = "orphan"

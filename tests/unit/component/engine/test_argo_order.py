@@ -6,9 +6,8 @@ import pytest
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.engine.read.argo_order import find_ignored_order, with_argo_order
-from hooks.component.engine.read.gitops_annotations import ARGO_HOOK, ARGO_WAVE
 from hooks.component.engine.read.validation import read_dependents
-from hooks.component.model.names import APPLY_ORDER, RECONCILE_POLICY
+from hooks.component.model.names import APPLY_ORDER, ARGO_HOOK, ARGO_WAVE, RECONCILE_POLICY
 from tests.unit.component.engine.manifests import SERVED, component_defaults
 
 WITH_JOBS = ApiResources([*SERVED, ApiResource("batch", "v1", "Job", "jobs", namespaced=True)])

@@ -112,7 +112,14 @@ def with_deps(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
             "spec.runTests is not set",
         ),
         (HELM_RELEASE, {"upgrade": {"remediation": {"retries": 2}}}, {"rollback": {"history": 5, "retries": 2}}, ""),
-        (HELM_RELEASE, {"upgrade": {"remediation": {"retries": -1}}}, {"rollback": None}, "does not roll back"),
+        (HELM_RELEASE, {"upgrade": {"remediation": {"retries": -1}}}, {"retries": {"upgrade": -1}}, ""),
+        (HELM_RELEASE, {"install": {"remediation": {"retries": 3}}}, {"retries": {"install": 3}}, "uninstall"),
+        (
+            HELM_RELEASE,
+            {action: {"strategy": {"name": "RetryOnFailure"}} for action in ("install", "upgrade")},
+            {"retries": {"install": -1, "upgrade": -1}, "retryInterval": "5m", "rollback": None},
+            "",
+        ),
         (HELM_RELEASE, {"maxHistory": 50}, {"rollback": {"history": 10, "automatic": False}}, ""),  # 10 at most
         (
             HELM_RELEASE,
