@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked
 from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.text import normalize_text
@@ -302,7 +302,7 @@ async def _render_source(
     raw, now = component.raw, ports.clock.now()
     # The other renders must not displace the real one from the cache.
     variants = {"live": view is None, "hidden": is_hidden is not None, "found": bool(request.found_values)}
-    variants["comparison"] = request.is_comparison
+    variants[f"as revision {dig(raw, 'status', 'operation', 'revision')}"] = request.is_comparison
     cache_key = "/".join((component.uid, *(name for name, applies in variants.items() if applies)))
     read_missing = partial(_read_missing_secret, component, owner, request.release, ports, deadline)
     try:

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from hooks.component.render.generated.calls import GUESSED, Call, CallTable, Field, Place, site_of
 from hooks.component.render.generated.fields import words_of
+from hooks.component.render.generated.lines import values_at
 
 Places = Mapping[str, Sequence[Place]]
 """The places of each call, by its position."""
@@ -42,7 +43,8 @@ class Layout:
         text = self._texts.get(place.field)
         if text is None or place.field not in self._new_lines:
             return text is not None
-        return bool(place.label) and place.label in text and place.line not in self._new_lines[place.field]
+        has_line = bool(place.label and values_at(place, text))
+        return has_line and place.line not in self._new_lines[place.field]
 
 
 def is_guessed(places: Iterable[Place]) -> bool:

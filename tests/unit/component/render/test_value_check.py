@@ -223,6 +223,14 @@ def test_a_new_label_does_not_excuse_the_loss_of_a_value(stored):
     assert Effect.OVERWRITTEN in verdicts(stored, [call("password2", BOB)], holder("bob=password2", "ann=password1"))
 
 
+@pytest.mark.parametrize(
+    ("line", "effects"), [("ADMIN_PASS=new", {Effect.REPLACED}), ("PASS=own\nADMIN_PASS=new", set())]
+)
+def test_a_value_is_dropped_unless_its_own_line_has_a_supplied_one(line, effects):
+    stored, new = {"one.1": call("old", env("PASS"))}, {"two.1": call("new", env("MY_PASS"))}
+    assert verdicts(stored, new, holder(line, None)) == effects
+
+
 def test_a_user_may_return_to_a_file_while_another_one_leaves_it():
     stored, new = [call("password1", ANN), call("password2", BOB, is_retired=True)], [call("password2", BOB)]
     assert verdicts(stored, new, holder("bob=password2", "ann=password1")) == set()
