@@ -10,6 +10,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.incidents.chart_sides import ImportedComponents
 from tests.e2e.incidents.drills import DRILLS
 from tests.e2e.incidents.environment import CONTROLLERS_WITH_QUOTAS, drill_environment
 from tests.e2e.incidents.playing import Pace, play_all
@@ -30,6 +31,6 @@ def cluster_with_quotas(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Co
 async def test_each_drill_ends_as_expected(cluster_with_quotas: ControlPlane) -> None:
     """The drills are one test, because they mostly wait and can share a control plane."""
     async with drill_environment(cluster_with_quotas) as env:
-        results = await play_all(env, DRILLS, [Components], PACE)
+        results = await play_all(env, DRILLS, [Components, ImportedComponents], PACE)
     surprises = [text for result in results if (text := result.describe_surprises())]
     assert not surprises, "\n".join(surprises)

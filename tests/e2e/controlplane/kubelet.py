@@ -6,7 +6,7 @@
 | | `never` | runs until it is deleted | is never ready |
 | | `failed` | fails at once | crashes |
 | `simulated/exit-code` | a number, by default `0` | ends with this code | |
-| `simulated/needs-config-map` | a name | | does not start until this ConfigMap exists |
+| `simulated/needs-config-map` | a name | fails without this ConfigMap | does not start until this ConfigMap exists |
 
 They are on the Pod or on its workload. The real controllers derive the status of the workloads from that of the Pods.
 """
@@ -107,6 +107,8 @@ class Kubelet:
     async def _run_to_completion(self, run: Run, annotations: Object, since: str, deleted: asyncio.Event) -> None:
         setting = annotations.get(READY_AFTER, "0s")
         seconds, code = (0.0, 1) if setting == FAILED else (parse_delay(setting), int(annotations.get(EXIT_CODE, 0)))
+        if NEEDS_CONFIG_MAP in annotations and not await self._has_config_map(run.pod, annotations[NEEDS_CONFIG_MAP]):
+            seconds, code = 0.0, 1
         for restarts in count():
             await self._write_status(run.pod, pod_status.running(run.pod, since, ready=True, restarts=restarts))
             await _pause(seconds, deleted)
@@ -130,11 +132,14 @@ class Kubelet:
         await self._write_status(run.pod, pod_status.running(run.pod, since, ready=True))
 
     async def _wait_for_config_map(self, pod: Object, name: str, since: str, deleted: asyncio.Event) -> None:
-        path = f"/api/v1/namespaces/{pod['metadata']['namespace']}/configmaps/{name}"
         status = pod_status.waiting(pod, since, "CreateContainerConfigError", f'configmap "{name}" not found')
-        while (await self._kube.get(path)).status_code == 404:
+        while not await self._has_config_map(pod, name):
             await self._write_status(pod, status)
             await _pause(BACKOFF, deleted)
+
+    async def _has_config_map(self, pod: Object, name: str) -> bool:
+        path = f"/api/v1/namespaces/{pod['metadata']['namespace']}/configmaps/{name}"
+        return (await self._kube.get(path)).status_code != 404
 
     async def _end(self, run: Run, since: str, code: int) -> Object:
         run.end, run.code = time.monotonic(), code

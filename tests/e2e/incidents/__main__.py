@@ -11,6 +11,7 @@ from argparse import ArgumentParser
 from collections import Counter
 
 from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
+from tests.e2e.incidents.chart_sides import HelmReleases, ImportedComponents
 from tests.e2e.incidents.drill import Drill
 from tests.e2e.incidents.drills import DRILLS
 from tests.e2e.incidents.environment import CONTROLLERS_WITH_QUOTAS, HAS_FLUX, drill_environment
@@ -32,7 +33,7 @@ def main() -> int:
         parser.error(f'"{unknown[0]}" is not a drill: choose from {", ".join(known)}')
     drills = [drill for drill in DRILLS if not names or drill.name in names]
     if not HAS_FLUX:
-        print("SOURCE_CONTROLLER or KUSTOMIZE_CONTROLLER is not set, so Flux is left out", file=sys.stderr)
+        print("Set SOURCE_CONTROLLER, KUSTOMIZE_CONTROLLER and HELM_CONTROLLER to compare with Flux", file=sys.stderr)
     with temporary_control_plane(controllers=CONTROLLERS_WITH_QUOTAS) as cluster:
         results = asyncio.run(_play(cluster, drills))
     verdicts = _print_table(drills, results)
@@ -44,7 +45,7 @@ async def _play(cluster: ControlPlane, drills: list[Drill]) -> list[Result]:
     def print_progress(result: Result) -> None:
         print(f"{result.drill} ({result.side}) has ended after {result.seconds:.0f} s", file=sys.stderr)
 
-    sides = [Components, Kustomizations] if HAS_FLUX else [Components]
+    sides = [Components, ImportedComponents, *([Kustomizations, HelmReleases] if HAS_FLUX else [])]
     async with drill_environment(cluster, with_flux=HAS_FLUX) as env:
         return await play_all(env, drills, sides, PACE, print_progress)
 

@@ -14,6 +14,8 @@ class Drill(NamedTuple):
     """Seconds, for a drill whose result changes if a slow machine lets a healthy rollout reach the timeout."""
     only_ours: bool = False
     """The drill needs something that a Kustomization lacks."""
+    has_chart: bool = False
+    """The drill publishes a chart, for a HelmRelease and for the Component that `import --flux` makes of it."""
     runs_alone: bool = False
     """The drill disturbs the whole cluster."""
 

@@ -6,8 +6,9 @@ import json
 import os
 from collections import Counter
 from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
 from itertools import cycle
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from hooks.common.http import AsyncClient, clients
@@ -28,8 +29,9 @@ from tests.support.waiting import REAL_TIMEOUT
 CONTROLLERS_WITH_QUOTAS = (*CONTROLLERS, "resourcequota-controller")
 """The controllers that the control plane of the drills must run."""
 KUSTOMIZE_CONTROLLER = os.environ.get("KUSTOMIZE_CONTROLLER", "")
-HAS_FLUX = bool(KUSTOMIZE_CONTROLLER and controller.BINARY)
-FLUX_FLAGS = ("--metrics-addr=0", "--health-addr=0", "--no-remote-bases", "--requeue-dependency=2s", "--concurrent=64")
+HELM_CONTROLLER = os.environ.get("HELM_CONTROLLER", "")
+HAS_FLUX = bool(KUSTOMIZE_CONTROLLER and HELM_CONTROLLER and controller.BINARY)
+FLUX_FLAGS = ("--metrics-addr=0", "--health-addr=0", "--requeue-dependency=2s", "--concurrent=64")
 """With these addresses, the controller listens on no socket. Each health check occupies a worker until it ends."""
 REPLICAS = 2
 
@@ -40,6 +42,7 @@ class WebhookService:
     def __init__(self, replicas: list[Replica]) -> None:
         self.passes: Counter[tuple[str, str]] = Counter()
         """How many passes have begun, by the Namespace and name of the Component."""
+        self.replicas = replicas
         self._turns = cycle(replicas)
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
@@ -57,11 +60,29 @@ class WebhookService:
         await next(self._turns)(scope, receive_and_count, send)
 
 
+class FluxController:
+    """The process of one of Flux's controllers. It runs from `start` until the end of the stack."""
+
+    def __init__(self, stack: AsyncExitStack, cluster: ControlPlane, *command: str) -> None:
+        self._cluster = cluster
+        self._command = [*command, *FLUX_FLAGS]
+        self._running = stack.enter_context(ExitStack())
+
+    def start(self) -> None:
+        """Kills an earlier process first."""
+        folder = self._cluster.folder
+        env = {"KUBECONFIG": str(self._cluster.admin), "HOME": str(folder), "TMPDIR": str(folder)}
+        self._running.close()
+        log = folder / f"{Path(self._command[0]).name}.log"
+        self._running.enter_context(background_process(self._command, log, env=env))
+
+
 class Environment(NamedTuple):
     cluster: ControlPlane
     kube: AsyncClient
     sources: FakeSourceController
     webhooks: WebhookService
+    helm_controller: FluxController
 
 
 @asynccontextmanager
@@ -74,11 +95,15 @@ async def drill_environment(cluster: ControlPlane, *, with_flux: bool = False) -
         await install_components(kube)
         await stack.enter_async_context(ready_projects(admin))
         sources = await _start_sources(stack, admin, cluster)
+        helm_controller = FluxController(stack, cluster, HELM_CONTROLLER)
         if with_flux:
-            await _start_kustomize_controller(stack, admin, cluster)
+            await _install_kind(admin, "Kustomization", "KUSTOMIZE_CONTROLLER_CRDS")
+            await _install_kind(admin, "HelmRelease", "HELM_CONTROLLER_CRDS")
+            FluxController(stack, cluster, KUSTOMIZE_CONTROLLER, "--no-remote-bases").start()
+            helm_controller.start()
         await stack.enter_async_context(kubelet(cluster))
         webhooks = await _start_operator(stack, cluster)
-        yield Environment(cluster, kube, sources, webhooks)
+        yield Environment(cluster, kube, sources, webhooks, helm_controller)
 
 
 async def _start_sources(stack: AsyncExitStack, admin: Admin, cluster: ControlPlane) -> FakeSourceController:
@@ -94,13 +119,9 @@ async def _start_sources(stack: AsyncExitStack, admin: Admin, cluster: ControlPl
     return sources
 
 
-async def _start_kustomize_controller(stack: AsyncExitStack, admin: Admin, cluster: ControlPlane) -> None:
-    crds = definitions("KUSTOMIZE_CONTROLLER_CRDS") or flux_definitions("Kustomization")
-    await admin.apply(*crds)
-    await admin.until_served("Kustomization")
-    env = {"KUBECONFIG": str(cluster.admin), "HOME": str(cluster.folder), "TMPDIR": str(cluster.folder)}
-    log = cluster.folder / "kustomize-controller.log"
-    stack.enter_context(background_process([KUSTOMIZE_CONTROLLER, *FLUX_FLAGS], log, env=env))
+async def _install_kind(admin: Admin, kind: str, variable: str) -> None:
+    await admin.apply(*(definitions(variable) or flux_definitions(kind)))
+    await admin.until_served(kind)
 
 
 async def _start_operator(stack: AsyncExitStack, cluster: ControlPlane) -> WebhookService:
@@ -114,6 +135,6 @@ async def _start_operator(stack: AsyncExitStack, cluster: ControlPlane) -> Webho
         replicas.append(replica)
     webhooks = WebhookService(replicas)
     server = await stack.enter_async_context(serving(webhooks))
-    controllers = all_controllers(operator_names(server.url, ("gitrepositories",)))
+    controllers = all_controllers(operator_names(server.url, ("gitrepositories", "ocirepositories")))
     await stack.enter_async_context(metacontroller(cluster, controllers, cluster.folder))
     return webhooks

@@ -1,4 +1,4 @@
-"""The objects that the drills commit. They name no Namespace, because each run of a drill has its own."""
+"""The objects that the drills commit. Most name no Namespace, because each run of a drill has its own."""
 
 from __future__ import annotations
 
@@ -27,15 +27,15 @@ def manifest(api_version: str, kind: str, name: str, **fields: object) -> Object
 
 
 def in_namespace(obj: Object, namespace: str) -> Object:
-    """Returns a copy of a namespaced object with this Namespace, and any other object unchanged."""
+    """Returns a copy of a namespaced object with this Namespace as its default, and any other object unchanged."""
     if obj["kind"] in CLUSTER_SCOPED:
         return obj
-    return obj | {"metadata": obj["metadata"] | {"namespace": namespace}}
+    return obj | {"metadata": {"namespace": namespace} | obj["metadata"]}
 
 
 def in_wave(obj: Object, wave: int) -> Object:
     """Returns a copy of the object for this apply wave. Flux ignores the annotation."""
-    return _annotated(obj, APPLY_ORDER, str(wave))
+    return annotated(obj, APPLY_ORDER, str(wave))
 
 
 def image(tag: str) -> str:
@@ -72,11 +72,13 @@ def stateful_set(name: str, tag: str = "1") -> Object:
     return deployment(name, tag) | {"kind": "StatefulSet"}
 
 
-def pre_upgrade_hook(name: str, ends_after: str = "0s") -> Object:
-    metadata = {"labels": {"app": name}, "annotations": {READY_AFTER: ends_after}}
+def hook(name: str, event: str, ends_after: str = "0s", needs: Object | None = None) -> Object:
+    """Returns a Job that is a Helm hook. It fails at once if the ConfigMap `needs` is missing."""
+    annotations = {READY_AFTER: ends_after} | ({NEEDS_CONFIG_MAP: needs["metadata"]["name"]} if needs else {})
+    metadata = {"labels": {"app": name}, "annotations": annotations}
     template = {"metadata": metadata, "spec": pod_spec("1") | {"restartPolicy": "Never"}}
-    job = manifest("batch/v1", "Job", name, spec={"template": template})
-    return _annotated(job, HOOK, "pre-upgrade")
+    job = manifest("batch/v1", "Job", name, spec={"template": template, "backoffLimit": 0})
+    return annotated(job, HOOK, event)
 
 
 def config_map(name: str, text: str = "1") -> Object:
@@ -177,10 +179,10 @@ def widget(namespace: str, **spec: str) -> Object:
     return manifest(f"{_group_of(namespace)}/v1", "Widget", "widget", spec=spec)
 
 
-def _annotated(obj: Object, name: str, value: str) -> Object:
-    annotated = deepcopy(obj)
-    annotated["metadata"].setdefault("annotations", {})[name] = value
-    return annotated
+def annotated(obj: Object, name: str, value: str) -> Object:
+    copy = deepcopy(obj)
+    copy["metadata"].setdefault("annotations", {})[name] = value
+    return copy
 
 
 def _group_of(namespace: str) -> str:

@@ -141,7 +141,7 @@ class DrillNamespace:
 
     def _collection(self, obj: Object) -> str:
         root = "apis" if "/" in obj["apiVersion"] else "api"
-        scope = "" if obj["kind"] in CLUSTER_SCOPED else f"/namespaces/{self.name}"
+        scope = "" if obj["kind"] in CLUSTER_SCOPED else f"/namespaces/{obj['metadata'].get('namespace', self.name)}"
         return f"/{root}/{obj['apiVersion']}{scope}/{_plural(obj['kind'])}"
 
 

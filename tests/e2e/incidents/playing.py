@@ -47,9 +47,12 @@ async def play_all(
 
     results = []
     for batch in _divide(drills):
-        runs = [play(drill, side) for drill in batch for side in sides if side is Components or not drill.only_ours]
-        results += await asyncio.gather(*runs)
+        results += await asyncio.gather(*(play(drill, side) for drill in batch for side in sides if _fits(drill, side)))
     return results
+
+
+def _fits(drill: Drill, side: type[Side]) -> bool:
+    return drill.has_chart == side.DEPLOYS_CHARTS and (issubclass(side, Components) or not drill.only_ours)
 
 
 def _divide(drills: Sequence[Drill]) -> list[list[Drill]]:
@@ -62,7 +65,7 @@ def _divide(drills: Sequence[Drill]) -> list[list[Drill]]:
 async def _play(env: Environment, drill: Drill, side_type: type[Side], pace: Pace) -> Result:
     timeout = max(pace.timeout, drill.min_timeout)
     namespace = DrillNamespace(env.kube, f"{side_type.NAME}-{drill.name}")
-    repository = DrillRepository(env.sources, namespace)
+    repository = DrillRepository(env.sources, namespace, "OCIRepository" if drill.has_chart else "GitRepository")
     side = side_type(env, namespace, repository, timeout)
     run = Run(side, namespace, repository, patience=max(pace.min_patience, PATIENT_TIMEOUTS * timeout))
     began = time.monotonic()

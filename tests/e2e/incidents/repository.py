@@ -1,4 +1,4 @@
-"""The Git repository of one run of a drill, with its GitRepository object."""
+"""The repository of one run of a drill, with its GitRepository or OCIRepository."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ REQUESTED_AT = "reconcile.fluxcd.io/requestedAt"
 class DrillRepository:
     """Each commit has a tag: `v1`, `v2` and so on."""
 
-    def __init__(self, sources: FakeSourceController, namespace: DrillNamespace) -> None:
-        self.source = Repository("repository", namespace=namespace.name)
+    def __init__(self, sources: FakeSourceController, namespace: DrillNamespace, kind: str) -> None:
+        self.source = Repository("repository", kind, namespace.name)
         self.revision = ""
-        """The revision that the GitRepository shows."""
+        """The revision that the source shows."""
         self._sources = sources
         self._namespace = namespace
         self._commits = 0
@@ -40,8 +40,13 @@ class DrillRepository:
         await self._sources.select(self.source, tag)
         self.revision = self._sources.revision(self.source, tag)
 
+    async def take_down(self) -> None:
+        """Lets the server respond with errors, and returns when the source shows that."""
+        self._sources.down.add(self.source)
+        await self._request_fetch("down")
+
     async def _request_fetch(self, tag: str) -> None:
         """Does what the webhook of a Git server does. Polling so many repositories would keep the machine busy."""
-        git_repository = manifest(f"{GROUP}/v1", self.source.kind, self.source.name)
-        await self._namespace.patch(git_repository, {"metadata": {"annotations": {REQUESTED_AT: tag}}})
+        source = manifest(f"{GROUP}/v1", self.source.kind, self.source.name)
+        await self._namespace.patch(source, {"metadata": {"annotations": {REQUESTED_AT: tag}}})
         await self._sources.fetch(self.source)

@@ -50,9 +50,9 @@ class Run:
         self.side = side
         self.namespace = namespace
         self.observations: list[Observation] = []
-        self.as_chart = False
-        """Whether the manifests are committed as the templates of a chart, which only a Component can deploy."""
-        self._repository = repository
+        self.as_chart = side.DEPLOYS_CHARTS
+        """Whether the manifests are committed as the templates of a chart, which a Kustomization cannot deploy."""
+        self.repository = repository
         self._patience = patience
         self._files: dict[str, str] = {}
         self._applications: list[str] = []
@@ -64,20 +64,26 @@ class Run:
 
     async def create_application(self, name: str, **options: object) -> None:
         """Creates the application for a folder, and waits until it is Ready."""
+        await self.start_application(name, **options)
+        await self.wait_for(is_ready(name))
+
+    async def start_application(self, name: str, **options: object) -> None:
         self._applications.append(name)
         await self.namespace.apply(self.side.application(name, Options(**options)))
-        await self.wait_for(is_ready(name))
 
     async def commit(self, *objects: Object, **other_folders: Iterable[Object]) -> None:
         """Replaces all manifests. The keywords name the folders of further applications."""
         self._files = {}
         for folder, manifests in {APP: objects, **other_folders}.items():
             self._files |= self._files_of(folder, manifests)
-        await self._repository.commit(self._files)
+        await self.repository.commit(self._files)
 
     async def commit_readme(self, text: str) -> None:
         """Makes a commit that changes a file beside the manifests."""
-        await self._repository.commit(self._files | {f"{APP}/README.md": text})
+        await self.repository.commit(self._files | {f"{APP}/README.md": text})
+
+    async def commit_broken_template(self, text: str) -> None:
+        await self.repository.commit(self._files | {f"{APP}/templates/broken.yaml": text})
 
     async def commit_and_wait(self, *objects: Object) -> None:
         """Commits, and waits until the application has a result for that commit, whether good or bad."""

@@ -1,6 +1,6 @@
-"""The two tools that a drill can use: Components, and Flux's Kustomizations.
+"""The tools that a drill can use: Components, and Flux's Kustomizations. `chart_sides` has those for charts.
 
-An *application* is one Component or Kustomization. It deploys the folder of the repository that has its name.
+An *application* is one object of such a tool. It deploys the folder of the repository that has its name.
 """
 
 from __future__ import annotations
@@ -48,6 +48,8 @@ class Options(NamedTuple):
     depends_on: str = ""
     rollback: str = ""
     """Either `automatic` or `manual`. A Kustomization has no such setting."""
+    runs_tests: bool = False
+    values_secret: str = ""
 
 
 class Side(ABC):
@@ -56,6 +58,7 @@ class Side(ABC):
     NAME: ClassVar[str]
     API_VERSION: ClassVar[str]
     KIND: ClassVar[str]
+    DEPLOYS_CHARTS: ClassVar[bool] = False
 
     def __init__(self, env: Environment, namespace: DrillNamespace, repository: DrillRepository, timeout: int) -> None:
         """`timeout` is the time in seconds that the objects get to become ready."""
@@ -73,13 +76,22 @@ class Side(ABC):
         live = await self._namespace.get(self._identity(name))
         status = live.get("status", {})
         is_observed = bool(live) and self._observed_generation(live) == live["metadata"]["generation"]
-        has_commit = status.get("lastAttemptedRevision") == self._repository.revision
-        progress = self._progress(live) if is_observed and has_commit else Progress.BUSY
+        progress = self._progress(live) if is_observed and self._has_commit(status) else Progress.BUSY
         return Report(progress, self._message(live))
 
     async def stop_waiting(self, name: str) -> None:
         """Sets `spec.wait` to false."""
         await self._namespace.patch(self._identity(name), {"spec": {"wait": False}})
+
+    async def set_suspended(self, name: str, *, suspended: bool) -> None:
+        await self._namespace.patch(self._identity(name), {"spec": {"suspend": suspended}})
+
+    async def set_values(self, name: str, **values: str) -> None:
+        await self._namespace.patch(self._identity(name), {"spec": {"values": values}})
+
+    async def restart_controller(self) -> None:
+        """Kills the tool in the middle of its work, and starts it again."""
+        raise NotImplementedError
 
     async def suspend_all(self) -> None:
         """Suspends the applications, which would otherwise take CPU time from later drills."""
@@ -119,6 +131,9 @@ class Side(ABC):
 
         await until(is_handled, every=poll_pause, describe=lambda: f"{name} has not handled {annotation}")
 
+    def _has_commit(self, status: Object) -> bool:
+        return status.get("lastAttemptedRevision") == self._repository.revision
+
     def _message(self, live: Object) -> str:
         return str(condition(live, "Ready").get("message", ""))
 
@@ -156,6 +171,10 @@ class Components(Side):
         await until(is_due, every=poll_pause, describe=lambda: f"{name} does not keep failing")
         await self._start_pass(name)
         await self._start_pass(name)  # the second pass begins when the result of the first is stored
+
+    async def restart_controller(self) -> None:
+        for replica in self._env.webhooks.replicas:
+            await replica.restart()
 
     async def _start_pass(self, name: str) -> None:
         passes = self._env.webhooks.passes

@@ -1,5 +1,6 @@
 """The drills, by subject. Each makes commits, disturbs the cluster, and observes what the tool does."""
 
-from tests.e2e.incidents.drills import admission, refusals, removals, renames, rollbacks, waiting
+from tests.e2e.incidents.drills import admission, charts, refusals, removals, renames, rollbacks, waiting
 
-DRILLS = (*admission.DRILLS, *removals.DRILLS, *renames.DRILLS, *refusals.DRILLS, *waiting.DRILLS, *rollbacks.DRILLS)
+_SUBJECTS = (admission, removals, renames, refusals, waiting, rollbacks, charts)
+DRILLS = tuple(drill for subject in _SUBJECTS for drill in subject.DRILLS)

@@ -8,8 +8,8 @@ from tests.e2e.incidents.manifests import (
     default_deny,
     denying_policy,
     deployment,
+    hook,
     in_wave,
-    pre_upgrade_hook,
     quota,
     service,
     tight_limit_range,
@@ -74,7 +74,7 @@ async def dropped_quota_refuses_hook(run: Run) -> None:
     await run.install(deployment("web"))
     await run.commit_and_wait(deployment("web"), no_pods)
     await run.wait_for(pods_are_refused())
-    await run.commit(deployment("web", "2"), pre_upgrade_hook("migrate"))
+    await run.commit(deployment("web", "2"), hook("migrate", "pre-upgrade"))
     await run.expect(is_removed(no_pods), serves("web", "2"), is_ready())
 
 

@@ -18,8 +18,8 @@ from tests.e2e.incidents.drill import Drill
 from tests.e2e.incidents.manifests import (
     config_map,
     deployment,
+    hook,
     manifest,
-    pre_upgrade_hook,
     role_binding,
     service,
     widget,
@@ -84,8 +84,8 @@ async def hook_deletes_immutable_workload(run: Run) -> None:
     """A dry run of the Deployment fails until the hook has deleted it. The drill does the work of the hook's Pod."""
     run.as_chart = True
     await run.install(deployment("web"), config_map("settings"))
-    hook = pre_upgrade_hook("delete-web", ends_after="never")
-    await run.commit(with_other_selector(deployment("web", "2")), config_map("settings", "2"), hook)
+    job = hook("delete-web", "pre-upgrade", ends_after="never")
+    await run.commit(with_other_selector(deployment("web", "2")), config_map("settings", "2"), job)
     await run.wait_for(has_pod("delete-web"))
     await run.namespace.delete(deployment("web"))
     await run.namespace.complete("delete-web")
