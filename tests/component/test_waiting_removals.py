@@ -11,8 +11,9 @@ from hooks.component.model.names import APPLY_ORDER
 from tests.support.component.app import deployment, job
 from tests.support.component.git_team import child, git_team
 from tests.support.component.pipeline import running_pipeline
+from tests.support.component.plans import plan
 from tests.support.component.rollbacks import claim
-from tests.support.component.user import config_map
+from tests.support.component.user import blueprint, config_map
 
 FILES = {
     "apps/other.yaml": child("other"),
@@ -96,3 +97,12 @@ async def test_data_still_needs_its_confirmation_and_the_plan_agrees(tmp_path):
         assert await team.user.get("ConfigMap", "a") is None
         assert "deletionTimestamp" not in (await team.user.live("PersistentVolumeClaim", "data"))["metadata"]
         assert "need your confirmation" in await team.message("root")
+
+
+@pytest.mark.core
+async def test_the_plan_says_that_a_workload_waits_for_one_that_is_already_stuck(user) -> None:
+    await user.install(deployment("old", ready_after="0s"))
+    await user.set_manifests(deployment("old", ready_after="0s"), deployment("stuck"))
+    await user.until_status("Processing", "stuck")
+    await asyncio.sleep(30)
+    assert (await plan(user, blueprint("app", deployment("stuck")))).says("waits until Deployment default/stuck")

@@ -28,7 +28,11 @@ def mark_waiting_removals(
     held_back = {key: records[key].model_copy(update=scheduled) for key in later if snapshot.waits and key in records}
     if not (starting or held_back):
         return changes
-    inventory = {**records, **{item.key: item for item in unready}, **held_back}
+    # An object that one pass has dropped and deleted still has its earlier record.
+    deleted = {change.key for change in changes if change.verb is ChangeVerb.DELETE and not change.after}
+    pruned = (item for key, item in records.items() if key in deleted and not (item.since or item.hook))
+    dropped = {item.key: item.model_copy(update={"since": snapshot.now}) for item in pruned}
+    inventory = {**records, **{item.key: item for item in unready}, **dropped, **held_back}
     plan = Plan(tuple(inventory.values()), all_written=not snapshot.waits)
     awaited = find_awaited(plan, [*starting, *held_back.values()], snapshot)
 

@@ -82,8 +82,13 @@ class Comparison:
                 yield Difference(Kind.UNPLANNED_OBJECT, key, prediction)
 
     def compare_waits(self, prediction: Prediction, effects: Effects) -> Iterator[Difference]:
-        """An object that was still starting for an earlier step may become ready, which ends the waits."""
-        for key, waits in sorted(prediction.waits_of_deletions.items()) if len(self.unfinished) == 1 else ():
+        """An object that was still starting for an earlier step may become ready, which ends the waits.
+
+        The objects of a child Component wait with that child.
+        """
+        waiting = {key for key, waits in prediction.waits_of_deletions.items() if waits}
+        for key in sorted(prediction.waits_of_deletions) if len(self.unfinished) == 1 else ():
+            waits = not waiting.isdisjoint(self._observer.with_owners([key]))
             if waits == (key in effects.deleted or key not in self._observer.live):
                 yield Difference(Kind.WRONG_WAIT, key, prediction)
 

@@ -47,7 +47,8 @@ def suspension(difference: Difference, situation: Situation) -> bool:
     unapplied = {name for name, entry in repository.items() if key_of(entry.kind, name) not in observer.live}
     held = {name for name in unapplied if key_of("Component", repository[name].owner) in suspended}
     users = {key_of(repository[name].kind, name) for name in with_dependents(repository, held)}
-    waiting = observer.with_owners(suspended | users)
+    takers = {key for key in observer.unready() for owner in suspended if f"by {owner}." in observer.message(key)}
+    waiting = observer.with_owners(suspended | users | takers)
     has_note = "suspended" in difference.prediction.text
     return difference.kind is Kind.NOT_READY and difference.subject in waiting and has_note
 
@@ -85,10 +86,10 @@ def unfinished_deletion_of_a_child(difference: Difference, situation: Situation)
 
 
 def deletion_by_earlier_commit(difference: Difference, situation: Situation) -> bool:
-    """The operator acts on the earlier commit only after the plan, and a deletion that follows from it then waits."""
+    """The operator acts on the earlier commit only after the plan, and deletes an object, or begins to."""
     observer = situation.observer
-    announced = _announced(situation.unfinished[:-1]) & observer.live.keys()
-    deleting = (key for key in announced if "deletionTimestamp" in observer.live[key]["metadata"])
+    remaining = {key for key, obj in observer.live.items() if "deletionTimestamp" not in obj["metadata"]}
+    deleting = (_announced(situation.unfinished[:-1]) & situation.objects_at_preview) - remaining
     return difference.kind is Kind.NOT_READY and difference.subject in observer.with_owners(deleting)
 
 
@@ -98,6 +99,12 @@ def one_of_several_obstacles(difference: Difference, situation: Situation) -> bo
     is_obstacle = question.startswith(("The deletion is blocked", "Nothing is pruned"))
     has_ended = not situation.observer.message(difference.subject).startswith(question)
     return difference.kind is Kind.NO_EFFECT and is_obstacle and has_ended
+
+
+def answer_during_a_stuck_upgrade(difference: Difference, situation: Situation) -> bool:
+    """With a history, data is pruned only after the upgrade has succeeded. The question names what is not ready."""
+    is_waiting = "Not removed yet" in situation.observer.message(difference.subject)
+    return difference.kind is Kind.NO_EFFECT and is_waiting and " is not ready: " in difference.prediction.text
 
 
 def obstacle_below_a_kept_project(difference: Difference, situation: Situation) -> bool:
@@ -140,6 +147,7 @@ TOLERATED = (
     deletion_by_earlier_commit,
     data_created_after_the_plan,
     one_of_several_obstacles,
+    answer_during_a_stuck_upgrade,
     obstacle_below_a_kept_project,
     child_of_a_pruned_owner,
 )

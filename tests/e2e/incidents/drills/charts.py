@@ -187,12 +187,7 @@ async def release_after_manual_edit(run: Run) -> None:
     await run.namespace.patch(deployment("worker"), {"spec": {"replicas": 0}})
     await run.namespace.until_unavailable("worker")
     await run.commit_and_wait(deployment("web", "2"), deployment("worker"))
-
-    async def is_restored_or_named(namespace: DrillNamespace, side: Side) -> bool:
-        states = (_has_replicas("worker", 1), message_names("/worker"))
-        return any([await state.is_met(namespace, side) for state in states])
-
-    await run.expect(Condition("the edit is restored or named", is_restored_or_named))
+    await run.expect(_is_restored_or_named("worker"))
 
 
 async def mended_by_hand_while_suspended(run: Run) -> None:
@@ -201,7 +196,7 @@ async def mended_by_hand_while_suspended(run: Run) -> None:
     await run.namespace.patch(deployment("worker"), {"spec": {"replicas": 0}})
     await run.commit(deployment("web", "2"), deployment("worker"))
     await run.side.set_suspended(APP, suspended=False)
-    await run.expect(serves("web", "2"), _has_replicas("worker", 1), is_removed(SETTINGS))
+    await run.expect(serves("web", "2"), _is_restored_or_named("worker"), is_removed(SETTINGS))
 
 
 async def values_secret_is_rotated(run: Run) -> None:
@@ -210,7 +205,7 @@ async def values_secret_is_rotated(run: Run) -> None:
     await run.namespace.apply(_values_secret("new"))
     await run.expect(_has_text("new"))
     await run.namespace.delete(_values_secret("new"))
-    await run.side.reconcile(APP)
+    await run.expect_of_ours(is_stopped())
     await run.namespace.apply(_values_secret("newest"))
     await run.expect(_has_text("newest"))
 
@@ -227,6 +222,16 @@ def _has_text(text: str) -> Condition:
 
 def _has_replicas(name: str, count: int) -> Condition:
     return matches(deployment(name), f"has {count} replicas", lambda live: live["spec"]["replicas"] == count)
+
+
+def _is_restored_or_named(name: str) -> Condition:
+    """A Component does not apply unchanged manifests again in a release, but it must say what it has left."""
+
+    async def is_met(namespace: DrillNamespace, side: Side) -> bool:
+        states = (_has_replicas(name, 1), message_names(f"/{name}. To restore"))
+        return any([await state.is_met(namespace, side) for state in states])
+
+    return Condition("the edit is restored or named", is_met)
 
 
 def _without_replicas(workload: Object) -> Object:
