@@ -36,7 +36,7 @@ def mark_waiting_removals(
     plan = Plan(tuple(inventory.values()), all_written=not snapshot.waits)
     awaited = find_awaited(plan, [*starting, *held_back.values()], snapshot)
     if starting and snapshot.policies.keeps_history:  # data stays as long as the upgrade can be rolled back
-        awaited = {change.key: starting[0].key for change in changes if change.loss} | awaited
+        awaited = {key: starting[0].key for key in deleted if key in snapshot.live and snapshot.has_data(key)} | awaited
 
     def mark(change: ObjectChange) -> ObjectChange:
         if change.key not in awaited or change.verb not in (ChangeVerb.DELETE, ChangeVerb.HOLD):
