@@ -637,6 +637,11 @@ spec:
                   description: When the operator began waiting for objects to become ready. The timeout starts here.
                   type: string
                   format: date-time
+                interruptedSince:
+                  description: The value of processingSince before the source changed. It returns if the new files start
+                    no upgrade.
+                  type: string
+                  format: date-time
                 lastProcessingDigest:
                   description: Digest for which revision was last incremented.
                   type: string

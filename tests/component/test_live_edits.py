@@ -187,7 +187,7 @@ async def test_after_an_automatic_rollback_the_advice_for_an_edit_does_not_deplo
     await set_image(user)
     text = await Commands(user)("component why app")
     assert (f"changed {IMAGE_FIELD}" in in_one_line(text), text.count("reconcile")) == (True, 1)
-    assert "If the cause was elsewhere, try the same version again" in in_one_line(text)
+    assert "To try the same version again" in in_one_line(text)
 
 
 async def test_scaling_by_hand_is_reverted_unless_an_autoscaler_decides(user) -> None:

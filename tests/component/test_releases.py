@@ -73,11 +73,28 @@ async def test_files_without_effect_end_no_rollback(user, runs, is_automatic):
     assert (runs.take_started(), await config_map_text(user)) == (["migrate"], "fixed")
 
 
-@pytest.mark.parametrize("spec", [{}, {"rollback": {"history": 3}}], ids=["without rollback", "with rollback"])
+async def test_files_without_effect_do_not_postpone_a_rollback(user):
+    await user.install_files(chart(web=deployment("web", ready_after="0s")), timeout="5m", rollback={"history": 3})
+    bad = chart(web=deployment("web").replace("app:1", "app:2"))
+    for number in range(4):
+        await commit(user, bad | {"README.md": str(number)}, wait=110)
+    await user.until_status("Error/RolledBack", within=0)
+
+
+async def test_a_fix_gets_a_new_timeout(user):
+    await user.deploy_files(chart(web=deployment("web")), timeout="60s")
+    await user.until_status("Error/Timeout", within=90)
+    await commit(user, chart(web=deployment("web").replace("app:1", "app:2")), wait=30)
+    await user.until_status("Processing", within=0)
+
+
+@pytest.mark.parametrize(
+    "spec", [{}, {"rollback": {"history": 3}}, {"argoOrder": True}], ids=["default", "with rollback", "as in Argo CD"]
+)
 async def test_each_hook_and_the_objects_get_the_whole_timeout(user, spec):
     await user.install_files(chart(a=config_map("a")), timeout="60s", **spec)
     events = {"first": "pre-upgrade", "second": "pre-upgrade", "last": "post-upgrade"}
-    hooks = {name: hook_job(name, event, takes="45s") for name, event in events.items()}
+    hooks = {name: hook_job(name, event, takes="45s", hook_weight=len(name)) for name, event in events.items()}
     await commit(user, chart(web=deployment("web", ready_after="45s"), **hooks), wait=2)
     states = set()
     for _ in range(120):
@@ -147,6 +164,16 @@ async def test_an_upgrade_names_the_edited_objects_that_it_leaves_alone(user):
     await Commands(user)("component reconcile app")
     assert (await user.live("Deployment", "edited"))["spec"]["replicas"] == 1
     assert "Edited" not in await user.message()
+
+
+async def test_an_upgrade_names_a_config_map_that_has_lost_a_key(user):
+    untouched = [config_map("b"), manifest("Secret", "c") + "stringData: {a: b}\n", manifest("ConfigMap", "d")]
+    await user.install(config_map("a"), *untouched)
+    await asyncio.sleep(5)
+    await user.patch("ConfigMap", "a", {"data": {"text": None}})
+    await user.set_manifests(config_map("a"), *untouched, config_map("new"))
+    await user.until_ready(revision=2)
+    assert "not restored by this upgrade: ConfigMap default/a. " in await user.message()
 
 
 async def test_a_rotated_secret_of_values_arrives_within_a_minute(user):

@@ -237,7 +237,7 @@ RETRY = Remedy(
 RETRY_UPGRADE = Remedy(
     "retry-upgrade",
     "An upgrade was rolled back automatically, and the cause was not in the source.",
-    "If the cause was elsewhere, try the same version again",
+    "To try the same version again, if the cause was elsewhere",
     "kubectl component reconcile {name} -n {namespace}",
 )
 RESTORE_EDITED = Remedy(

@@ -606,6 +606,8 @@ class ComponentStatus(ApiModel):
     """Digest of the spec, the annotations and everything they refer to."""
     processingSince: datetime | None = None
     """When the operator began waiting for objects to become ready. The timeout starts here."""
+    interruptedSince: datetime | None = None
+    """The value of processingSince before the source changed. It returns if the new files start no upgrade."""
     lastProcessingDigest: str | None = None
     """Digest for which revision was last incremented."""
     revision: int | None = None

@@ -34,9 +34,9 @@ def _is_edited(item: Item, snapshot: Snapshot) -> bool:
 
 
 def _is_reverted(edit: FieldEdit, dependent: Dependent, live: Raw) -> bool:
-    """A removed field shows only in a part of the object that has been read."""
+    """A removed field shows only in a part that has been read. For the keys of `data`, the managers suffice."""
     if any(edit.is_within(pointer, live) for pointer in dependent.ignored):
         return False
     if edit.change is FieldChange.ADDED:
         return edit.reclaimed and dependent.update is not UpdatePolicy.SSA_MERGE
-    return bool(edit.manager) or edit.path[0][2:] in live
+    return bool(edit.manager) or edit.path[0][2:] in live or (edit.path[0] == "f:data" and len(edit.path) == 2)

@@ -9,13 +9,14 @@ of 1 to 5 %, so that Components do not stay due at the same time.
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
+from math import inf
 from typing import Any
 
 from hooks.common.advice import Message
 from hooks.common.advice.details import details_of, read_message, status_text
 from hooks.common.advice.message import MAX_MESSAGE_LENGTH
 from hooks.common.kube_types.conditions import conditions_by_type
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.reconcile.requeue import jitter
 from hooks.common.text import one_line
 from hooks.common.times import format_duration, format_precise, format_time, parse_time
@@ -29,7 +30,7 @@ from hooks.component.model.health_checks import HEALTH_CHECK_INTERVAL, kinds_tha
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.source_revisions import source_revisions
 from hooks.component.model.spec import ApiModel
-from hooks.component.model.status import HookResult, Item, Key, OperationStage, Reason, State
+from hooks.component.model.status import HookResult, Item, Key, OperationStage, Phase, Reason, State
 
 MAX_POLL_DELAY = 10.0
 _READY_STATUS = {State.READY: "True", State.ERROR: "False"}
@@ -50,7 +51,7 @@ def build_reply(
     changes["lastHandledReconcileAt"] = reconcile_at
     deleting = component.raw["metadata"].get("deletionTimestamp")
     since = None if deleting else _processing_since(component, {**stored, **changes}, outcome, now)
-    changes["processingSince"] = since
+    changes |= {"processingSince": since, "interruptedSince": _interrupted_since(component.raw, changes, outcome)}
     without_timeout = outcome
     if isinstance(component, Component):
         outcome = _apply_timeout(outcome, parse_time(since), component.timeout, now)
@@ -136,7 +137,15 @@ def _has_next_step(component: Component | UnreadableComponent, outcome: Outcome)
         return False
     before, after = component.status.operation, outcome.operation
     has_next_stage = before.stage is not after.stage and after.stage is not OperationStage.DONE
+    if component.spec and component.spec.argoOrder and outcome.inventory:  # Argo CD's hooks are waves here
+        has_next_stage |= _last_written_wave(outcome.inventory) > _last_written_wave(component.status.inventory)
     return has_next_stage or bool(_reached_runs(outcome.hooks or ()) - _reached_runs(component.hooks))
+
+
+def _last_written_wave(inventory: Iterable[Item]) -> float:
+    """Returns the wave before the first one that is held back."""
+    held_back = (item.applyOrder for item in inventory if item.phase is Phase.SCHEDULED_FOR_APPLICATION)
+    return min(held_back, default=inf) - 1
 
 
 def _reached_runs(hooks: Iterable[Item]) -> set[tuple[Key, str, bool]]:
@@ -148,8 +157,22 @@ def _processing_since(component: Component | UnreadableComponent, status: Raw, o
     """Returns the time since when objects are applied but not ready."""
     if outcome.state is State.READY or outcome.reason is Reason.SUSPENDED:
         return None
-    earlier = None if outcome.resets_timeout or _has_next_step(component, outcome) else status.get("processingSince")
+    last_revision = dig(component.raw, "status", "operation", "revision")
+    continues = outcome.operation is not None and outcome.operation.revision == last_revision
+    earlier = status.get("processingSince") or (status.get("interruptedSince") if continues else None)
+    earlier = None if outcome.resets_timeout or _has_next_step(component, outcome) else earlier
     return earlier or (format_time(now) if outcome.waits_for_objects else None)
+
+
+def _interrupted_since(raw: Raw, changes: Raw, outcome: Outcome) -> Any:
+    """Keeps the start of the timeout from a change of the source alone until the files have been rendered."""
+    stored = raw.get("status") or {}
+    if outcome.operation or stored.get("observedGeneration") != raw["metadata"].get("generation"):
+        return None
+    if "revision" not in changes:
+        return stored.get("interruptedSince")
+    has_other_files = changes["lastAttemptedDigest"] != stored.get("lastAttemptedDigest")
+    return (stored.get("processingSince") or stored.get("interruptedSince")) if has_other_files else None
 
 
 def _apply_timeout(outcome: Outcome, since: datetime | None, timeout: timedelta, now: datetime) -> Outcome:

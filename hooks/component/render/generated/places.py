@@ -31,8 +31,12 @@ MANY_CALLS = 100
 MIN_GUESSED_LENGTH = 5
 _VALUE_CHARACTERS = re.compile(r"[A-Za-z0-9+/_-]*")
 _TRIGGER = re.compile(r"^/spec/.*(annotations|podAnnotations|template/metadata/labels)/")
-_PASSWORD_WORD = re.compile(r"(passwords?|pass|secrets?|tokens?)(?=$|/value$)", re.IGNORECASE)
-_USER_WORD = re.compile(r"(user[-_]?names?|users?|logins?|ids?)(?=$|/value$)", re.IGNORECASE)
+_AT_END = r"(?=([-_.]?\d+)?(/value)?$)"
+_PASSWORD_WORD = re.compile(rf"(passwords?|pass|secrets?|tokens?){_AT_END}", re.IGNORECASE)
+_USER_WORDS = (
+    re.compile(rf"(user[-_]?names?|users?|logins?|ids?){_AT_END}", re.IGNORECASE),
+    re.compile(rf"(?<=\d[-_.])name{_AT_END}", re.IGNORECASE),  # as in USER_0_NAME
+)
 _LIST_ITEM = re.compile(r"\s*- ")
 
 
@@ -228,7 +232,8 @@ def _find_user(fields: Mapping[str, str], path: str, spans: Sequence[_Span], spa
     if not _PASSWORD_WORD.search(path) or "\n" in fields[path].strip():
         return ""
     stem = _PASSWORD_WORD.sub("", path.lower())
-    candidates = (other for other in fields if _USER_WORD.search(other) and _USER_WORD.sub("", other.lower()) == stem)
+    named = ((word, other) for word in _USER_WORDS for other in fields if word.search(other))
+    candidates = (other for word, other in named if word.sub("", other.lower()) == stem)
     text = next((fields[other] for other in candidates), "")
     names = re.split(r"[,; ]+", text.strip())
     return sha256(names[spans.index(span)].encode()).hexdigest()[:12] if text and len(names) == len(spans) else ""

@@ -200,6 +200,21 @@ def test_no_value_moves_or_changes_if_the_matcher_pairs_at_random(monkeypatch, f
             assert len(set(known.values())) == len(known)
 
 
+@pytest.mark.parametrize(("user", "word"), [("DB_#_NAME", "DB_#_PASSWORD"), ("username-#", "password-#")])
+def test_a_password_under_a_numbered_key_does_not_pass_to_another_user(user, word):
+    def numbered(names):
+        lines = f"  {user}: {{{{ $user }}}}\n  {word}: {{{{ randAlpha 9 }}}}\n".replace("#", "{{ $i }}")
+        return f'{keys()}{{{{- range $i, $user := splitList " " "{names}" }}}}\n{lines}{{{{- end }}}}'
+
+    def password(result, number):
+        return result.objects[0]["stringData"][word.replace("#", str(number))]
+
+    old = render(numbered("ann bob"))
+    new = render(numbered("bob"), old)
+    assert password(new, 0) != password(old, 0)
+    assert password(new, 0) == password(old, 1) or questions(old, new)
+
+
 @pytest.mark.parametrize("form", [yaml_list, parallel_lists, numbered_secrets])
 def test_two_users_cannot_exchange_their_passwords(monkeypatch, form):
     old = render(form("ann bob"))
