@@ -6,6 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+from hooks.component.engine.decide.handover import OFFER_TIME
 from hooks.component.model.names import API_VERSION, MOVED, OWNER_ID, UPDATE_POLICY
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.status import Key
@@ -66,7 +67,8 @@ class CarelessUser(User):
 
     async def edit(self, seconds: float) -> None:
         await self._main_action(self._rng.choice(self._names))
-        await self._cluster.clock.sleep(seconds / 2)  # so that a pass sees the change before the next action
+        # A pass must see the change before the next action, and must have time to prune.
+        await self._cluster.clock.sleep(seconds / 2 + OFFER_TIME.total_seconds())
         count = self._rng.randint(2, 7)
         for action in self._rng.choices(self._actions, k=count):
             await action(self._rng.choice(self._names))

@@ -41,7 +41,7 @@ FAULTS = {
     "nobody looks into a Namespace": PlantedFault(
         "component.engine.act.deletion_guards:check_namespace",
         always(None),
-        seed=118,
+        seed=2,
         finding="deleted Namespace .* and with it",
     ),
     "the Lease of the cascade is not read": PlantedFault(  # a Lease of each Component shows `--cascade=orphan`
@@ -129,13 +129,13 @@ RELEASE_FAULTS = {
     "the final check accepts every move": PlantedFault(
         "component.render.generated.check:_Comparison._find_moved",
         always(set()),
-        seed=1,
+        seed=4,
         finding="has got the password of",
     ),
     "nothing is repaired while an upgrade is blocked": PlantedFault(
         "component.controllers.repair:_is_running",
         always(False),
-        seed=6,
+        seed=3,
         finding="the objects of the running version return",
     ),
     "a restore begins the stored operation again": PlantedFault(
@@ -179,7 +179,7 @@ INCIDENT_FAULTS = {
     "a dry run finds no invalid object": PlantedFault(
         "component.engine.act.wave_check:is_invalid_manifest",
         always(False),
-        seed=25,
+        seed=10,
         finding="an invalid object stops its wave",
     ),
     "an upgrade is blamed for an older fault": PlantedFault(

@@ -35,10 +35,10 @@ FAULTS = {
         "cli.plan.component_report:build_report", wrong_result(_without_changes), 1, f"plan: {Kind.UNEXPECTED_CHANGE}"
     ),
     "every plan succeeds": PlantedFault(
-        "cli.plan.component_report:build_report", wrong_result(_as_success), 28, f"plan: {Kind.NOT_READY}"
+        "cli.plan.component_report:build_report", wrong_result(_as_success), 4, f"plan: {Kind.NOT_READY}"
     ),
     "a plan calls every changed resource lost": PlantedFault(
-        "cli.plan.aruba:_find_highlights", wrong_result(_with_all_as_lost), 30, f"plan: {Kind.SURVIVAL}"
+        "cli.plan.aruba:_find_highlights", wrong_result(_with_all_as_lost), 28, f"plan: {Kind.SURVIVAL}"
     ),
     "confirm sees no obstacle": PlantedFault(
         "cli.confirm.component:find_component_losses",

@@ -6,7 +6,7 @@ The current source is rendered only to see whether a change ends the rollback.
 
 from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
-from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.kube_types.results import KubeFailure, checked, or_failure
 from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired, validate_stored
@@ -55,7 +55,10 @@ async def continue_rollback(
     source = await _render_source(component, operation, inputs, release, target, ports, deadline)
     rendered = source if isinstance(source, Desired) else None
     if request:
-        return await _start_rollback(component, operation, request, rendered, release, ports, deadline)
+        started = await _start_rollback(component, operation, request, rendered, release, ports, deadline)
+        if isinstance(inputs, Inputs) and started.operation and not _compares_manifests(started.operation):
+            checked(source)  # after a failed request, the next render would end this rollback and apply the source
+        return started
     operation = with_skipped_hooks(operation, component)
     if rendered:
         digests = _digest_render(rendered)

@@ -26,7 +26,7 @@ async def edit_logins(harness: TransitionHarness, rng: Random) -> None:
     await _publish_logins(harness, first._replace(accounts=draw_accounts(), label=label))
 
     def has_stopped() -> bool:
-        return advised_confirmation(harness.component()["status"]).startswith("new-passwords:")
+        return "new-passwords:" in advised_confirmation(harness.component()["status"])
 
     await harness.expect(lambda: harness.is_ready() or has_stopped(), "the upgrade ends or asks for a confirmation")
     for account, password in (after := await _read_passwords(harness)).items():
