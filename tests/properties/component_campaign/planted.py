@@ -41,7 +41,7 @@ FAULTS = {
     "nobody looks into a Namespace": PlantedFault(
         "component.engine.act.deletion_guards:check_namespace",
         always(None),
-        seed=2,
+        seed=10,
         finding="deleted Namespace .* and with it",
     ),
     "the Lease of the cascade is not read": PlantedFault(  # a Lease of each Component shows `--cascade=orphan`
@@ -57,7 +57,7 @@ FAULTS = {
         finding=STILL_WANTED,
     ),
     "two objects in one document count as one": PlantedFault(
-        "common.parsing.missing_separator:find_missing_separator", always(None), seed=190, finding=STILL_WANTED
+        "common.parsing.missing_separator:find_missing_separator", always(None), seed=46, finding=STILL_WANTED
     ),
     "an API group that is down counts as absent": PlantedFault(
         "component.render.helm.functions:unavailable_groups",
@@ -72,7 +72,10 @@ FAULTS = {
         finding="the password .* has changed",
     ),
     "a move is ignored": PlantedFault(
-        "component.engine.read.helm_hooks:read_objects", wrong_result(_without_moved), seed=8, finding="which has moved"
+        "component.engine.read.helm_hooks:read_objects",
+        wrong_result(_without_moved),
+        seed=40,
+        finding="which has moved",
     ),
 }
 TRANSITION_FAULTS = {
