@@ -112,8 +112,8 @@ def with_deps(name: str, *dependencies: str, kind: str = KUSTOMIZATION, **spec):
             "spec.runTests is not set",
         ),
         (HELM_RELEASE, {"upgrade": {"remediation": {"retries": 2}}}, {"rollback": {"history": 5, "retries": 2}}, ""),
-        (HELM_RELEASE, {"upgrade": {"remediation": {"retries": -1}}}, {"retries": {"upgrade": -1}}, ""),
-        (HELM_RELEASE, {"install": {"remediation": {"retries": 3}}}, {"retries": {"install": 3}}, "uninstall"),
+        (HELM_RELEASE, {"upgrade": {"remediation": {"retries": -1}}}, {"retries": {"upgrade": -1}}, "never rolls back"),
+        (HELM_RELEASE, {"install": {"remediation": {"retries": 3}}}, {"retries": {"install": 3}}, ""),
         (
             HELM_RELEASE,
             {action: {"strategy": {"name": "RetryOnFailure"}} for action in ("install", "upgrade")},
