@@ -81,7 +81,7 @@ def inventories_with_snapshots(draw: st.DrawFn) -> tuple[tuple[Item, ...], Snaps
         owner = draw(st.sampled_from((None, None, OWNER, OWNER, OTHER, "nobody")))
         if owner is not None:
             found = applied_object(dependent, OWNER if owner == "nobody" else owner)
-            live[key] = _as_established(dependent.body if owner == "nobody" else found)
+            live[key] = _as_stored(dependent.body if owner == "nobody" else found)
     deleting = not wanted and draw(st.booleans())
     return tuple(inventory), Snapshot(wanted, live, OWNER, deleting, additional_types=(), now=EPOCH)
 
@@ -134,7 +134,7 @@ def _apply_step(step: Step, live: dict[Key, Raw]) -> Item:
     """Changes the live object as the API server does. A CRD with our finalizer is kept until that is removed."""
     key = step.item.key
     if step.dependent is not None and step.action in (WriteAction.CREATE, WriteAction.UPDATE):
-        live[key] = _as_established(applied_object(step.dependent, OWNER))
+        live[key] = _as_stored(applied_object(step.dependent, OWNER))
     elif step.action is WriteAction.DELETE and SAP_OPERATOR_NAME in (live[key]["metadata"].get("finalizers") or ()):
         live[key] = {**live[key], "metadata": {**live[key]["metadata"], "deletionTimestamp": "2026-07-01T08:00:00Z"}}
     elif step.action is WriteAction.RELEASE and not live[key]["metadata"].get("deletionTimestamp"):
@@ -144,7 +144,9 @@ def _apply_step(step: Step, live: dict[Key, Raw]) -> Item:
     return step.item
 
 
-def _as_established(found: Raw) -> Raw:
+def _as_stored(found: Raw) -> Raw:
+    """Adds what the API server adds: a UID, and the status of an established CRD."""
+    found = {**found, "metadata": {**found["metadata"], "uid": f"uid-{found['metadata']['name']}"}}
     if found["kind"] != "CustomResourceDefinition":
         return found
     conditions = [{"type": name, "status": "True"} for name in ("Established", "NamesAccepted")]
