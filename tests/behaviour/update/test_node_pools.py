@@ -372,11 +372,11 @@ async def test_plan_lists_a_pool_as_replaced_only_if_another_is_added() -> None:
     async with running_system() as system:
         await create_for_edits(system, KAAS)
         renamed = await plan_report(system, kinds.subject(KAAS, nodePools=[JOBS_POOL]))
-        assert renamed.highlights == (("Replaces", "nodePools[main] of KaaS default/shop"),)
+        assert renamed.highlights == [("Replaces", "nodePools[main] of KaaS default/shop")]
         await edit_and_wait(system, "nodePools", [MAIN_POOL, JOBS_POOL])
         removed = await plan_report(system, kinds.subject(KAAS, nodePools=[MAIN_POOL | {"nodes": 3}]))
         assert "- nodePools[jobs] of KaaS default/shop" in removed.lines
-        assert removed.highlights == ()
+        assert removed.highlights == []
 
 
 async def test_drift_names_the_pool_and_the_field() -> None:

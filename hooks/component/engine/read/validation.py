@@ -193,7 +193,8 @@ def check_argo_hooks(
         key, events = dependent.key, annotation_values(dependent.body, names.ARGO_HOOK)
         if not events or dependent.unmanaged:
             continue
-        hook = f"{key} is an Argo CD hook ({annotations_of(dependent.body)[names.ARGO_HOOK]})"
+        phases = annotations_of(dependent.body)[names.ARGO_HOOK]
+        hook = f"{key} is an Argo CD hook ({phases}, by {names.ARGO_HOOK} or {names.HOOK})"
         if events - {"presync", "sync", "postsync"}:
             if key not in digests or (defaults.argo_order and digests[key] != dependent.digest):
                 step = f"make it a delete or rollback hook of a chart ({names.HOOK}), or remove it"
