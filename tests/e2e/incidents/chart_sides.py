@@ -59,9 +59,6 @@ class HelmReleases(Kustomizations):
         annotations = dict.fromkeys((REQUESTED_AT, "reconcile.fluxcd.io/resetAt"), "now")
         await self._namespace.patch(self._identity(name), {"metadata": {"annotations": annotations}})
 
-    async def restart_controller(self) -> None:
-        self._env.helm_controller.start()
-
     def _has_commit(self, status: Object) -> bool:
         return self._repository.revision.endswith(status.get("lastAttemptedRevisionDigest", "none"))
 

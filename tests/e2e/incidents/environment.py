@@ -82,7 +82,8 @@ class Environment(NamedTuple):
     kube: AsyncClient
     sources: FakeSourceController
     webhooks: WebhookService
-    helm_controller: FluxController
+    flux_controllers: dict[str, FluxController]
+    """By the kind that they reconcile."""
 
 
 @asynccontextmanager
@@ -95,15 +96,18 @@ async def drill_environment(cluster: ControlPlane, *, with_flux: bool = False) -
         await install_components(kube)
         await stack.enter_async_context(ready_projects(admin))
         sources = await _start_sources(stack, admin, cluster)
-        helm_controller = FluxController(stack, cluster, HELM_CONTROLLER)
+        flux_controllers = {
+            "Kustomization": FluxController(stack, cluster, KUSTOMIZE_CONTROLLER, "--no-remote-bases"),
+            "HelmRelease": FluxController(stack, cluster, HELM_CONTROLLER),
+        }
         if with_flux:
             await _install_kind(admin, "Kustomization", "KUSTOMIZE_CONTROLLER_CRDS")
             await _install_kind(admin, "HelmRelease", "HELM_CONTROLLER_CRDS")
-            FluxController(stack, cluster, KUSTOMIZE_CONTROLLER, "--no-remote-bases").start()
-            helm_controller.start()
+            for flux_controller in flux_controllers.values():
+                flux_controller.start()
         await stack.enter_async_context(kubelet(cluster))
         webhooks = await _start_operator(stack, cluster)
-        yield Environment(cluster, kube, sources, webhooks, helm_controller)
+        yield Environment(cluster, kube, sources, webhooks, flux_controllers)
 
 
 async def _start_sources(stack: AsyncExitStack, admin: Admin, cluster: ControlPlane) -> FakeSourceController:

@@ -89,9 +89,9 @@ class Side(ABC):
     async def set_values(self, name: str, **values: str) -> None:
         await self._namespace.patch(self._identity(name), {"spec": {"values": values}})
 
+    @abstractmethod
     async def restart_controller(self) -> None:
         """Kills the tool in the middle of its work, and starts it again."""
-        raise NotImplementedError
 
     async def suspend_all(self) -> None:
         """Suspends the applications, which would otherwise take CPU time from later drills."""
@@ -224,6 +224,9 @@ class Kustomizations(Side):
 
     async def until_remediated(self, _name: str) -> None:
         """A Kustomization never rolls back."""
+
+    async def restart_controller(self) -> None:
+        self._env.flux_controllers[self.KIND].start()
 
     def _own_fields(self, options: Options) -> Object:
         source = {"kind": "GitRepository", "name": self._repository.source.name}

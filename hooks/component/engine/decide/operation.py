@@ -22,7 +22,7 @@ def began_under_older_rules(operation: Operation | None) -> bool:
     """Says whether an earlier release has begun the operation, which then takes the most cautious path.
 
     It prunes only when all objects are ready, asks wherever any release has asked, and waits wherever any has waited.
-    So an upgrade of the operator does not by itself write or prune anything. The next operation has the current rules.
+    Upgrading the operator therefore writes and prunes nothing. The next operation follows the current rules.
     """
     return operation is not None and operation.rulesVersion < RULES_VERSION
 
