@@ -30,6 +30,7 @@ from tests.properties.preview_campaign.history import History
 from tests.properties.preview_campaign.installation import aruba_variables, component_settings, log_in, user_environ
 from tests.properties.preview_campaign.observer import Observer
 from tests.properties.preview_campaign.repository import CLOUD_KINDS, PVC
+from tests.properties.preview_campaign.seeds import SEEDS_FOR_A_REAL_CLUSTER
 from tests.properties.preview_campaign.user import run_history
 from tests.support.artifacts import FakeSourceController, serving_artifacts
 from tests.support.component.app import AppUser
@@ -39,8 +40,6 @@ from tests.support.system import API, PLURALS
 
 pytestmark = pytest.mark.real_time
 
-SEEDS = (16, 58, 33)
-"""Short histories that destroy data. They have no outage or edit in the console, which would take minutes."""
 PATIENCE = Patience(ready=8.0, waiting=35.0)
 COLLECTIONS = {
     PVC: "/api/v1/namespaces/default/persistentvolumeclaims",
@@ -52,14 +51,14 @@ COLLECTIONS = {
 CLOUD_COLLECTIONS = {kind: f"{API}/{PLURALS.get(kind, SCHEDULE.plural)}" for kind in CLOUD_KINDS}
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("seed", SEEDS_FOR_A_REAL_CLUSTER)
 async def test_the_previews_say_what_then_happens(empty_cluster: ControlPlane, tmp_path, seed: int) -> None:
     history = draw_history(seed)
     result = Result(seed, history.summary, timeline=[str(history)])
     async with real_environment(empty_cluster, history, tmp_path) as env:
         await run_history(env, history, result)
     assert not result.problems, result.report()
-    assert result.counts["steps that destroyed data"], f"choose another seed:\n{result.report()}"
+    assert result.counts["steps that destroyed data"], result.report()
 
 
 @asynccontextmanager

@@ -28,6 +28,7 @@ from tests.properties.data_campaign.repository import DATA_KINDS
 from tests.properties.driver.planted import plant
 from tests.properties.driver.run import VARIANTS, command_line, run
 from tests.properties.exploration import only_exhaustive  # a case that only `make exhaustive` runs
+from tests.properties.preview_campaign.seeds import SEEDS_FOR_A_REAL_CLUSTER
 from tests.support.databases import DBAAS_CHILD_KINDS
 from tests.support.kinds import KINDS
 from tests.support.system import SERVER_KINDS  # the kinds of a server and its network
@@ -77,6 +78,13 @@ def test_every_planted_fault_targets_existing_code_and_every_deletion_guard_has_
         with plant(fault.target, fault.replace):
             pass  # `plant` raises if the target is missing
     assert VARIANTS["data"].planted_faults().keys() == {guard.__name__ for guard in GUARDS}
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("seed", SEEDS_FOR_A_REAL_CLUSTER)
+def test_a_seed_for_the_real_cluster_destroys_data(seed):
+    """A change of the generator changes the histories, and `make e2e` runs only some of them in a turn."""
+    assert run("previews", seed).counts["steps that destroyed data"], "choose another seed"
 
 
 @pytest.mark.sample(4)

@@ -11,6 +11,9 @@ from tests.properties.preview_campaign.generator import draw_history
 from tests.properties.preview_campaign.history import History
 from tests.properties.preview_campaign.user import run_history
 
+SEEDS_FOR_A_REAL_CLUSTER = (113, 58, 33)
+"""Short histories that destroy data. They have no outage or edit in the console, which would take minutes."""
+
 
 async def run_seed(seed: int, history: History | None = None) -> Result:
     history = history or draw_history(seed)
