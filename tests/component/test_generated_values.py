@@ -13,6 +13,7 @@ from hooks.component.model.names import ROLLBACK
 from hooks.component.render.generated import keeping
 from tests.support.component.app import AppUser, confirm_as_advised
 from tests.support.component.password_charts import (
+    CERTIFICATE_KEY,
     EDITS,
     QUESTIONS,
     WORD,
@@ -50,6 +51,15 @@ async def test_a_value_stays_with_its_key_and_no_other_key_gets_it(user, edit) -
     before, after = await upgrade(user, *EDITS[edit])
     assert all(after[key] == before[key] for key in before.keys() & after.keys())
     assert all(after[key] not in before.values() for key in after.keys() - before.keys())
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("is_added", [True, False])
+async def test_the_values_stay_when_a_manifest_begins_or_ceases_to_name_its_namespace(user, is_added) -> None:
+    without = loop("word", "other") + keys("word", "other", value=CERTIFICATE_KEY, name="tls")
+    versions = without, without.replace("metadata: {", "metadata: {namespace: {{ .Release.Namespace }}, ")
+    before, after = await upgrade(user, *(versions if is_added else versions[::-1]))
+    assert after == before
 
 
 @pytest.mark.quick

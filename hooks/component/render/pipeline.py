@@ -25,6 +25,7 @@ from hooks.component.render.framing import MAX_REPLY_BYTES
 from hooks.component.render.generated.calls import read_table
 from hooks.component.render.generated.fields import words_of
 from hooks.component.render.generated.keeping import MAX_CALLS, Kept, Render, Templates, describe_values, keep_values
+from hooks.component.render.generated.namespaces import NamespaceSpelling
 from hooks.component.render.generated.seeds import Drawn, Seeds
 from hooks.component.render.generated.trials import TrialBudget
 from hooks.component.render.helm.charts import chart_files, find_pending_apis, render_chart
@@ -124,8 +125,8 @@ def _render_objects(
         kept = render_first(first_job)
         context.inputs = _inputs_digest(job, values, used_files)
         final_job = _continue_operation(job, context.inputs)
-        if _may_render_differently(first_job, final_job, used_files):
-            kept = render_first(final_job)
+        kept = render_first(final_job) if _may_render_differently(first_job, final_job, used_files) else kept
+    stored = NamespaceSpelling(kept.objects, job.namespace).of_calls(stored)
     if 0 < len(kept.seeds.drawn) <= MAX_CALLS:
         words = _value_words(values, job.variables, used_files)
         templates = Templates(

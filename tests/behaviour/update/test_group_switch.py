@@ -60,6 +60,27 @@ async def test_the_new_rule_comes_first_then_the_switch_and_then_the_old_rule_go
 
 
 @pytest.mark.core
+@pytest.mark.parametrize("failing", ["securityRules", ACTION])
+async def test_a_revert_halfway_leaves_the_server_in_its_group_and_never_without_a_rule(failing):
+    async with server_with_rule() as system:
+        server, rule = await system.get(*SERVER), await system.get(*RULE)
+        since = await console.last_call_number(system)
+        await system.inject_faults({"match": {"method": "POST", "path": failing}, "then": REFUSAL})
+        await system.apply(NEW_GROUP)
+        await system.patch(*SERVER, SWITCH)
+        await system.patch(*RULE, MOVE)
+        await asyncio.sleep(400)
+        await system.patch(*SERVER, {"spec": server["spec"]})
+        await system.patch(*RULE, {"spec": rule["spec"]})
+        await system.delete("SecurityGroup", "shop-next")
+        await system.admin("DELETE", "faults")
+        await system.until_gone("SecurityGroup", "shop-next", within=3600)
+        await until_all_ready(system)
+        rules = 2 if failing == ACTION else 1
+        assert await steps_since(system, since) == ["create rule"] * rules + ["delete rule"] * rules
+
+
+@pytest.mark.core
 async def test_a_rule_for_traffic_from_the_group_is_replaced_in_the_same_order():
     async with server_with_rule() as system:
         rule = renamed(stack_of("rules")[-1], "from-shop")

@@ -194,4 +194,13 @@ INCIDENT_FAULTS = {
     "spec.wait passes no object": PlantedFault(
         "component.engine.decide.not_waiting:can_be_passed", always(False), seed=9, finding="lacks version"
     ),
+    "a failed hook is never retried": PlantedFault(
+        "component.engine.decide.history:has_retry", always(False), seed=11, finding="the hook has run"
+    ),
+    "a commit without effect is a release": PlantedFault(
+        "component.controllers.desired.state:_Renders._continue_if_same",
+        wrong_result(lambda _continued, _renders, desired, _last: desired),
+        seed=3,
+        finding="the hook has run",
+    ),
 }

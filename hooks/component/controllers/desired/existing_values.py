@@ -25,9 +25,9 @@ from hooks.component.model.status import Item, Key, OperationType, Phase
 from hooks.component.render.generated.calls import CallTable, Field
 from hooks.component.render.generated.check import Holder, Texts
 from hooks.component.render.generated.fields import field_texts, holder_name
+from hooks.component.render.generated.namespaces import HolderName, NamespaceSpelling
 from hooks.kube.dynamic import ClusterClient
 
-HolderName = tuple[str, str, str]
 _HOOK_MANAGERS = (SAP_OPERATOR_NAME, *HELM_MANAGERS)
 _CREATE_DURATION = timedelta(seconds=2)
 """The API server dates the entry in `managedFields` before admission, and the object after it."""
@@ -39,6 +39,8 @@ class ExistingValues(NamedTuple):
     """The objects that were read."""
     live: Mapping[Key, Raw]
     stored: Mapping[HolderName, Texts]
+    calls: CallTable
+    """The stored calls. They and `stored` name an object's Namespace only if the render does."""
 
     def holders(self, desired: Desired) -> Iterator[Holder]:
         """Yields the versions of each object that the render may change or drop."""
@@ -89,8 +91,12 @@ async def read_existing_values(
     live = await _read_live(component, desired, dependents.values(), client, ports, deadline)
     digest = component.status.release.target if component.status.release else None
     manifests = await ports.releases.read_manifests(component, release, digest, deadline)
-    stored = _texts_by_name(manifests.objects if manifests else (), names | _holders_of(release.private.calls))
-    return ExistingValues(records, frozenset(dependents), live, stored)
+    spelling = NamespaceSpelling(desired.rendered.objects, desired.namespace)
+    calls = spelling.of_calls(release.private.calls)
+    names |= _holders_of(calls)
+    named = ((spelling.of_holder(holder_name(obj)), obj) for obj in (manifests.objects if manifests else ()))
+    stored = {name: field_texts(manifest) for name, manifest in named if name in names}
+    return ExistingValues(records, frozenset(dependents), live, stored, calls)
 
 
 def proposed_texts(desired: Desired, stored: CallTable) -> dict[Field, str]:

@@ -240,7 +240,7 @@ class _Renders:
             return desired
         record = release.record
         stored = Stored(
-            release.private.calls,
+            existing.calls,
             has_generated=record is None or bool(component.status.keyFingerprint or release.private.calls),
             has_looked_up=record is None or record.looks_up_secrets is not False,
             waiver=self._find_waiver(),

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 
+from hooks.common.kube_types.objects import dig
 from hooks.fakes.kubernetes import KubernetesApi
 from hooks.fakes.kubernetes.controllers.statuses import Phase
 from hooks.fakes.kubernetes.kinds.builders import ANY, kind, record
@@ -48,6 +49,8 @@ class Kubelet:
 
     def __init__(self, api: KubernetesApi) -> None:
         self.is_worker_crashing = False
+        self.hook_failures = 0
+        """How many of the next runs of a hook fail."""
         self._store = api._store
         self._controller = api._workload_controller
         self._workloads: dict[Key, Object] = {}
@@ -88,7 +91,12 @@ class Kubelet:
         can_start = not any(kind_name in ADMISSION_RULES for kind_name, _ in self._harmful)
         for workload in list(self._workloads.values()):
             is_crashing = self._is_crashing(workload)
-            if is_ready(workload) and is_crashing:
+            if dig(workload, "status", "failed"):
+                continue
+            if workload["kind"] == "Job" and self.hook_failures and not is_ready(workload):
+                self.hook_failures -= 1
+                self._write_status(workload, "failed")
+            elif is_ready(workload) and is_crashing:
                 self._write_status(workload, "starting")
             elif not is_ready(workload) and not is_crashing and can_start and self._has_had_time(workload):
                 self._write_status(workload, "ready")

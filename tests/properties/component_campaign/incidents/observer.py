@@ -58,6 +58,9 @@ class IncidentObserver:
     def __init__(self, cluster: ComponentSystem, log: Log) -> None:
         self.problems: list[str] = []
         self.objects: dict[Key, Object] = {}
+        self.hook_runs = 0
+        self.has_failing_hook = False
+        """The hook of the last commit fails more often than it is retried."""
         self._clock = cluster.clock
         self._log = log
         self._requests: list[Request] = []
@@ -123,6 +126,7 @@ class IncidentObserver:
 
     def _observe(self, _table: str, change: StoreEvent) -> None:
         live = change.new
+        self.hook_runs += live.get("kind") == "Job" and change.old is None
         if live.get("kind") == "Job" and live["metadata"]["name"] == POST_HOOK:
             self._note_hook(change)
         if live.get("kind") not in KINDS:
@@ -166,7 +170,7 @@ class IncidentObserver:
         wanted = request.commit.get(key)
         is_undone = old is not None and wanted is not None and version_of(old) == wanted.version
         works = not any(item.flaw for item in request.commit.values()) and not self._is_isolated()
-        if is_undone and works and len(self._requests_in_flight()) == 1:
+        if is_undone and works and not self.has_failing_hook and len(self._requests_in_flight()) == 1:
             self.problems.append(f"{' '.join(key)} is rolled back, although its commit works")
 
     def _check_wave(self, key: Key, version: int) -> None:

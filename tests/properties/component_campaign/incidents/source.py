@@ -90,6 +90,7 @@ class Repository:
     def __init__(self, rng: Random) -> None:
         self._rng = rng
         self._number = 0
+        self._unused_edits = 0
         self.is_chart = rng.random() < 0.3
         self._has_post_hook = self.is_chart and rng.random() < 0.6
         self._last_wave = 0 if self.is_chart else rng.choice((0, 1, 1, 2))
@@ -98,7 +99,8 @@ class Repository:
         text = yaml.safe_dump_all(item.manifest() for item in commit.values())
         if self.is_chart:
             name, event = (POST_HOOK, "post-upgrade") if self._has_post_hook else ("migrate", "pre-upgrade")
-            return chart(objects=text, hook=hook_job(name, event, takes="never"))
+            unused = {"values-staging.yaml": f"replicas: {self._unused_edits}"}
+            return chart(objects=text, hook=hook_job(name, event, takes="never")) | unused
         return {"objects.yaml": text}
 
     def first_commit(self) -> Commit:
@@ -123,6 +125,15 @@ class Repository:
         commit = dict(commit)
         for edit in self._rng.sample(edits, self._rng.randint(1, 3)):
             edit()
+        return commit
+
+    def edit_unused_file(self) -> None:
+        self._unused_edits += 1
+
+    def with_new_settings(self, commit: Commit) -> Commit:
+        self._number += 1
+        commit = dict(commit)
+        self._change(commit, "settings")
         return commit
 
     def with_flaw(self, commit: Commit, is_worker_crashing: bool) -> Commit:

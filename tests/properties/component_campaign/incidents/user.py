@@ -53,6 +53,36 @@ class IncidentUser:
             if not self._kubelet.is_worker_crashing or self._rng.random() < 0.4:
                 await self._recover()
         await self._recover()
+        if self._repository.is_chart:
+            await self._commit_without_effect()
+            await self._commit_with_failing_hook()
+
+    async def _commit_without_effect(self) -> None:
+        runs = self.observer.hook_runs
+        self._repository.edit_unused_file()
+        await self._publish(self._commit, "a commit without effect")
+        await self._sleep(ROLLBACK_SECONDS)
+        self._expect_hook_runs(runs)
+
+    async def _commit_with_failing_hook(self) -> None:
+        """The hook runs until it succeeds or its retries are used up. A commit without effect is no further attempt."""
+        failures, retries = self._rng.randint(1, 3), self._rng.randint(0, 2)
+        if retries:
+            self._spec["retries"] = {"upgrade": retries}
+            await self._publish(self._commit, f"{retries} retries")
+            await self._sleep(ROLLBACK_SECONDS)
+        runs = self.observer.hook_runs + min(failures, retries) + 1
+        self._kubelet.hook_failures, self.observer.has_failing_hook = failures, failures > retries
+        await self._publish(self._repository.with_new_settings(self._commit), f"a hook that fails {failures} times")
+        await self._sleep((retries + 2) * ROLLBACK_SECONDS)
+        self._expect_hook_runs(runs)
+        if failures <= retries:
+            await self._expect_ready()
+        await self._commit_without_effect()
+
+    def _expect_hook_runs(self, expected: int) -> None:
+        if self.observer.hook_runs != expected:
+            raise ViolationError(f"the hook has run {self.observer.hook_runs} times instead of {expected}")
 
     async def _begin_outage(self) -> None:
         self._log("the worker begins to crash")

@@ -25,6 +25,7 @@ LAYOUTS = ("keys", "Secrets", "YAML", "INI", "env")
 """Where the passwords of the services are."""
 BLOCKS = {"template error": "set the value host", "missing Secret": "absent", "failed pre hook": "migrate failed"}
 """What can block an upgrade, and a part of the message about it."""
+_SECRET_METADATA = "kind: Secret\nmetadata:\n"
 
 
 class Version(NamedTuple):
@@ -56,6 +57,9 @@ class Version(NamedTuple):
         }
         if self.layout == "Secrets":  # in one template, a replaced service would look like a renamed Secret
             templates |= {f"{name}{self.file_suffix}": self._service_secret(name) for name in self.services}
+        if self.number % 3 == 0:  # each third version names the Namespace of its Secrets
+            with_namespace = _SECRET_METADATA + "  namespace: {{ $.Release.Namespace }}\n"
+            templates = {name: text.replace(_SECRET_METADATA, with_namespace) for name, text in templates.items()}
         if self.block == "template error":
             templates["host"] = '{{ required "set the value host" .Values.host }}'
         return chart(**templates) | {"values.yaml": json.dumps({"users": self.users})}
@@ -120,7 +124,7 @@ class Version(NamedTuple):
 
 
 def _secret(name: str, field: str = "data") -> str:
-    return f"apiVersion: v1\nkind: Secret\nmetadata:\n  name: {name}\n{field}:\n"
+    return f"apiVersion: v1\n{_SECRET_METADATA}  name: {name}\n{field}:\n"
 
 
 def read_passwords(secret: Object) -> dict[str, str]:
