@@ -1,5 +1,6 @@
 """`manifests`: prints or writes the files that the package carries, so that nobody needs a checkout."""
 
+import filecmp
 import sys
 from argparse import Namespace
 from collections.abc import Iterable, Iterator, Sequence
@@ -79,7 +80,7 @@ def find_packaged_files(patterns: Iterable[str]) -> Iterator[tuple[str, Path]]:
 def _write_files(files: dict[str, Path], folder: Path, force: bool) -> int:
     try:
         existing = {name for name in files if (folder / name).exists()}
-        differing = sorted(name for name in existing if (folder / name).read_bytes() != files[name].read_bytes())
+        differing = sorted(name for name in existing if not filecmp.cmp(folder / name, files[name], shallow=False))
         if differing and not force:
             advice = "pass an empty folder to --to, or overwrite them with --force"
             return report_failure(

@@ -188,6 +188,6 @@ def _read_data_or_file(file: Path, section: Raw, field: str) -> bytes:
     try:
         if section.get(f"{field}-data"):
             return base64.b64decode("".join(str(section[f"{field}-data"]).split()), validate=True)
-        return (file.parent / str(section[field])).read_bytes() if section.get(field) else b""
-    except (OSError, ValueError) as error:
+        return read_file(file.parent / str(section[field])) if section.get(field) else b""
+    except (InvalidFileError, ValueError) as error:
         raise KubeconfigError(f"{file}: {field} cannot be read: {error}") from None

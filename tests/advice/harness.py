@@ -18,6 +18,11 @@ from hooks.common.advice import Advice, Message, ObjectName, Remedy, Tool
 # `_SET` and `_REMOVE` find the edits of manifests that a sentence of advice asks for.
 _SET = re.compile(r"give (?P<kind>\w+) (?P<path>\S+) the annotation (?P<key>[^=\s]+)=(?P<value>\S*) in the ")
 _REMOVE = re.compile(r"remove (?P<key>\S+) of (?P<kind>\w+) (?P<path>\S+) from the ")
+PLACEHOLDER = re.compile(
+    r"(?<![\w$/.-])([A-Z]+_)*(ID|NAME|NAMESPACE|USER|CHART|FILE|FOLDER|PATH|URL|TAG|KIND|VALUE)(?![\w/-])"
+    r"|<[\w -]+>|\.\.\.|…"
+)
+"""A word that the reader would have to replace before running a command."""
 
 
 class Problem(Protocol):
@@ -78,6 +83,7 @@ async def follow(case: Case, tool: Tool) -> None:
 
         await problem.until(shown)
         advice, message, data = (await shown())[0], await problem.message(), await problem.data()
+        assert not [item for item in message.advice if PLACEHOLDER.search(item.command_line)], message
         assert not await problem.is_solved(), "the case has no problem"
         assert case.all_advice_destroys_data or not message.advice[0].destroys_data, (
             f"no safe way is offered first: {message}"

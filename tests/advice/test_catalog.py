@@ -14,6 +14,7 @@ import pytest
 from hooks.common.advice import Remedy
 from tests.advice.catalog import PAGE, REPO_ROOT, cases, page, remedies  # `page()` generates the text of PAGE
 from tests.advice.examples import COMPONENT, EXAMPLES, example_advice
+from tests.advice.harness import PLACEHOLDER
 
 FOLDERS_WITHOUT_ADVICE = (
     "hooks/fakes",
@@ -75,6 +76,26 @@ def test_advice_that_destroys_data_says_so_first():
     for remedy in remedies():
         says_so = re.match(r"To (delete|overwrite|discard)\b[^,]*\bdata\b", remedy.action)  # the advice in words
         assert says_so or not remedy.destroys_data, remedy.name
+
+
+def test_no_command_of_a_remedy_has_a_placeholder():
+    commands = (example_advice(remedy, COMPONENT).command_line for remedy in remedies())
+    assert list(filter(PLACEHOLDER.search, commands)) == []
+
+
+@pytest.mark.sweep
+@pytest.mark.core
+def test_no_module_that_gives_advice_replaces_an_unknown_value_by_a_placeholder():
+    found = []
+    for path in sorted(REPO_ROOT.glob("hooks/**/*.py")):
+        text = path.read_text()
+        for node in ast.walk(ast.parse(text)) if re.search(r"advise|CommandError", text) else ():
+            fallback = node.values[-1] if isinstance(node, ast.BoolOp) else getattr(node, "orelse", None)
+            value = fallback.value if isinstance(fallback, ast.Constant) else None
+            is_noun = value == "ID"  # in a sentence
+            if isinstance(value, str) and not is_noun and value.isupper() and PLACEHOLDER.match(value):
+                found.append(f"{path}:{fallback.lineno}: {value}")
+    assert found == []
 
 
 def test_the_reference_page_is_up_to_date():

@@ -6,6 +6,7 @@ from functools import cache
 from pathlib import Path
 
 from hooks.cli.usage import COMMANDS, add_usage
+from tests.support.pages import REPO_ROOT
 
 ROOT = Path(__file__).parents[2]
 COMMAND_LINE = re.compile(
@@ -38,3 +39,11 @@ def test_the_commands_and_options_in_the_manual_exist():
 def test_an_unknown_command_or_option_is_found():
     text = "Run `kubectl aruba wyh`.\n\nkubectl component resume myapp \\\n  --with-source --now | head -1\n"
     assert list(find_mistakes(text)) == ["wyh", "resume --now"]
+
+
+def test_repeating_a_helm_command_of_the_guides_keeps_the_image_of_an_upgrade():
+    for page in (REPO_ROOT / "docs").rglob("*.md"):
+        text = page.read_text().replace("\\\n", "")
+        upgrades = re.findall(r"helm upgrade .*helm/(?:aruba-cloud|component)-operator .*", text)
+        assert [line for line in upgrades if "reuse-values" not in line] == [], page
+        assert not re.search(r"(?m)^image:\n(  .*\n)*  (tag|digest):", text), page

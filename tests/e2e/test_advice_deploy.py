@@ -16,7 +16,7 @@ from tempfile import TemporaryDirectory
 import pytest
 
 from hooks.cli.shared.charts import pull, remedies
-from hooks.common.advice import Message, Remedy, Tool
+from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.e2e.programs import binary
@@ -52,11 +52,15 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
     with TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as monkeypatch:
         async with published_charts(client := isolate_helm_configuration(Path(folder), monkeypatch)):
             is_registry = remedy is remedies.LOG_IN_TO_REGISTRY
+            lacks_user = remedy is remedies.NAME_USER_OF_REPOSITORY
             # `ours` is Helm's name for the test's private chart repository.
             source = f"oci://{client.registry}/charts/web --plain-http" if is_registry else "ours/web --version 1.0.0"
             if remedy is remedies.PULL_CHART:
                 source = f"web --repo {client.repository}/public --version 1.0.0"
                 monkeypatch.setattr(pull, "PULL_TIMEOUT", 0)  # every download times out
+            elif lacks_user:
+                await client.helm("repo remove ours")
+                source = f"web --repo {client.repository}/private --version 1.0.0"
             else:
                 store_wrong_passwords(client)
             printed = [await client.run_cli(f"deploy web {source} -o yaml", code=2)]  # the latest output
@@ -69,7 +73,12 @@ async def failed_download(remedy: Remedy, _tool: Tool) -> AsyncIterator[Scripted
                 next_source = "web-1.0.0.tgz" if remedy is remedies.PULL_CHART else source
                 printed[0] = await client.run_cli(f"deploy web {next_source} -o yaml")
 
-            yield ScriptedProblem(message, run)
+            async def add_repository(advice: Advice) -> None:
+                if lacks_user:
+                    url = advice.action.partition(" add ")[2].split()[0]
+                    await run(f"helm repo add ours {url} --username {USER}")
+
+            yield ScriptedProblem(message, run, add_repository)
 
 
 def store_wrong_passwords(client: ChartClient) -> None:
@@ -81,7 +90,12 @@ def store_wrong_passwords(client: ChartClient) -> None:
 
 CASES = [
     Case(remedy, "download", partial(failed_download, remedy))
-    for remedy in (remedies.LOG_IN_TO_REGISTRY, remedies.LOG_IN_TO_REPOSITORY, remedies.PULL_CHART)
+    for remedy in (
+        remedies.LOG_IN_TO_REGISTRY,
+        remedies.LOG_IN_TO_REPOSITORY,
+        remedies.NAME_USER_OF_REPOSITORY,
+        remedies.PULL_CHART,
+    )
 ]
 
 

@@ -361,6 +361,12 @@ GRANT = Remedy(
     "To allow it as a cluster administrator",
     annotations={"{key}": "{value}"},
 )
+GRANT_BY_ID = Remedy(
+    "grant-by-id",
+    "A Namespace is not allowed to adopt a project, and the object does not name the project's ID.",
+    "To allow it as a cluster administrator, look up the project's ID in the Aruba Cloud console, and add it to the "
+    "annotation arubacloud.com/allow-adoption-in of Namespace {namespace}",
+)
 GRANT_REFERENCES = Remedy(
     "grant-references",
     "An object refers to an object in another Namespace, and that Namespace does not allow the reference.",

@@ -11,9 +11,10 @@ from collections.abc import Sequence
 from functools import partial
 
 from hooks.cli.confirm.output import print_answer, print_review, print_reviews_as_json, print_waiting
-from hooks.cli.confirm.review import Review, is_waiting, review_object
+from hooks.cli.confirm.review import Review, review_object
 from hooks.cli.shared.arguments import describe_scope, report_errors, run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
+from hooks.cli.shared.consents import is_waiting
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.lookup import find_named_objects, list_installed
 from hooks.cli.shared.object_client import FIELD_MANAGER, CommandError, ObjectClient

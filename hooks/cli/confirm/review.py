@@ -3,8 +3,7 @@
 from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED, WAITING_FOR_OWNER
-from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
+from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, INSTALLATION
 from hooks.cli.confirm.cloud import find_cloud_losses
 from hooks.cli.confirm.component import find_component_losses, is_unlisted_token
@@ -53,12 +52,6 @@ class Review(NamedTuple):
 
     def _effect(self) -> tuple[object, ...]:
         return tuple((change.target.uid, change.patch) for change in (*self.consents, *self.keeping))
-
-
-def is_waiting(obj: ObjectView) -> bool:
-    """Whether the object needs a consent. An object that waits for the deletion of another object does not."""
-    waits_for_other = obj.reason in (WAITING_FOR_OWNER, WAITING_FOR_SOURCE) and bool(obj.message.objects)
-    return not waits_for_other and any(map(consent_annotations, obj.message.advice))
 
 
 async def review_object(reader: CachedReader, obj: ObjectView) -> Review:

@@ -1,12 +1,16 @@
-"""Checks whether an older version could read the objects, by the schemas of its CRDs."""
+"""Checks whether an older version could read the objects, by the schemas of its CRDs, and whether any is waiting."""
 
 from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import Any
 
+from hooks.aruba.kinds import discover
 from hooks.cli.doctor.downgrade_hooks import check_repeated_hooks, runs_hooks_as_waves
 from hooks.cli.doctor.downgrade_releases import check_stored_releases, lacks_stored_releases
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
-from hooks.cli.shared.cluster import ApiClient, path_name
+from hooks.cli.shared.cluster import ApiClient, meta
+from hooks.cli.shared.consents import is_waiting
+from hooks.cli.shared.views import ObjectKey, parse_object
+from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 
@@ -32,23 +36,25 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
         if isinstance(items, KubeFailure):
             findings.append(not_checked(f"{kind} objects", items))
             continue
-        for item in items or ():
-            name = f"{kind} {path_name(item)}"
-            if old is None:
-                fix = "release or delete it first: the older version neither manages nor protects it"
-                findings.append(fail(f"the older version does not know {name}", fix))
-            elif errors := list(
-                _find_incompatibilities(item.get("spec"), _spec_schema(crd), _spec_schema(old), "spec")
-            ):
-                findings.append(
-                    fail(f"{name}: in the older version, {'; '.join(errors)}", "change the object before you downgrade")
-                )
+        findings += (finding for item in items or () for finding in _check_object(item, crd, old))
         if old and runs_hooks_as_waves(old):
             findings += [finding async for finding in check_repeated_hooks(cluster, items or ())]
         if old and lacks_stored_releases(old):
             findings += [finding async for finding in check_stored_releases(cluster, items or ())]
     for finding in findings or [ok("the older version can read all objects")]:
         yield finding
+
+
+def _check_object(item: Raw, crd: Raw, old: Raw | None) -> Iterator[Finding]:
+    key = ObjectKey(crd["spec"]["names"]["kind"], meta(item)["namespace"], meta(item)["name"], crd["spec"]["group"])
+    catalog = discover()
+    if (key.is_component or catalog.get(key.kind)) and is_waiting(parse_object(catalog, key, item)):
+        yield fail(f"{key} waits for a confirmation, which the older version may skip", key.advise(CONFIRM))
+    if old is None:
+        fix = "release or delete it first: the older version neither manages nor protects it"
+        yield fail(f"the older version does not know {key}", fix)
+    elif errors := list(_find_incompatibilities(item.get("spec"), _spec_schema(crd), _spec_schema(old), "spec")):
+        yield fail(f"{key}: in the older version, {'; '.join(errors)}", "change the object before you downgrade")
 
 
 def _crds_by_name(files: Sequence[Raw]) -> dict[str, Raw]:

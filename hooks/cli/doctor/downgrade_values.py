@@ -11,8 +11,10 @@ from pydantic.alias_generators import to_camel
 
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok, warn
 from hooks.cli.doctor.installation import find_webhooks_workload
+from hooks.cli.doctor.protections import ValuePair, as_text, find_dropped_protections
 from hooks.cli.doctor.settings_sources import GO_OPERATOR_NAMES, read_sources
 from hooks.cli.shared.cluster import CRD_API, ApiClient, path_name
+from hooks.cli.shared.consents import is_waiting
 from hooks.cli.shared.object_client import CommandError, require
 from hooks.cli.shared.operators import OperatorChart, import_operator_module
 from hooks.cli.shared.recorded_restrictions import recorded_restrictions
@@ -22,6 +24,8 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import merge_values, read_map
 from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_file
+from hooks.common.text import list_first
 from hooks.component.model.names import API_VERSION, PRUNE
 from hooks.component.model.policies import PrunePolicy, to_kebab
 
@@ -39,7 +43,7 @@ async def check_dropped_values(cluster: ApiClient, chart: OperatorChart, checkou
     subject = f"the restrictions of the {chart.title}"
     try:
         older = _read_chart_file(checkout / "helm" / chart.name, _SCHEMA)
-    except (OSError, InvalidFileError):
+    except InvalidFileError:
         text = f"{subject} not checked: cannot read helm/{chart.name}/{_SCHEMA} in --back-to"
         return [warn(text, "specify the whole checkout of the older version")]
     setup = await find_setup(cluster, chart)
@@ -48,6 +52,7 @@ async def check_dropped_values(cluster: ApiClient, chart: OperatorChart, checkou
     except (CommandError, ValueError) as error:
         return [warn(f"{subject} not checked: {error}")]
     findings = [*_check_values(chart, values, older), *_check_tenant_policy(setup, values, older)]
+    findings += await _check_held_objects(cluster, chart, values, older)
     if chart.has_team_accounts:
         findings += await _check_prune_annotations(cluster, older)
     return findings or [ok(f"the older version keeps {subject}")]
@@ -56,13 +61,35 @@ async def check_dropped_values(cluster: ApiClient, chart: OperatorChart, checkou
 def _check_values(chart: OperatorChart, values: Raw, older: Raw) -> Iterator[Finding]:
     defaults = merge_values(_read_chart_file(chart.folder, "values.yaml"), _default_settings(chart))
     for path, value in _leaves(values):
-        is_default = _as_text(value) == _as_text(dig(defaults, *path))
+        is_default = as_text(value) == as_text(dig(defaults, *path))
         if is_default or path == _SEPARATE_TENANTS or _accepts(older, path, value):
             continue
         choices = dig(_find_schema(older, path), "enum")
-        step = f"choose one of {', '.join(map(_as_text, choices))}" if choices else "remove it if you can do without it"
+        step = f"choose one of {', '.join(map(as_text, choices))}" if choices else "remove it if you can do without it"
         text = f"going back drops {_describe(path, value)}, because the older chart does not accept it"
         yield fail(text, f"{step}, and set it again after the next upgrade (docs/operate/upgrade.md)")
+
+
+async def _check_held_objects(cluster: ApiClient, chart: OperatorChart, values: Raw, older: Raw) -> list[Finding]:
+    """Names the objects that a dropped value holds back. `check_downgrade` names those that ask for a confirmation."""
+    kept = {
+        section: {name: value for name, value in found.items() if _accepts(older, (section, name), value)}
+        for section, found in values.items()
+        if isinstance(found, dict)
+    }
+    try:
+        dropped = await find_dropped_protections(cluster, chart, ValuePair(values, kept))
+    except CommandError as error:
+        return [fail(str(error), "repeat the command as a cluster administrator")]
+    findings: list[Finding] = []
+    for value, objects, guards_data in dropped:
+        names = [str(obj.key) for obj in objects if not is_waiting(obj)]
+        if guards_data:
+            step = "let the deletion finish, or cancel it (docs/operate/protect-data.md)"
+            findings += (fail(f"{name}: only {value} keeps its data from being deleted", step) for name in names)
+        elif names:
+            findings.append(warn(f"without {value}, nothing holds back {list_first(names)}"))
+    return findings
 
 
 def _check_tenant_policy(setup: OperatorSetup, values: Raw, older: Raw) -> Iterator[Finding]:
@@ -140,7 +167,7 @@ def _as_chart_values(chart: OperatorChart, settings: Raw) -> Raw:
 
 
 def _read_chart_file(folder: Path, name: str) -> Raw:
-    return read_map(name, (folder / name).read_bytes())
+    return read_map(name, read_file(folder / name))
 
 
 def _leaves(values: Raw, parents: ValuePath = ()) -> Iterator[tuple[ValuePath, Any]]:
@@ -154,7 +181,7 @@ def _leaves(values: Raw, parents: ValuePath = ()) -> Iterator[tuple[ValuePath, A
 
 def _accepts(schema: Raw, path: ValuePath, value: Any) -> bool:
     found = _find_schema(schema, path)
-    return found is not None and _as_text(value) in map(_as_text, found.get("enum") or [value])
+    return found is not None and as_text(value) in map(as_text, found.get("enum") or [value])
 
 
 def _find_schema(schema: Raw, path: ValuePath) -> Raw | None:
@@ -170,13 +197,4 @@ def _describe(path: ValuePath, value: Any) -> str:
     """Shows the value only in the sections for restrictions, because other values may be secret."""
     name = ".".join(path)
     is_shown = path[0] in ("settings", "options", "rbac", "admission") and not isinstance(value, dict)
-    return f"{name}: {_as_text(value)}" if is_shown else name
-
-
-def _as_text(value: Any) -> str:
-    """Returns a value as the chart passes it to the operator."""
-    if isinstance(value, list | tuple):
-        return ",".join(map(_as_text, value))
-    if isinstance(value, bool):
-        return str(value).lower()
-    return "" if value is None else str(value)
+    return f"{name}: {as_text(value)}" if is_shown else name

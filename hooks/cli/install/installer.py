@@ -4,7 +4,7 @@ Every step can be repeated, and none replaces a secret that works. After a failu
 """
 
 import secrets
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.credentials.credential import Credential
@@ -13,6 +13,12 @@ from hooks.cli.install import api, metacontroller, secret_access, team_namespace
 from hooks.cli.install.api_key import choose_key, from_secret, to_secret
 from hooks.cli.install.checks import check_cluster, check_installation, check_namespaces
 from hooks.cli.install.helm import Helm, chart_metadata, effective_values, render_chart
+from hooks.cli.install.images import (
+    check_change_is_requested,
+    describe_kept_image,
+    find_image_changes,
+    may_be_first_build,
+)
 from hooks.cli.install.installations import (
     ChartInstallation,
     find_installation,
@@ -24,6 +30,8 @@ from hooks.cli.install.manifests import cloud_binding, operator_namespace, team_
 from hooks.cli.install.restrictions import (
     ValueChange,
     check_default_tenant_policy,
+    check_dropped_protections,
+    check_nothing_waits,
     check_restrictions,
     find_cloud_accounts,
 )
@@ -35,7 +43,6 @@ from hooks.cli.install.values import (
     api_key_secret,
     choose_values,
     chooses_metacontroller,
-    describe_kept_image,
     has_metacontroller,
     missing_team_options,
     raise_memory,
@@ -118,8 +125,11 @@ class Installer:
         targets: list[PlannedInstallation] = []
         for item in sorted(chosen, key=lambda item: not has_metacontroller(chosen_by[item.chart].values)):
             choices = chosen_by[item.chart]
-            values = choose_values(item.chart, item.values, choices, installed=item.release is not None)
-            version = chart_metadata(item.chart)["version"]
+            version, installed = chart_metadata(item.chart)["version"], item.release is not None
+            is_same_version = item.version == version
+            values = choose_values(
+                item.chart, item.values, choices, installed=installed, is_same_version=is_same_version
+            )
             check_installation(item, effective_values(item.chart, values), version, request.namespace, workloads)
             check_image(item.chart, values)
             others = [
@@ -135,13 +145,23 @@ class Installer:
                 is_new = not (item.version or dig(item.restrictions, "rbac", "namespaces"))
                 values = with_closed(values, missing_team_options(values) if is_new else [])
             targets.append(PlannedInstallation(item, values))
+        return await self._check_together(targets, chosen_by, found, workloads)
+
+    async def _check_together(
+        self,
+        targets: list[PlannedInstallation],
+        chosen_by: Mapping[OperatorChart, Choices],
+        found: Sequence[ChartInstallation],
+        workloads: list[Workload],
+    ) -> list[PlannedInstallation]:
+        """Checks what the values do to the existing objects and Pods, and reports the changes that need attention."""
+        request = self._request
         planned = {item.chart: values for item, values in targets}
         changes = {item.chart: ValueChange.of(item, planned.get(item.chart)) for item in found}
         self._cloud_accounts = await find_cloud_accounts(self._cluster, changes, request.choices.restrict_to)
         await check_restrictions(self._cluster, changes, request.choices, self._cloud_accounts)
-        objects = [
-            obj for item, values in targets for obj in render_chart(item.chart, item.name, item.namespace, values)
-        ]
+        rendered = {item.chart: render_chart(item.chart, item.name, item.namespace, values) for item, values in targets}
+        objects = [obj for found in rendered.values() for obj in found]
         for item, values in targets:
             if item.chart.has_api_key:
                 await check_default_tenant_policy(self._cluster, item, values, objects)
@@ -150,7 +170,26 @@ class Installer:
             listed = dig(values, "rbac", "namespaces") or ()
             await team_namespaces.check_namespaces_usable(self._cluster, listed, request.choices.restrict_to)
         await metacontroller.check_crd(self._cluster)
+        notes = await check_dropped_protections(self._cluster, changes)
+        for target in targets:
+            chart = target.installation.chart
+            notes += await self._check_images(target, chosen_by[chart], rendered[chart], workloads)
+        for note in notes:
+            self._report(f"{'Would' if request.dry_run else 'This will'} {note}")
         return [await self._with_memory(target, chosen_by[target.installation.chart], objects) for target in targets]
+
+    async def _check_images(
+        self, target: PlannedInstallation, choices: Choices, rendered: list[Raw], workloads: list[Workload]
+    ) -> list[str]:
+        """Returns the changes of images. A new version of the command, or --force-conflicts, asks for them too."""
+        installation, values = target
+        if may_be_first_build(installation, values):
+            await check_nothing_waits(self._cluster, installation.chart)
+        changes = list(find_image_changes(installation, rendered, workloads))
+        is_same_version = installation.version == chart_metadata(installation.chart)["version"]
+        for change in changes if is_same_version and not self._request.force_conflicts else ():
+            check_change_is_requested(change, choices)
+        return [f"change {change}" for change in changes]
 
     async def _with_memory(
         self, target: PlannedInstallation, choices: Choices, objects: list[Raw]

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Self
 
 from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
+from hooks.cli.doctor.protections import ValuePair, find_dropped_protections, list_objects_of
 from hooks.cli.install import team_namespaces
 from hooks.cli.install.helm import effective_values
 from hooks.cli.install.installations import ChartInstallation
@@ -13,13 +14,16 @@ from hooks.cli.install.stopped_components import Restriction, find_stopped_compo
 from hooks.cli.install.strict import cloud_needs_binding
 from hooks.cli.install.values import Choices
 from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.missing_consents import find_stopped_cloud_objects
+from hooks.cli.shared.consents import is_waiting
+from hooks.cli.shared.missing_consents import Stopped, find_stopped_cloud_objects
 from hooks.cli.shared.operators import ARUBA, COMPONENT, OperatorChart
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.text import list_first
 from hooks.component.model.names import GROUP as COMPONENT_GROUP
 
 Account = tuple[str, str]
 """The Namespace and the name of a ServiceAccount."""
+_END_DELETIONS = "Confirm or cancel each of these deletions first (docs/operate/protect-data.md)"
 
 
 class ValueChange(NamedTuple):
@@ -86,6 +90,30 @@ async def check_restrictions(
             stopped += await find_components_without_cloud_role(cluster, account, [team for team, _ in cloud_accounts])
     if stopped:
         raise StopsObjectsError("--strict" if choices.strict else "--restrict-to", stopped)
+
+
+async def check_dropped_protections(cluster: ApiClient, changes: Changes) -> list[str]:
+    """Returns what the values drop. Raises `StopsObjectsError` if that would release a deletion of data."""
+    notes, released = [], []
+    for chart, change in changes.items():
+        values = ValuePair(change.before, change.after)
+        for value, objects, guards_data in await find_dropped_protections(cluster, chart, values):
+            names = [str(obj.key) for obj in objects]
+            if names and guards_data:
+                released.append(Stopped(tuple(names), f"only {value} keeps their data", _END_DELETIONS))
+            effect = f", which holds back {list_first(names)}" if names else ""
+            notes.append(f"drop the {chart.title}'s protection {value}{effect}")
+    if released:
+        raise StopsObjectsError("these values", released, "would let waiting deletions continue")
+    return notes
+
+
+async def check_nothing_waits(cluster: ApiClient, chart: OperatorChart) -> None:
+    """Raises `StopsObjectsError` if objects wait for a confirmation that an unknown build might not ask for."""
+    if names := tuple(str(obj.key) for obj in await list_objects_of(cluster, chart) if is_waiting(obj)):
+        cause = "they wait for a confirmation, and the tag of the last image was deleted with the Helm release"
+        waiting = Stopped(names, cause, "Pass the tag of your newest build in --image-tag")
+        raise StopsObjectsError("the default tag", [waiting], "may name an older build that does not ask")
 
 
 async def check_default_tenant_policy(

@@ -1,4 +1,4 @@
-"""The refusal of an installation that would stop existing objects."""
+"""The refusal of an installation that would stop existing objects, or delete their data."""
 
 from collections.abc import Callable, Iterator, Sequence
 
@@ -9,10 +9,10 @@ from hooks.common.text import MAX_LISTED, one_line
 
 
 class StopsObjectsError(Exception):
-    """An installation is refused, because it would stop existing objects. `change` names what would stop them."""
+    """An installation is refused for the sake of existing objects. `change` names what would have the `effect`."""
 
-    def __init__(self, change: str, found: Sequence[Stopped]) -> None:
-        super().__init__(f"{change} would stop these objects, so nothing was changed:")
+    def __init__(self, change: str, found: Sequence[Stopped], effect: str = "would stop these objects") -> None:
+        super().__init__(f"{change} {effect}, so nothing was changed:")
         self.found = found
 
     def format_list(self, with_flags: Callable[[Advice], Advice], *, lists_all: bool) -> Iterator[str]:

@@ -29,8 +29,10 @@ async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], cre
     steps = [] if deleting else [f"To create it, add --restrict-to {missing[0]}"]
     # An empty list would give the operator permissions in all Namespaces.
     remaining = ",".join(name for name in listed if name not in (*deleting, *missing))
-    purpose = "To give it up" if remaining else "To replace it by another Namespace"
-    steps.append(f"{purpose}, add --operator component --set 'rbac.namespaces={{{remaining or 'NAMESPACE'}}}'")
+    if remaining:
+        steps.append(f"To give it up, add --operator component --set 'rbac.namespaces={{{remaining}}}'")
+    else:
+        steps.append("To replace it, set the Component operator's value rbac.namespaces to another Namespace")
     raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {'. '.join(steps)}")
 
 

@@ -51,10 +51,13 @@ def split_choices(choices: Choices, charts: Sequence[OperatorChart]) -> list[Cho
     )
 
 
-def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, installed: bool) -> Raw:
+def choose_values(
+    chart: OperatorChart, previous: Raw, choices: Choices, *, installed: bool, is_same_version: bool = True
+) -> Raw:
     """Returns the values of the earlier installation with the user's changes, but without a choice of Metacontroller.
 
     An installed release keeps its Metacontroller and gets no defaults, so that an upgrade changes no setting.
+    `--registry` keeps the tag and the digest within one version, so that repeating it undoes no upgrade.
     """
     if not installed and isinstance(previous.get("metacontroller"), dict):
         rest = {key: value for key, value in previous["metacontroller"].items() if key not in _METACONTROLLER_CHOICE}
@@ -63,8 +66,8 @@ def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, inst
     if choices.confirm_deletion:
         values = merge_values(values, _CONFIRM_DELETION[chart.operator])
     if choices.registry:
-        image = {"registry": "", "repository": f"{choices.registry.rstrip('/')}/{chart.name}", "tag": "", "digest": ""}
-        values = merge_values(values, {"image": image})
+        image = {"registry": "", "repository": f"{choices.registry.rstrip('/')}/{chart.name}"}
+        values = merge_values(values, {"image": image if is_same_version else image | {"tag": "", "digest": ""}})
     if choices.image_tag:
         values = merge_values(values, {"image": {"tag": choices.image_tag, "digest": ""}})
     values = merge_values(values, choices.values)
@@ -73,27 +76,6 @@ def choose_values(chart: OperatorChart, previous: Raw, choices: Choices, *, inst
     if choices.databases_in and chart.has_kind_groups:
         values = merge_values(values, {"enableGroups": dict.fromkeys(_DATABASE_GROUPS, True)})
     return values if installed else _with_default_secrets(chart, values)
-
-
-def describe_kept_image(previous: Raw, values: Raw, choices: Choices, *, is_same_version: bool) -> str:
-    """Returns a note if the Pods may keep their old code although the chart is upgraded, or else an empty string.
-
-    All builds of one version have the same default tag, and a node does not pull a tag that it already has.
-    """
-    if choices.image_tag:
-        return ""
-    if pin := dig(values, "image", "digest") or dig(values, "image", "tag"):
-        return (
-            f"The values pin its image to {pin}. To use the image of this version, pass --registry. "
-            "To run another build, pass --image-tag."
-        )
-    repository = dig(values, "image", "repository")
-    if is_same_version and repository and repository == dig(previous, "image", "repository"):
-        return (
-            "Its image has the version as its tag, so the nodes keep the build that they already have. "
-            "To run a new build, pass --image-tag (docs/operate/upgrade.md)."
-        )
-    return ""
 
 
 def missing_team_options(values: Raw) -> list[TeamOption]:

@@ -13,6 +13,7 @@ from hooks.cli.shared.formatting import print_stderr, report_failure
 from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
 from hooks.cli.shared.operators import check_installed, operator_info
 from hooks.cli.usage.options import BOTH, DEFAULT_OPERATOR
+from hooks.common.parsing.errors import InvalidFileError
 from hooks.kube import KubeconfigError
 
 
@@ -33,7 +34,7 @@ def run(args: Namespace) -> int:
             from hooks.cli.local.running import run_until_stopped  # noqa: PLC0415 - see above
 
             return run_until_stopped(operator, state, args, announce)
-    except (ValueError, OSError, KubeconfigError, ForeignClusterError) as error:
+    except (ValueError, OSError, InvalidFileError, KubeconfigError, ForeignClusterError) as error:
         return report_failure("local", str(error))
 
 

@@ -14,6 +14,7 @@ from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.kube_types.objects import dig
 from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_file
 from hooks.component.render.fault import BadInput
 from hooks.fakes.source_controller import SourceController, git_repository_crd
 
@@ -30,9 +31,9 @@ async def serve_repository(stack: AsyncExitStack, cluster: LocalCluster, folder:
 async def create_namespaces(cluster: LocalCluster, folder: Path) -> None:
     """Creates the Namespaces that the objects of the cluster file are in. In a real cluster, `install` does that."""
     try:
-        objects = read_objects({CLUSTER_FILE: (folder / CLUSTER_FILE).read_bytes()}, lambda _: None)
+        objects = read_objects({CLUSTER_FILE: read_file(folder / CLUSTER_FILE)}, lambda _: None)
         names = {dig(item, "metadata", "namespace") for _, item in objects}
-    except (OSError, InvalidFileError):  # the file is optional, and kubectl reports its mistakes
+    except InvalidFileError:  # the file is optional, and kubectl reports its mistakes
         return
     for name in filter(None, names):
         namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}

@@ -17,6 +17,7 @@ from typing import Any, NamedTuple
 from hooks.cli.shared.cluster_guard import ClusterGuard
 from hooks.common.clock import Clock, system_random
 from hooks.common.http import AsyncClient, HTTPError
+from hooks.common.parsing.files import read_file
 from hooks.common.parsing.text import decode_text
 from hooks.common.settings.base import S
 from hooks.common.telemetry.log import Log
@@ -158,9 +159,9 @@ async def _serve_builtin_cluster(stack: AsyncExitStack, options: LocalOptions, a
 
 
 async def kaas_kubeconfig(stack: AsyncExitStack, options: LocalOptions, clock: Clock) -> str:
-    """Returns the text of a kubeconfig for the cluster of `options.kaas`. Raises OSError."""
+    """Returns the text of a kubeconfig for the cluster of `options.kaas`. Raises `InvalidFileError`."""
     if options.kaas != "builtin":
-        return decode_text(Path(options.kaas).read_bytes())  # noqa: ASYNC240 - once, before anything is served
+        return decode_text(read_file(options.kaas))
     return kubeconfig(await _serve_api(stack, KubernetesApi(clock, system_random())))
 
 

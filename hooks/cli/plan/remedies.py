@@ -8,7 +8,7 @@ MARK_RENAME = Remedy(
     "mark-rename",
     "`plan` finds that one object would be deleted, and that another object of the same kind would be created. The "
     "old object has data, or the new object needs its volume or its address.",
-    f"If this is a rename, add the annotation {MOVED_FROM}: {{old}} to the manifest of the new object",
+    f"If this is a rename, add the annotation {MOVED_FROM}{{value}} to the manifest of the new object",
 )
 GUARD_BEFORE_MOVE = Remedy(
     "guard-before-move",

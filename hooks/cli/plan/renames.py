@@ -42,9 +42,9 @@ def warn_of_renames(
 
 def rename_warning(kind: str, deleted: Sequence[str], created: Sequence[str], deletion: str) -> Message:
     """Returns the warning for these objects, each as `namespace/name`."""
-    old = deleted[0].rpartition("/")[2] if len(deleted) == 1 else "OLD_NAME"
+    value = f": {deleted[0].rpartition('/')[2]}" if len(deleted) == 1 else " with the old name"
     cause = f"{deletion} {kind} {list_first(deleted)} with its data, and {kind} {list_first(created)} is a new one"
-    return Message(cause, (remedies.MARK_RENAME.advise(old=old),))
+    return Message(cause, (remedies.MARK_RENAME.advise(value=value),))
 
 
 def with_blocked_successors(

@@ -7,9 +7,11 @@ The operators decide what needs a consent, and put the `kubectl annotate` comman
 from collections.abc import Container, Iterable, Iterator
 from typing import NamedTuple
 
+from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import annotations as cloud_keys
 from hooks.aruba.model.remedies import KEEP_RESOURCE
-from hooks.cli.shared.views import ObjectKey
+from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Advice
 from hooks.common.advice.remedies import CONFIRM
 from hooks.component.model import names as component_keys
@@ -37,6 +39,12 @@ class Annotation(NamedTuple):
     name: str
     key: str
     value: str
+
+
+def is_waiting(obj: ObjectView) -> bool:
+    """Whether the object needs a consent. An object that waits for the deletion of another object does not."""
+    waits_for_other = obj.reason in (WAITING_FOR_OWNER, WAITING_FOR_SOURCE) and bool(obj.message.objects)
+    return not waits_for_other and any(map(consent_annotations, obj.message.advice))
 
 
 def consent_annotations(advice: Advice) -> list[Annotation]:

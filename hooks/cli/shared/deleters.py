@@ -32,9 +32,11 @@ async def find_pruner(reader: CachedReader, obj: ObjectView) -> ObjectView | Non
     return component if record and record.get("since") else None
 
 
-def advise_cancellation(deleter: ObjectView) -> Advice:
-    """Returns the `undelete` for the result of `find_deleter`."""
-    return UNDELETE.advise(deleter.subject) if deleter.key.is_component else advise_undelete(deleter.subject)
+async def advise_cancellation(reader: CachedReader, deleter: ObjectView) -> tuple[Advice, ...]:
+    """Returns the `undelete` for the result of `find_deleter`, unless its Namespace makes that impossible."""
+    if await is_namespace_deleting(reader, deleter):
+        return ()
+    return (UNDELETE.advise(deleter.subject) if deleter.key.is_component else advise_undelete(deleter.subject),)
 
 
 async def is_namespace_deleting(reader: CachedReader, obj: ObjectView) -> bool:

@@ -7,6 +7,8 @@ import subprocess
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
+from hooks.common.parsing.errors import InvalidFileError
+from hooks.common.parsing.files import read_file
 from hooks.common.parsing.text import normalize_text
 from hooks.component.render.fault import BadInput
 
@@ -33,8 +35,8 @@ class IgnorePatterns(NamedTuple):
         from pathspec import GitIgnoreSpec  # noqa: PLC0415 - it needs the extra
 
         try:
-            spec = GitIgnoreSpec.from_lines(normalize_text(file.read_bytes()).splitlines())
-        except ValueError as error:
+            spec = GitIgnoreSpec.from_lines(normalize_text(read_file(file)).splitlines())
+        except (InvalidFileError, ValueError) as error:
             raise BadInput(f"{prefix}{self.file_name}: {error}") from None
         return self._replace(specs=((prefix, spec), *self.specs))
 

@@ -11,7 +11,7 @@ from hooks.aruba.model.catalog import Catalog
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.long_form import named_references
 from hooks.aruba.model.phases import GROUP
-from hooks.aruba.model.remedies import GRANT
+from hooks.aruba.model.remedies import GRANT, GRANT_BY_ID
 from hooks.cli.shared.cluster import ApiClient, meta, path_name
 from hooks.cli.shared.object_client import require
 from hooks.common.advice import Advice, ObjectName, Subject
@@ -71,6 +71,8 @@ def _describe(needs: Sequence[tuple[str, _Consent]]) -> Stopped:
     first = needs[0][1]
     names = tuple(dict.fromkeys(name for name, _ in needs))
     entries = [consent.entry for _, consent in needs]
+    if not all(entries):  # the ID of a project is not known
+        return Stopped(names, first.cause, GRANT_BY_ID.advise(namespace=first.subject.key.name))
     return Stopped(names, first.cause, advise_consent(first.subject, first.annotation, entries))
 
 
@@ -89,7 +91,7 @@ def _find_missing_consents(kind: Kind, item: Raw, changed: Mapping[str, str], st
             yield _Consent(subject, REFERENCE_GRANTS, own, f"they refer to {subject.key}")
     is_adopting = RESOURCE_ID in annotations and not dig(item, "status", "resourceID")
     if changed.get("adoption-scope") == "namespace" and is_adopting:
-        project = _find_project_id(kind, item, state) or "PROJECT_ID"
+        project = _find_project_id(kind, item, state)
         if project not in state.grants(own).adoptable:
             yield _Consent(state.subject(own), ADOPTION_GRANTS, project, "they have not adopted their resources yet")
     if changed.get("tenant-policy") == "namespace":

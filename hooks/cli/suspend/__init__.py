@@ -6,12 +6,12 @@ from hooks.cli.shared import operator_requests
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.deleters import advise_cancellation
 from hooks.cli.shared.formatting import wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.views import ObjectView
 from hooks.cli.suspend.uncovered import describe_uncovered
 from hooks.common.text import MAX_LISTED, list_first
-from hooks.component.model.remedies import UNDELETE
 
 
 def run(args: Namespace) -> int:
@@ -21,11 +21,13 @@ def run(args: Namespace) -> int:
 async def suspend_objects(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     selected = await operator_requests.select_objects(objects, namespace, args)
     code = await operator_requests.patch_and_wait(objects, selected, _is_stopped, args, suspend=True)
-    for message in await describe_uncovered(CachedReader(objects), selected):
+    reader = CachedReader(objects)
+    for message in await describe_uncovered(reader, selected):
         print(*wrap_message(for_cluster(message, args), ""), sep="\n")
     if deleting := [obj for obj in selected if obj.key.is_component and obj.deleting]:
         cause = f"a suspension does not stop the deletion of {list_first([str(obj.key) for obj in deleting])}"
-        raise CommandError(cause, *(UNDELETE.advise(obj.subject) for obj in deleting[:MAX_LISTED]))
+        steps = [step for obj in deleting[:MAX_LISTED] for step in await advise_cancellation(reader, obj)]
+        raise CommandError(cause, *steps)
     return code
 
 

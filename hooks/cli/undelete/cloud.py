@@ -9,9 +9,8 @@ from pathlib import Path
 
 from hooks.aruba.model.annotations import MODE, SUSPEND
 from hooks.aruba.model.phases import Phase
-from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.deleters import advise_cancellation, is_namespace_deleting
+from hooks.cli.shared.deleters import advise_cancellation
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.permissions import Write, read_team_permissions
@@ -20,6 +19,7 @@ from hooks.cli.undelete.journal import UndeleteJournal
 from hooks.cli.undelete.pause_deletion import (
     annotations_before_hold,
     check_can_undelete,
+    check_namespace_remains,
     check_no_deleting_owner,
     hold_deletions,
     list_visible_objects,
@@ -58,6 +58,7 @@ async def undelete_cloud_object(
             await _check_team_can_keep_resources(objects, on_hold)
         file = journal.save(on_hold)
     except CommandError as error:
+        await check_namespace_remains(objects, await objects.get(key) or target)  # it may have been deleted meanwhile
         needs_other = isinstance(error, _NeedsAdministratorError)
         step = (
             "Ask a cluster administrator to run this command without --as" if needs_other else "Run the command again"
@@ -88,6 +89,8 @@ async def _resume_interrupted(
     """Confirms the holds again, because anything may have happened since the interruption."""
     remaining: list[ObjectView] = []
     for old in on_hold:
+        await check_namespace_remains(objects, old)
+    for old in on_hold:
         live = await objects.get(old.key)
         if live is None or live.uid != old.uid:
             remaining.append(old)
@@ -107,18 +110,14 @@ async def _replace_held(objects: ObjectClient, file: Path, on_hold: list[ObjectV
             users = await _relabel_users(objects, old)
             still_deleting |= {user.key: user for user in users if user.deleting and not user.deletion_sent}
     except CommandError as error:
-        if on_hold and await is_namespace_deleting(CachedReader(objects), on_hold[0]):
-            cause = f"the deletion of {on_hold[0].key} is paused, but its Namespace is being deleted"
-            keep = KEEP_RESOURCE.advise(on_hold[0].subject)
-            raise CommandError(
-                f"{cause}, so the object cannot be created again. Import its resource elsewhere", keep
-            ) from None
+        if on_hold:
+            await check_namespace_remains(objects, on_hold[0])
         raise error.followed_by(f"Run the command again to finish; the objects are saved in {file}") from None
     UndeleteJournal.remove(file)
     results = [await _wait_and_report(objects, old) for old in on_hold]
     for user in still_deleting.values():
         cause = f"{user.key} refers to an undeleted object, but is still being deleted"
-        print_message(Message(cause, (advise_cancellation(user),)))
+        print_message(Message(cause, await advise_cancellation(CachedReader(objects), user)))
     return all(results)
 
 

@@ -10,8 +10,9 @@ from collections.abc import Iterator
 from types import MappingProxyType
 
 from hooks.aruba.model.annotations import DELETE_POLICY, MODE, SUSPEND, UNDELETE
+from hooks.aruba.model.remedies import KEEP_RESOURCE
 from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.deleters import advise_cancellation, find_deleter, find_pruner
+from hooks.cli.shared.deleters import advise_cancellation, find_deleter, find_pruner, is_namespace_deleting
 from hooks.cli.shared.object_client import CommandError, ObjectClient, is_reconciled
 from hooks.cli.shared.views import ObjectKey, ObjectView, OwnerIndex
 from hooks.cli.undelete import remedies
@@ -40,7 +41,17 @@ async def check_can_undelete(objects: ObjectClient, target: ObjectView) -> None:
             f"{target.key} has {DELETE_POLICY}: orphan, so its resource is kept and the deletion cannot be paused",
             *([remedies.ADOPT_AGAIN.advise(target.subject, id=target.resource_id)] if target.resource_id else ()),
         )
+    await check_namespace_remains(objects, target)
     await check_not_deleted_again(objects, target)
+
+
+async def check_namespace_remains(objects: ObjectClient, target: ObjectView) -> None:
+    """Refuses a cloud object that could not be created again."""
+    if await is_namespace_deleting(CachedReader(objects), target):
+        cause = f"the Namespace of {target.key} is being deleted, so the object cannot be created again"
+        if UNDELETE in target.annotations:
+            cause += f". Its deletion is paused while it has the annotation {MODE}: observe"
+        raise CommandError(f"{cause}. A kept resource can be imported elsewhere", KEEP_RESOURCE.advise(target.subject))
 
 
 async def check_not_deleted_again(objects: ObjectClient, target: ObjectView) -> None:
@@ -51,17 +62,17 @@ async def check_not_deleted_again(objects: ObjectClient, target: ObjectView) -> 
     while pruner := await find_pruner(CachedReader(objects), target):
         if clock.monotonic() >= give_up_at:
             cause = f"{pruner.key} would delete {target.key} again, because the source that it has applied lacks it"
-            if target.key.is_component:
-                raise CommandError(f"{cause}. Put it back there first", advise_cancellation(target))
-            raise CommandError(cause, advise_cancellation(target))
+            cause += ". Put it back there first" if target.key.is_component else ""
+            raise CommandError(cause, *await advise_cancellation(CachedReader(objects), target))
         await clock.sleep(1)
 
 
 async def check_no_deleting_owner(objects: ObjectClient, target: ObjectView) -> None:
-    deleter = await find_deleter(CachedReader(objects), target)
+    reader = CachedReader(objects)
+    deleter = await find_deleter(reader, target)
     if deleter is not target:
         cause = f"{deleter.key} is being deleted, and would delete {target.key}{' again' * target.deleting}"
-        raise CommandError(cause, advise_cancellation(deleter))
+        raise CommandError(cause, *await advise_cancellation(reader, deleter))
 
 
 def too_late_message(key: ObjectKey) -> str:

@@ -56,7 +56,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--force-conflicts", action="store_true", help=help_text)
     instead = parser.add_mutually_exclusive_group()
     help_text = (
-        "only run the checks, and list all existing objects that --strict or --restrict-to would stop from working"
+        "only run the checks, show which images and protections would change, and list all existing objects that "
+        "--strict or --restrict-to would stop from working"
     )
     instead.add_argument("--dry-run", action="store_true", help=help_text)
     help_text = "print the manifests for a GitOps tool, and do not contact a cluster; Secrets are left out"
@@ -66,7 +67,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     keep_abbreviations(parser)
     help_text = (
         "tag of the images. Give each build its own tag, because a node does not pull a tag that it already has "
-        "(default: the tag from the last run, or with --registry the version)"
+        "(default: the tag from the last run, or else the version)"
     )
     parser.add_argument("--image-tag", type=_parse_image_tag, metavar="TAG", help=help_text)
     help_text = (

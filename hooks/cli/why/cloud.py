@@ -68,10 +68,13 @@ async def _find_causes(context: SearchContext, obj: ObjectView) -> list[Cause]:
 async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
     causes = await _find_causes(context, obj)
     deleter = await find_deleter(context.reader, obj) if obj.deleting else obj
-    if deleter.key.is_component:
+    cancellation = (
+        await advise_cancellation(context.reader, deleter) if obj.deleting or UNDELETE in obj.annotations else ()
+    )
+    if deleter.key.is_component or (obj.deleting and not cancellation):
         obj = obj._replace(message=without_advice(obj.message, UNDELETE_OBJECT, UNDELETE_APPLIED))
-    steps = Message() if causes else _next_steps(obj, deleter)
-    if advise_cancellation(deleter) in steps.advice and await is_namespace_deleting(context.reader, obj):
+    steps = Message() if causes else _next_steps(obj, deleter, cancellation)
+    if obj.deleting and not (causes or cancellation) and _can_cancel(obj, deleter):
         remark = "Its Namespace is being deleted, so the object cannot be kept. Its resource can be imported elsewhere."
         steps = Message(remark, (KEEP_RESOURCE.advise(obj.subject),))
     elif not (obj.deleting or obj.key.is_schedule) and await is_namespace_deleting(context.reader, obj):
@@ -113,10 +116,11 @@ def _is_blocked_by(obj: ObjectView, other: ObjectView) -> bool:
     return obj.reason in (*WAITING_REASONS, RESIZE_BLOCKED) and is_blocking
 
 
-def _next_steps(obj: ObjectView, deleter: ObjectView) -> Message:
+def _next_steps(obj: ObjectView, deleter: ObjectView, cancellation: tuple[Advice, ...]) -> Message:
     """Returns the command that helps. The operator's message says what to correct."""
+    cancellation = cancellation if _can_cancel(obj, deleter) else ()
     if UNDELETE in obj.annotations:
-        return Message("An undelete has not finished.", _cancel_deletion(obj, deleter).advice)
+        return Message("An undelete has not finished.", cancellation)
     if obj.suspended:
         return Message("", obj.advise_resume())
     if obj.is_outdated:
@@ -124,7 +128,7 @@ def _next_steps(obj: ObjectView, deleter: ObjectView) -> Message:
     if obj.reason == PAUSED and not deleter.key.is_component:
         return Message()  # the operator's message has the command, and the manifest is back already
     if obj.deleting and not obj.deletion_sent:
-        return _cancel_deletion(obj, deleter)
+        return Message("", cancellation)
     if dig(obj.raw, "status", "nextAttemptTime") and obj.reason not in IN_PROGRESS_REASONS:
         return Message("", (obj.key.advise(remedies.RECONCILE, verb="retry"), *_advise_on_refusal(obj)))
     return Message("", _advise_on_refusal(obj))
@@ -137,12 +141,11 @@ def _advise_on_refusal(obj: ObjectView) -> tuple[Advice, ...]:
     return (obj.key.advise(SHOW_REQUESTS),) if is_invalid and not (obj.ready or has_advice) else ()
 
 
-def _cancel_deletion(obj: ObjectView, deleter: ObjectView) -> Message:
-    """Advises `undelete` only where that command would succeed."""
+def _can_cancel(obj: ObjectView, deleter: ObjectView) -> bool:
+    """Whether `undelete` is in time, and has a deletion to pause."""
+    is_unfinished = UNDELETE in obj.annotations
+    if obj.deletion_sent and not is_unfinished:
+        return False
     if deleter.key.is_component:
-        return Message("", (advise_cancellation(deleter),))
-    if deleter.annotations.get(DELETE_POLICY, "delete") != "delete":
-        return Message()
-    if deleter.deletion_sent and UNDELETE not in obj.annotations:
-        return Message()
-    return Message("", (advise_cancellation(deleter),))
+        return True
+    return deleter.annotations.get(DELETE_POLICY, "delete") == "delete" and (is_unfinished or not deleter.deletion_sent)

@@ -463,6 +463,17 @@ async def may_not_adopt(system):
     return await adopting.existing_vpcs(tags=[], by_id=True)(system)
 
 
+async def project_exists_already(system):
+    await system.admin("POST", "resources", {"kind": "Project", "name": "older"})
+    await system.apply(cloud_object("Project", "older", {}, adoption_policy="if-unowned"))
+    return "Project", "older"
+
+
+async def grant_project(problem: CloudProblem) -> None:
+    (project,) = await problem.system.resources("Project")
+    await problem.system.annotate("Namespace", "default", allow_adoption_in=project["id"])
+
+
 async def reference_is_not_granted(system):
     await system.apply(
         cloud_object("Project", "shop", {}, namespace="team-blue"),
@@ -735,6 +746,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
     CloudCase(
         remedies.GRANT_RESTORE, "backup", adopting.restored_from_backup, has_resources("VPC", 1), environ=NEEDS_GRANT
     ),
+    CloudCase(remedies.GRANT_BY_ID, "Project", project_exists_already, is_ready, grant_project, environ=NEEDS_GRANT),
     CloudCase(remedies.GRANT, "adoption", may_not_adopt, has_resources("VPC", count=1), environ=NEEDS_GRANT),
     CloudCase(
         remedies.GRANT_REFERENCES,

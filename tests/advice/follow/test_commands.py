@@ -691,7 +691,7 @@ async def dropped_values(remedy, _tool: Tool) -> AsyncIterator[ScriptedProblem]:
         async def is_deployed() -> bool:
             return "Ready: " in printed[0] and bool(await user.get(PVC, "data")) != remedy.destroys_data
 
-        yield ScriptedProblem(message, take_manual_steps=repeat, check=is_deployed)
+        yield ScriptedProblem(message, take_take_manual_steps=repeat, check=is_deployed)
 
 
 @asynccontextmanager
@@ -705,12 +705,12 @@ async def release_with_subchart(_tool: Tool) -> AsyncIterator[ScriptedProblem]:
             async def message() -> Message:
                 return parse_advice(results[0].stderr, [NAME_CHART])
 
-            async def run(line: str) -> None:
-                words_after_helm_flag = line.replace("CHART", str(archive)).split()[4:]  # CHART is a placeholder
-                results[0] = await helm.run_import(user, *words_after_helm_flag)
+            async def repeat_with_chart(advice: Advice) -> None:
+                options = advice.action.partition("with the options ")[2].partition(",")[0].split()
+                results[0] = await helm.run_import(user, *options, "--chart", str(archive))
                 assert results[0].code == 0
 
-            yield ScriptedProblem(message, run)
+            yield ScriptedProblem(message, take_manual_steps=repeat_with_chart)
 
 
 @asynccontextmanager

@@ -13,7 +13,7 @@ from hooks.cli.shared.object_client import CommandError
 from tests.support import kinds, schedules
 from tests.support.cloud_commands import run_command
 from tests.support.faults import inject, matching, respond_with
-from tests.support.manifests import project, ref, vpc
+from tests.support.manifests import cloud_object, project, ref, vpc
 from tests.support.system import HOOKS, KUBE, running_system
 
 
@@ -150,3 +150,18 @@ async def test_why_follows_a_namespace_to_the_object_that_holds_up_its_deletion(
         text = await output_of(system, "why namespace/app")
         assert text.startswith("Namespace app is Terminating\n  because VPC app/net-a is ")
         assert "arubacloud.com/suspend" in text
+
+
+@pytest.mark.quick
+async def test_nothing_advises_undelete_in_a_deleted_namespace(output_of):
+    async with running_system(environ={"ARUBA_CONFIRM_DELETION": "true"}) as system:
+        volume = cloud_object("BlockStorage", "data", {"sizeGB": 20, "projectReference": {"name": "office"}}, "team")
+        await system.apply_until_active(cloud_object("Project", "office", {}, "team"), volume)
+        await system.delete("BlockStorage", "data", "team")
+        await system.until_reason("BlockStorage", "data", "ConfirmationRequired", namespace="team")
+        assert "undelete" in await output_of(system, "why blockstorage/data -n team")
+        await system.kube.delete("/api/v1/namespaces/team")
+        await asyncio.sleep(60)
+        for line in ("why blockstorage/data -n team", "why project/office -n team", "confirm --all --dry-run -n team"):
+            assert "undelete" not in await output_of(system, line)
+        assert "undelete" not in str(await system.status("BlockStorage", "data", "team"))

@@ -18,12 +18,13 @@ from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
 from hooks.cli.install import api_key, metacontroller, secret_access
 from hooks.cli.install.checks import check_cluster, check_installation
 from hooks.cli.install.helm import Release, effective_values, render_chart
+from hooks.cli.install.images import describe_kept_image
 from hooks.cli.install.installations import ChartInstallation, find_installation  # the state of an operator
 from hooks.cli.install.installer import Installer, Request, select_installations
 from hooks.cli.install.rollout import describe_rollout
 from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.install.team_namespaces import check_namespaces_usable
-from hooks.cli.install.values import Choices, choose_values, describe_kept_image, raise_memory
+from hooks.cli.install.values import Choices, choose_values, raise_memory
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import ARUBA, COMPONENT  # the Helm charts of the two operators
 from hooks.cli.shared.setup import OperatorSetup  # how an operator was installed
@@ -81,10 +82,13 @@ def test_an_upgrade_changes_no_value():
     assert choose_values(ARUBA, previous, Choices({}), installed=True) == previous  # `Choices` are the user's options
 
 
-def test_a_new_registry_drops_the_digest_of_the_old_image():
-    previous = {"image": {"repository": "own", "digest": "sha256:0", "pullPolicy": "Always"}}
-    image = choose_values(ARUBA, previous, Choices({}, registry="r.example/a/"), installed=True)["image"]
-    assert (image["repository"], image["digest"], image["pullPolicy"]) == (f"r.example/a/{ARUBA.name}", "", "Always")
+@pytest.mark.parametrize("pin", [{"tag": "build-2"}, {"digest": "sha256:0"}])
+@pytest.mark.parametrize("is_same_version", [True, False])
+def test_the_registry_drops_the_tag_and_the_digest_only_with_a_new_version(pin, is_same_version):
+    previous, choices = {"image": {"repository": "own", "pullPolicy": "Always", **pin}}, Choices({}, "r.example/a/")
+    image = choose_values(ARUBA, previous, choices, installed=True, is_same_version=is_same_version)["image"]
+    assert (image["repository"], image["pullPolicy"]) == (f"r.example/a/{ARUBA.name}", "Always")
+    assert {key: image[key] for key in pin if image[key]} == (pin if is_same_version else {})
 
 
 def test_a_reinstallation_drops_the_saved_namespace_and_account_of_metacontroller():
@@ -473,13 +477,13 @@ def test_an_upgrade_with_an_image_tag_changes_the_image_of_the_pods(chart, pin):
     ("image", "is_same_version", "note"),
     [
         ({"repository": "old"}, True, "the nodes keep the build that they already have"),
-        ({"repository": "old", "tag": "build-1"}, False, "The values pin its image to build-1"),
+        ({"repository": "old", "tag": "build-1"}, False, "Its image stays at build-1"),
         ({"repository": "old"}, False, ""),
         ({"repository": "new"}, True, ""),
     ],
 )
 def test_an_upgrade_says_when_the_pods_keep_their_code(image, is_same_version, note):
-    previous = {"image": {"repository": "old"}}
+    previous = {"image": image | {"repository": "old"}}
     printed = describe_kept_image(previous, {"image": image}, Choices({}), is_same_version=is_same_version)
     assert note in printed
     assert bool(printed) == bool(note)

@@ -573,3 +573,23 @@ async def test_an_owner_is_created_before_its_children_whatever_their_kinds(clus
     cluster.add_deleted("BlockStorage", "disk")
     assert await cluster.undelete("shop") == 0
     assert cluster.writes.index("POST Project/shop") < cluster.writes.index("POST BlockStorage/disk")
+
+
+async def test_in_a_deleted_namespace_nothing_is_changed(cluster):
+    cluster.add("Namespace", "default", DELETING)
+    await cluster.assert_fails("net", "Namespace of VPC default/net is being deleted.*delete-policy=orphan")
+    assert cluster.writes == []
+
+
+async def test_a_namespace_that_is_deleted_meanwhile_ends_the_advice_to_repeat_the_command(cluster):
+    cluster.before("PATCH", lambda: cluster.add("Namespace", "default", DELETING))
+    cluster.respond("POST", 403)
+    await cluster.assert_fails("net", "cannot be created again. Its deletion is paused while")
+
+
+async def test_an_interrupted_run_is_not_continued_in_a_deleted_namespace(cluster):
+    await cluster.interrupt("net", BEFORE_REMOVAL)
+    cluster.add("Namespace", "default", DELETING)
+    cluster.writes.clear()
+    await cluster.assert_fails("net", "cannot be created again")
+    assert cluster.writes == []

@@ -10,9 +10,9 @@ from hooks.aruba.engine.decide.objections import Objection, ask_consent
 from hooks.aruba.engine.observe.deleted_together import deleting_chain, find_confirmed_data, outermost_deleting
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts
 from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED
+from hooks.aruba.engine.observe.shared_advice import advise_undelete
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
-from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import PROTECTION
 from hooks.aruba.model.status_text import PLUGIN, command_words
 from hooks.common.advice.remedies import CONFIRM
@@ -38,9 +38,9 @@ def check_confirmation(ctx: Context, facts: DeletionFacts) -> Iterator[Objection
         return
     if lost:
         confirm = CONFIRM.advise(plugin=PLUGIN, object=command_words(str(ctx.kind), ctx.parent.metadata))
-        undelete = remedies.advise_undelete(outermost_deleting(ctx).subject)
+        undelete = advise_undelete(ctx, outermost_deleting(ctx))
         cause = f"{cause} {list_first(list(map(str, lost)))}"
-        yield ask_consent(ctx, cause, ctx.as_object, confirm, undelete, reason=CONFIRMATION_REQUIRED)
+        yield ask_consent(ctx, cause, ctx.as_object, confirm, *undelete, reason=CONFIRMATION_REQUIRED)
 
 
 def find_lost_data(ctx: Context, facts: DeletionFacts) -> list[OtherObject]:

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect, ask_consent
 from hooks.aruba.engine.observe.deleted_together import has_passed_guards, outermost_deleting, pausing_object
 from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, deletion_requested_at
-from hooks.aruba.engine.observe.shared_advice import advise_deletion
+from hooks.aruba.engine.observe.shared_advice import advise_deletion, advise_undelete
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.model import remedies
 from hooks.aruba.model.phases import Phase
@@ -29,9 +29,9 @@ def check_back_in_source(ctx: Context, facts: DeletionFacts) -> Iterator[Objecti
     is_self = restored.uid == ctx.parent.metadata.uid
     name = "this object" if is_self else f"its owner {restored}"
     cause = f"The source of the Component has {name} again, so the deletion is paused"
-    undelete = remedies.UNDELETE.advise(outermost_deleting(ctx).subject)
+    undelete = advise_undelete(ctx, outermost_deleting(ctx), remedies.UNDELETE)
     finish = advise_deletion(ctx, restored, ", and let the Component create an empty resource")
-    yield Objection(cause, ObjectionEffect.PAUSE, PAUSED, advice=(undelete, finish))
+    yield Objection(cause, ObjectionEffect.PAUSE, PAUSED, advice=(*undelete, finish))
 
 
 def check_blocked_prune(ctx: Context, facts: DeletionFacts) -> Iterator[Objection]:

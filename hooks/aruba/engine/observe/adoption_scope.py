@@ -24,7 +24,14 @@ from hooks.aruba.engine.observe.shared_advice import (
 )
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import recorded_parents
-from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, NOT_PERMITTED, advise_grant, namespace_subject, with_grant
+from hooks.aruba.engine.read.tenancy import (
+    ADOPTION_GRANTS,
+    ADOPTION_NOT_ALLOWED,
+    NOT_PERMITTED,
+    advise_grant,
+    namespace_subject,
+    with_grant,
+)
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import (
@@ -164,7 +171,7 @@ def refuse_adoption(ctx: Context, missing: Sequence[str] = ()) -> Observation:
         message = ways.with_cause(cause).with_advice(START_AGAIN, remedies.KEEP_WHEN_DELETED.advise(ctx.subject))
     else:
         message = with_other_name(ctx, ways.with_cause(f"a resource with this name already exists, and {refusal}"))
-    violation = Violation("AdoptionMustBeAllowed", message.cause, "AdoptionNotAllowed", message.advice)
+    violation = Violation("AdoptionMustBeAllowed", message.cause, ADOPTION_NOT_ALLOWED, message.advice)
     return Observation(ResourceState.NOT_OURS, violation=violation)
 
 
@@ -186,5 +193,7 @@ def _advise_grant(ctx: Context) -> tuple[Advice, ...]:
     """Returns how to allow adoption in the project. The ID of a project that was found by its name is not revealed."""
     if ctx.settings.adoption == "none":
         return ()
-    project = ctx.kind.collection.ids(ctx.path or "").get("project") or ctx.annotated_id[:64] or "PROJECT_ID"
+    project = ctx.kind.collection.ids(ctx.path or "").get("project") or ctx.annotated_id[:64]
+    if not project:
+        return (remedies.GRANT_BY_ID.advise(namespace=ctx.parent.metadata.namespace),)
     return advise_grant(*ctx.namespaces_used[0], ADOPTION_GRANTS, project)

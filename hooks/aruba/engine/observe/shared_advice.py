@@ -5,7 +5,8 @@ from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import ALLOWED_VALUES
 from hooks.aruba.model import remedies
 from hooks.aruba.model.naming import unused_name
-from hooks.common.advice import Advice, Message, ObjectName, Subject
+from hooks.common.advice import Advice, Message, ObjectName, Remedy, Subject
+from hooks.common.kube_types.objects import raw_at
 
 
 def advise_deletion(ctx: Context, target: OtherObject, result: str = "") -> Advice:
@@ -40,3 +41,10 @@ def with_other_name(ctx: Context, message: Message) -> Message:
 def advise_resumption(subject: Subject, key: str) -> Advice:
     """Returns how to let a deletion continue. A value on the object overrides its Namespace and the settings."""
     return remedies.RESUME_DELETION.advise(subject, key=key, value=ALLOWED_VALUES[key][0])
+
+
+def advise_undelete(ctx: Context, other: OtherObject, remedy: Remedy | None = None) -> tuple[Advice, ...]:
+    """Returns how to cancel a deletion, or nothing if the object could not be created again in its Namespace."""
+    if raw_at(dict(ctx.namespaces_used).get(other.namespace), "metadata.deletionTimestamp"):
+        return ()
+    return (remedy.advise(other.subject) if remedy else remedies.advise_undelete(other.subject),)

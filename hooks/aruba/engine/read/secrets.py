@@ -8,7 +8,7 @@ from hooks.aruba.engine.read.status import read_status
 from hooks.aruba.model import remedies
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind
-from hooks.aruba.model.marks import USER_DATA, Confidential
+from hooks.aruba.model.marks import SECRETS_ROLE, USER_DATA, Confidential
 from hooks.aruba.model.schema import SecretKey
 from hooks.common.advice import Advice, ObjectName, Subject
 from hooks.common.deadline import Deadline
@@ -80,9 +80,10 @@ def advise_confirmation(namespace: str, key: SecretKey, recorded: Fingerprint) -
 def advise_role_binding(namespace: str, refusal: KubeFailure) -> tuple[Advice, ...]:
     """Returns how to bind the Secrets role. Only the API server's message names the operator's ServiceAccount."""
     account = _SERVICE_ACCOUNT.search(refusal.server_message)
-    return (
-        remedies.BIND_SECRETS_ROLE.advise(namespace=namespace, account=account[1] if account else "NAMESPACE:NAME"),
-    )
+    if account is None:
+        step = f"bind the ClusterRole {SECRETS_ROLE} to the operator's ServiceAccount in Namespace {namespace}"
+        return (remedies.advise_step(f"To allow it as a cluster administrator, {step}"),)
+    return (remedies.BIND_SECRETS_ROLE.advise(namespace=namespace, account=account[1]),)
 
 
 def rotated_key(kind: Kind, spec: Raw) -> tuple[FieldSpec, SecretKey] | None:

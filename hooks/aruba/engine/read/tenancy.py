@@ -37,6 +37,7 @@ The list has IDs, because the names of projects are not unique.
 SAME_TENANT = "same-tenant"
 NOT_ALLOWED = "TenantNotAllowed"
 NOT_PERMITTED = "ReferenceNotPermitted"
+ADOPTION_NOT_ALLOWED = "AdoptionNotAllowed"
 MAX_NAMESPACES = 10
 """Maximum number of Namespaces that one pass reads. A missing Namespace costs a request in every pass."""
 
@@ -240,7 +241,7 @@ def namespace_subject(name: str, raw: Raw | None) -> Subject:
 
 def with_grant(raw: Raw | None, annotation: str, item: str) -> str:
     """Returns the value of a Namespace's annotation with one more item."""
-    return ",".join((*_split_annotation(raw, annotation), item))
+    return ",".join(dict.fromkeys((*_split_annotation(raw, annotation), item)))
 
 
 def advise_grant(namespace: str, raw: Raw | None, annotation: str, item: str) -> tuple[Advice, ...]:

@@ -10,6 +10,7 @@ from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.overwrite_consent import NO_RECORD
 from hooks.aruba.engine.observe.shared_advice import (
     advise_take_over,
+    advise_undelete,
     with_other_name,
 )
 from hooks.aruba.engine.read.remembered import UNKNOWN_OUTCOME_REASONS
@@ -44,7 +45,7 @@ def report_waiting_for_references(assessment: Assessment) -> PassReport:
     source = next(iter(assessment.references.for_field(field.name)), None) if field else None
     if source is not None and source.deleting:
         text = f"No copy is created, because {source} is being deleted"
-        message = Message(text, (remedies.advise_undelete(source.subject),), (source.object_name,))
+        message = Message(text, advise_undelete(assessment, source), (source.object_name,))
     adopts = assessment.annotated_id or assessment.policies.restoring or assessment.policies.adoption in ADOPTING
     if adopts and source is not None and source.raw is None and assessment.path is None:
         message = message.with_cause(f"{message.cause}. To adopt a copy without its source, set spec.projectReference")

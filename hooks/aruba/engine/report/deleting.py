@@ -11,6 +11,7 @@ from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at
 from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED, WAITING_FOR_OWNER, DependentState
 from hooks.aruba.engine.observe.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
+from hooks.aruba.engine.observe.shared_advice import advise_undelete
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.remembered import BLOCKED, WAITING_FOR_SOURCE
@@ -33,7 +34,6 @@ from hooks.aruba.model.remedies import advise_step
 from hooks.aruba.model.states import NO_STATE, StateClass, States, classify_state
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.remedies import advise_deleting_copies
-from hooks.common.kube_types.objects import raw_at
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile import requeue
 from hooks.common.reconcile.requeue import retry_kubernetes
@@ -191,17 +191,14 @@ def _is_pruned_data(assessment: Assessment) -> bool:
 
 
 def _or_undelete(assessment: Assessment, report: PassReport) -> PassReport:
-    """Puts `undelete` before the other advice, unless the object cannot be created again in its Namespace.
+    """Puts `undelete` before the other advice.
 
     Missing credentials come first, because the object cannot use its resource without them either.
     """
-    _, namespace = assessment.namespaces_used[0]
-    if raw_at(namespace, "metadata.deletionTimestamp"):
-        return report
-    undelete = remedies.advise_undelete(outermost_deleting(assessment).subject)
+    undelete = advise_undelete(assessment, outermost_deleting(assessment))
     if RESTORE_CREDENTIALS in report.advice:
-        return report._replace(advice=(RESTORE_CREDENTIALS, undelete, *report.advice))
-    return report._replace(advice=(undelete, *report.advice))
+        return report._replace(advice=(RESTORE_CREDENTIALS, *undelete, *report.advice))
+    return report._replace(advice=(*undelete, *report.advice))
 
 
 def _report_waiting_for_cloud(assessment: Assessment) -> PassReport:

@@ -12,6 +12,7 @@ from hooks.aruba.engine.observe.adoption import NOT_RESTORED
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.overwrite_consent import NO_CONSENT, may_have_run_violation
 from hooks.aruba.engine.observe.predecessor import CANNOT_MOVE
+from hooks.aruba.engine.observe.shared_advice import advise_undelete
 from hooks.aruba.engine.observe.values import desired_values, spec_digest
 from hooks.aruba.engine.read.remembered import MAY_HAVE_RUN
 from hooks.aruba.engine.read.status import History
@@ -273,7 +274,7 @@ def _advise_on_loss(assessment: Assessment, text: str) -> Message:
     """A new resource is not advised while the deletion of a referenced object waits only for this object's record."""
     if held := [other for other in assessment.references.objects if other.deleting]:
         text += f". If this object is deleted or gets a new resource, {list_first(list(map(str, held)))} is deleted too"
-        return Message(text, tuple(remedies.advise_undelete(other.subject) for other in held[:MAX_LISTED]))
+        return Message(text, tuple(step for other in held[:MAX_LISTED] for step in advise_undelete(assessment, other)))
     was_used = assessment.situation.history is not History.CREATED
     has_copies = any(user.source for user in assessment.catalog.users(assessment.kind))
     restore = _advise_restore(assessment.kind) if was_used and has_copies and assessment.kind.owner else ()

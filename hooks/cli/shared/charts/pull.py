@@ -55,13 +55,15 @@ class RemoteChart(NamedTuple):
         if scheme == "oci":
             return remedies.LOG_IN_TO_REGISTRY.advise(host=host, flags=("--plain-http",) * self.plain_http)
         known = known or HelmRepository()
-        name, user = known.name or host.partition(":")[0], known.username or "USER"
+        name, user = known.name or host.partition(":")[0], known.username
         kept = (  # the command replaces the whole entry
             *("--ca-file", known.caFile) * bool(known.caFile),
             *("--insecure-skip-tls-verify",) * known.insecure_skip_tls_verify,
             *("--pass-credentials",) * known.pass_credentials_all,
         )
         url = _without_secrets(known.url) or url
+        if not user:
+            return remedies.NAME_USER_OF_REPOSITORY.advise(url=url)
         return remedies.LOG_IN_TO_REPOSITORY.advise(name=name, url=url, user=user, flags=kept)
 
 

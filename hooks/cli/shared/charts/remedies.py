@@ -14,6 +14,11 @@ LOG_IN_TO_REPOSITORY = Remedy(
     "To store the login",
     "helm repo add {name} {url} --force-update --username {user} {flags}",
 )
+NAME_USER_OF_REPOSITORY = Remedy(
+    "name-user-of-repository",
+    "A Helm repository requires a login, and Helm has no user name for it.",
+    "To store the login, add {url} with the command helm repo add, and pass your user name in --username",
+)
 PULL_CHART = Remedy(
     "pull-chart",
     "A command cannot download a chart itself, but Helm may be able to.",

@@ -1,0 +1,72 @@
+"""`install` changes the running code only if it is asked to, and says so beforehand."""
+
+import pytest
+
+from hooks.cli.install.helm import render_chart
+from hooks.cli.install.images import may_be_first_build
+from hooks.cli.install.installations import ChartInstallation
+from hooks.cli.install.installer import Installer, Request
+from hooks.cli.install.values import Choices
+from hooks.cli.shared.object_client import CommandError
+from hooks.cli.shared.operators import COMPONENT
+from tests.unit.cli.test_install import HELM_RELEASE, OWNED_BY_HELM, FakeCluster, FakeHelm
+
+IMAGE = f"r.example/{COMPONENT.name}"
+VALUES = {"image": {"repository": IMAGE, "tag": "build-2"}, "hookAuth": {"mode": "none"}}
+VALUES["metacontroller"] = {"namespace": "metacontroller"}
+
+
+async def announced(running=f"{IMAGE}:build-2", version="0.1.0", force_conflicts=False, values=None, **choices):
+    """Returns what `install` says about images before it upgrades a release whose values have the tag build-2."""
+    objects = render_chart(COMPONENT, "cloud", "ops", VALUES)
+    (live,) = (item for item in render_chart(COMPONENT, "cloud", "ops", VALUES) if item["kind"] == "Deployment")
+    live["spec"]["template"]["spec"]["containers"][0]["image"] = running
+    cluster = FakeCluster({"/deployments": [live], "/statefulsets": [], f"/{COMPONENT.main_kind}": OWNED_BY_HELM})
+    release = HELM_RELEASE._replace(chart=COMPONENT.name, version=version, values=VALUES, objects=objects)
+    request = Request((COMPONENT,), Choices(values or {}, **choices), "", None, 0, force_conflicts)
+    lines = []
+    await Installer(cluster, FakeHelm(release), request, lines.append)._plan()
+    return [line.partition(" from ")[2] for line in lines if "change the image of Deployment ops/" in line]
+
+
+async def test_repeating_the_first_command_changes_no_image():
+    assert await announced(registry="r.example") == []
+
+
+@pytest.mark.parametrize(
+    ("options", "new"),
+    [
+        ({"image_tag": "build-3"}, f"{IMAGE}:build-3"),
+        ({"values": {"image": {"tag": ""}}}, f"{IMAGE}:0.1.0"),
+        ({"registry": "mirror.example"}, f"mirror.example/{COMPONENT.name}:build-2"),
+        ({"registry": "r.example", "version": "0.0.9"}, f"{IMAGE}:0.1.0"),
+    ],
+)
+async def test_a_requested_change_is_announced_with_both_images(options, new):
+    assert await announced(**options) == [f"{IMAGE}:build-2 to {new}"]
+
+
+async def test_a_build_that_the_values_do_not_name_is_replaced_only_on_request():
+    running = f"{IMAGE}:build-3"  # as after an interrupted upgrade
+    with pytest.raises(CommandError, match="To keep the running build, add --image-tag build-3"):
+        await announced(running)
+    assert await announced(running, image_tag="build-3") == []
+    assert await announced(running, force_conflicts=True) == [f"{running} to {IMAGE}:build-2"]
+
+
+@pytest.mark.parametrize("running", ["mirror.example:5000/a:build-2", f"{IMAGE}:build-2@sha256:0"])
+async def test_an_image_that_admission_has_rewritten_is_the_same_build(running):
+    assert await announced(running) == []
+
+
+@pytest.mark.parametrize(
+    ("state", "image", "is_unknown"),
+    [
+        ({"owns_crds": True}, {"repository": IMAGE}, True),
+        ({"owns_crds": True}, {"repository": IMAGE, "tag": "build-2"}, False),
+        ({"owns_crds": True}, {}, False),
+        ({"owns_crds": True, "saved_values": {}}, {"repository": IMAGE}, False),
+    ],
+)
+def test_only_after_helm_uninstall_the_default_tag_may_be_an_older_build(state, image, is_unknown):
+    assert may_be_first_build(ChartInstallation(COMPONENT, "a", "a", **state), {"image": image}) is is_unknown
