@@ -362,9 +362,9 @@ spec:
             limits:
               memory: 2Gi
             requests:
-              cpu: 200m
+              cpu: 100m
               ephemeral-storage: 128Mi
-              memory: 384Mi
+              memory: 256Mi
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

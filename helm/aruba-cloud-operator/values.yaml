@@ -223,8 +223,8 @@ controller:
     # resource requests and limits of the container
     resources:
       requests:
-        cpu: "100m"
-        memory: "192Mi"
+        cpu: "25m"
+        memory: "128Mi"
       limits:
         memory: "512Mi"
     # security context of the container; the default satisfies Pod Security `restricted`

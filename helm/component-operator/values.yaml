@@ -184,8 +184,8 @@ controller:
     # resource requests and limits of the container
     resources:
       requests:
-        cpu: "200m"
-        memory: "384Mi"
+        cpu: "100m"
+        memory: "256Mi"
       limits:
         memory: "2Gi"
     # security context of the container; the default satisfies Pod Security `restricted`

@@ -33,7 +33,7 @@ from hooks.component.monitoring.events import ComponentEventRecorder
 from hooks.component.monitoring.message_redactor import MessageRedactor
 from hooks.component.monitoring.notifications import FluxNotifier
 from hooks.component.monitoring.recorder import Recorder
-from hooks.component.render.pool import WorkerPool
+from hooks.component.render.pool import IDLE_SECONDS, WorkerPool
 from hooks.component.render.process import WorkerProcess
 from hooks.component.render.renderer import Renderer
 from hooks.component.render.sandbox import landlock_version
@@ -57,7 +57,8 @@ async def serve(settings: SettingsWatcher[Settings], args: Namespace) -> int:
 
 
 def worker_pool(settings: Settings) -> WorkerPool:
-    return WorkerPool([WorkerProcess() for _ in range(settings.render_workers)], settings.render_timeout)
+    workers = [WorkerProcess() for _ in range(settings.render_workers)]
+    return WorkerPool(workers, settings.render_timeout, idle_seconds=IDLE_SECONDS)
 
 
 def assemble(  # noqa: PLR0913 - tests replace each part

@@ -1,6 +1,6 @@
 """`make bench`: prints one figure per line as `NAME VALUE UNIT`, with its limit if it has one.
 
-It ends with the goals, the limits that were missed, and `bench: done`.
+It ends with the limits that were missed, and `bench: done`.
 
 docs/operate/performance.md describes the scenarios. Those in real time need an idle machine.
 """
@@ -61,7 +61,7 @@ def main() -> int:
     args = parser.parse_args()
     if bool(METACONTROLLER_BINARY) != bool(METACONTROLLER_CRDS):
         sys.exit("bench: only one of METACONTROLLER and METACONTROLLER_CRDS is set: set both or none")
-    missed, goals = [], []
+    missed = []
     for name, size in chosen(args.only):
         if unset := " and ".join(need for need in SCENARIOS[name].needs if not os.environ.get(need)):
             if args.only:
@@ -75,11 +75,8 @@ def main() -> int:
         lines = [f"{prefix}{figure}" for figure in figures]
         print(*lines, sep="\n", flush=True)
         missed += [prefix + figure.name for figure in figures if figure.missed]
-        goals += [prefix + figure.describe_goal() for figure in figures if figure.goal is not None]
         if args.write:
             save(f"{series}_{size}" if size else series, lines)
-    for goal in goals:
-        print(f"bench: goal {goal}")
     if missed:
         print(f"bench: limits missed: {', '.join(missed)}")
     print("bench: done")

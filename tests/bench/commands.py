@@ -79,7 +79,7 @@ async def commands(size: int) -> list[Figure]:
     figures = []
     async with bench_environment() as env:
         stack = await env.create_active(stack_of("full"))
-        (env.folder / "config/rate-limit").write_text("1000")  # so that no command waits for the rate limit
+        env.config["rate-limit"] = "1000"  # so that no command waits for the rate limit
         for shape in SHAPES:
             small, large = [await costs(env, shape(env, stack, item)) for item in (size // 10, size)]
             for name, cost in large.items():

@@ -20,8 +20,8 @@ from tests.bench.caller import TOKEN, probing_customize
 from tests.bench.figures import Figure
 from tests.bench.objects import Objects, for_each
 from tests.bench.planes import RealPlane, SmallPlane
-from tests.bench.process import Process, port_of, start_webhooks
-from tests.support.offline import write_files
+from tests.bench.process import Metrics, Process, port_of, start_webhooks
+from tests.bench.service import service
 from tests.support.types import Object
 from tests.support.waiting import until
 
@@ -68,12 +68,17 @@ class Work(NamedTuple):
 class Hooks(NamedTuple):
     """The running webhooks of the Aruba operator."""
 
-    process: Process
+    replicas: list[Process]
     port: int
     cloud: CountingCloud
 
+    def peak_memory(self) -> float:
+        """Returns that of the largest replica."""
+        return max(process.peak_memory() for process in self.replicas)
+
     async def work(self) -> Work:
-        cpu, metrics = self.process.cpu(), await self.process.metrics()
+        cpu = sum(process.cpu() for process in self.replicas)
+        metrics = Metrics([sample for process in self.replicas for sample in await process.metrics()])
         passes = metrics.total(HOOK_CALLS, hook="sync finalize")  # a space means "or"
         busy = metrics.total(HOOK_CALLS, hook="sync finalize", outcome="busy limited overlap")  # all with status 429
         reads = metrics.total(KUBE_REQUESTS, verb="GET")
@@ -101,7 +106,7 @@ class Hooks(NamedTuple):
         figures += [
             Figure("objects", objects, "objects"),
             Figure("hooks_cpu", work.cpu, "seconds"),
-            Figure("hooks_memory", self.process.peak_memory(), "MB"),
+            Figure("hooks_memory", self.peak_memory(), "MB"),
             Figure("kubernetes_reads", work.reads / objects, "per-object"),
             Figure("kubernetes_writes", work.writes / objects, "per-object"),
             Figure("passes", work.passes / objects, "per-object"),
@@ -119,14 +124,24 @@ class BenchEnvironment(NamedTuple):
     cloud: CountingCloud
     plane: SmallPlane | RealPlane
     objects: Objects
+    config: dict[str, str]
+    """The operator's settings."""
 
     @asynccontextmanager
-    async def hooks(self) -> AsyncIterator[Hooks]:
-        """Starts `serve` as the chart does for one replica."""
+    async def hooks(self, replicas: int = 1) -> AsyncIterator[Hooks]:
+        """Starts `serve` as the chart does."""
         secret = {"client-id": "aruba-local", "client-secret": "aruba-local-secret", "hook-token": TOKEN}
         async with AsyncExitStack() as stack:
-            process, url = await start_webhooks(stack, self.folder, secret=secret, kubeconfig=self.plane.kubeconfig)
-            yield Hooks(process, port_of(url), self.cloud)
+            processes, ports = [], []
+            for number in range(replicas):
+                folder, config = self.folder / f"hooks-{number}", self.config | {"replicas": str(replicas)}
+                process, url = await start_webhooks(
+                    stack, folder, config=config, secret=secret, kubeconfig=self.plane.kubeconfig
+                )
+                processes.append(process)
+                ports.append(port_of(url))
+            port = ports[0] if replicas == 1 else await stack.enter_async_context(service(ports))
+            yield Hooks(processes, port, self.cloud)
 
     async def create_active(self, items: list[Object]) -> list[Object]:
         """Creates the objects, and returns them when they are Active. The webhooks and Metacontroller then stop."""
@@ -148,6 +163,6 @@ async def bench_environment(real: bool = False) -> AsyncIterator[BenchEnvironmen
     async with AsyncExitStack() as stack:
         folder, cloud = Path(stack.enter_context(TemporaryDirectory(prefix="bench-"))), CountingCloud()
         url = await serve_app(stack, cloud)
-        write_files(folder / "config", {"api-gateway": url, "keycloak-url": f"{url}/auth"})
+        config = {"api-gateway": url, "keycloak-url": f"{url}/auth"}
         plane = await (RealPlane if real else SmallPlane).start(stack, folder)
-        yield BenchEnvironment(folder, cloud, plane, Objects(plane.kube))
+        yield BenchEnvironment(folder, cloud, plane, Objects(plane.kube), config)

@@ -20,17 +20,11 @@ class Figure(NamedTuple):
     limit: float | None = None
     """The highest acceptable value. The product keeps it today, so a miss is a regression."""
     runs: tuple[float, ...] = ()
-    goal: float | None = None
-    """A value that we would like to reach. A miss is no regression."""
 
     @property
     def missed(self) -> bool:
         """Whether the value exceeds its limit."""
         return self.limit is not None and self.value > self.limit
-
-    def describe_goal(self) -> str:
-        result = "reached" if self.goal is not None and self.value <= self.goal else "not reached"
-        return f"{self.name} at most {self.goal:g}: {result} ({_rounded(self.value)})"
 
     def __str__(self) -> str:
         limit = "" if self.limit is None else f" (limit {self.limit:g}{', MISSED' if self.missed else ''})"

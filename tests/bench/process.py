@@ -31,8 +31,17 @@ class Metrics(list[Sample]):
 
 def peak_memory(pid: int) -> float:
     """Returns the largest resident size since the start, in millions of bytes."""
+    return _megabytes(pid, "VmHWM:")
+
+
+def resident_memory(pid: int) -> float:
+    """Returns the present resident size, in millions of bytes."""
+    return _megabytes(pid, "VmRSS:")
+
+
+def _megabytes(pid: int, field: str) -> float:
     status = Path(f"/proc/{pid}/status").read_text()
-    return int(status.partition("VmHWM:")[2].split()[0]) * 1024 / 1e6
+    return int(status.partition(field)[2].split()[0]) * 1024 / 1e6
 
 
 def cpu_seconds(pid: int) -> float:

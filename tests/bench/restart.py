@@ -46,7 +46,7 @@ async def restart(size: int) -> list[Figure]:
         gc.collect()
         env.cloud.limit = TokenBucket(1 / Settings().rate_limit, BURST)
         async with env.hooks() as hooks, Caller(hooks.port) as caller:
-            start, memory_at_start = await hooks.work(), hooks.process.peak_memory()
+            start, memory_at_start = await hooks.work(), hooks.peak_memory()
             first_seconds = await _call_all(caller, calls)
             between = await hooks.work()
             seconds = sum([await _call_all(caller, calls[:PASSES]) for _ in range(ceil(PASSES / len(calls)))])
@@ -61,7 +61,7 @@ async def restart(size: int) -> list[Figure]:
                 Figure("cpu_per_pass", 1000 * later.cpu / later.passes, "ms"),
                 Figure("pass_rate", later.passes / seconds, "per-second"),
                 Figure("hooks_memory_at_start", memory_at_start, "MB"),
-                Figure("hooks_memory", hooks.process.peak_memory(), "MB"),
+                Figure("hooks_memory", hooks.peak_memory(), "MB"),
             ]
     return limited(figures, **LIMITS.get(size, {}))
 

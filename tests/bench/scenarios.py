@@ -24,6 +24,7 @@ from tests.bench.rendering import kustomizing, rendering
 from tests.bench.rest import at_rest
 from tests.bench.restart import restart
 from tests.bench.rivals import comparisons, go_operator
+from tests.bench.rivals.at_rest import cost_at_rest
 from tests.bench.stacks import stacks
 from tests.bench.startup import startup
 
@@ -42,6 +43,7 @@ class Scenario(NamedTuple):
 
 
 REAL = ("METACONTROLLER",)
+FLUX = ("SOURCE_CONTROLLER", "KUSTOMIZE_CONTROLLER", "HELM_CONTROLLER")
 SCENARIOS = {
     "realistic": Scenario(realistic_stack, virtual_time=True),
     "platform": Scenario(platform, virtual_time=True),
@@ -76,6 +78,7 @@ SCENARIOS = {
     "other_secrets": Scenario(large_cluster.secrets, (4_500,), needs=REAL, default=False),
     "other_jobs": Scenario(large_cluster.jobs, (3_000,), needs=REAL, default=False),
     "long_run": Scenario(long_run, (60,), needs=REAL, default=False),
+    "cost_at_rest": Scenario(cost_at_rest, (11,), needs=(*REAL, *FLUX)),
     "replicas": Scenario(comparisons.replicas, (50,), needs=REAL),
     "go_operator": Scenario(go_operator.compare, (20,), needs=(*REAL, "GO_OPERATOR", "GO_OPERATOR_CRDS")),
 }

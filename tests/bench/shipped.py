@@ -13,6 +13,7 @@ from tools.charts import CHART, render_chart
 ROOT = Path(__file__).parents[2]
 PYTHON = os.environ.get("HOOKS_PYTHON") or sys.executable
 """The interpreter of the webhooks. It needs their requirements."""
+REPLICAS: int = yaml.safe_load((CHART / "values.yaml").read_text())["controller"]["replicas"]
 
 
 def metacontroller_flags(chart: str) -> list[str]:

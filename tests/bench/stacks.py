@@ -7,6 +7,7 @@ import time
 from tests.bench.environment import bench_environment
 from tests.bench.figures import Figure, limited
 from tests.bench.objects import for_each
+from tests.bench.shipped import REPLICAS
 from tests.support.stacks import stack_of
 
 
@@ -14,7 +15,7 @@ async def stacks(count: int, real: bool = False) -> list[Figure]:
     items = [item for number in range(count) for item in stack_of("full", f"shop-{number}")]
     async with (
         bench_environment(real) as env,
-        env.hooks() as hooks,
+        env.hooks(REPLICAS) as hooks,
         env.plane.metacontroller(hooks.port) as report,
         env.objects.watching(),
     ):
@@ -43,4 +44,4 @@ def _all_requests(figures: list[Figure]) -> list[Figure]:
     limit = (
         55 if values["objects"] > 200 else None
     )  # fewer objects share fewer reads, and Metacontroller's start counts
-    return [Figure("kubernetes_requests", total, "per-object", limit, goal=36)]
+    return [Figure("kubernetes_requests", total, "per-object", limit)]

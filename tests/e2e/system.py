@@ -35,6 +35,8 @@ from tests.support.waiting import until
 class RealSystem(RealTimeSystem):
     """A system for one scenario on a shared cluster, which has no objects before and after."""
 
+    restart_metacontroller: Callable[[], Awaitable[None]]
+
     def __init__(self, cluster: ControlPlane, cloud: str, kube: AsyncClient) -> None:
         super().__init__(AsyncClient(base_url=cloud, timeout=30), kube, io.StringIO())
         self.cluster = cluster
@@ -77,7 +79,14 @@ async def real_system(cluster: ControlPlane, folder: Path, **variables: str) -> 
         await install(kube)
         hooks = await _start_webhooks(stack, system)
         controllers = composite_controllers(operator_names(discover(), hooks))
-        await stack.enter_async_context(metacontroller(cluster, controllers, folder))
+        running = await stack.enter_async_context(AsyncExitStack())
+
+        async def restart_metacontroller() -> None:
+            await running.aclose()
+            await running.enter_async_context(metacontroller(cluster, controllers, folder))
+
+        system.restart_metacontroller = restart_metacontroller
+        await restart_metacontroller()
         try:
             yield system
         finally:

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -23,7 +25,8 @@ from tools.release.pins import read_pins
 
 pytestmark = pytest.mark.sweep
 
-RUNTIME_STAGE = stages((ROOT / "Containerfile").read_text("utf-8"))[1][-1]  # the last stage of the build
+CONTAINERFILE = (ROOT / "Containerfile").read_text("utf-8")
+RUNTIME_STAGE = stages(CONTAINERFILE)[1][-1]  # the last stage of the build
 
 
 @contextmanager
@@ -108,34 +111,52 @@ async def test_the_wheel_runs_read_only(public_folder):
         assert mtimes_and_sizes(tree, mounts) == before
 
 
-IMPORT_SERVER_MODULES = """
-import pkgutil, sys
+IMPORT_MODULES = """
+import json, pkgutil, sys
 from importlib import import_module
+from types import ModuleType
+
+packages, lacking = json.loads(sys.argv[1])
 
 class ImportBlocker:
     def find_spec(self, name, path=None, target=None):
-        if name.partition(".")[0] in sys.argv:
+        if any(f"{name}.".startswith(f"{other}.") for other in lacking):
             raise ModuleNotFoundError(f"the image has no {name}", name=name)
 
 sys.meta_path.insert(0, ImportBlocker())
-import hooks.cli.serve, hooks.aruba.operator
-packages = "aruba.cloud aruba.credentials aruba.engine common kube server"
-for package in packages.split():
-    for found in pkgutil.walk_packages(import_module(f"hooks.{package}").__path__, f"hooks.{package}."):
+sys.modules["cel.cli"] = ModuleType("cel.cli")  # as in a render worker
+for package in map(import_module, packages):
+    for found in pkgutil.walk_packages(getattr(package, "__path__", ()), f"{package.__name__}."):
         import_module(found.name)
 """
-"""Imports everything that `serve` can need, while the packages in its arguments cannot be imported."""
+"""Imports packages with all their modules, while other packages cannot be imported."""
+SERVER_PACKAGES = "__main__ cli.serve common kube server"
+IMAGES = {
+    "runtime": "aruba.operator aruba.cloud aruba.credentials aruba.engine aruba.schedules",
+    "runtime-component": "cli.finalizers component.operator component.controllers component.engine component.render "
+    "component.sources component.stored",
+}
+"""For the list of pins of each image, the packages that its Pods can need."""
 
 
-def test_serve_needs_only_the_packages_of_the_image():
-    """The test above has all packages of the test environment. The image has only requirements/runtime.txt."""
-    pinned = {pin.name for pin in read_pins(ROOT / "requirements" / "runtime.txt").pins}
+def removed_packages(pins: str) -> list[str]:
+    """Returns the packages of this project that the Containerfile removes from an image."""
+    everywhere, for_component, for_aruba = re.findall(r"rm -r ((?:hooks/\w[\w/]* ?)+)", CONTAINERFILE)
+    return f"{everywhere} {for_aruba if pins == 'runtime' else for_component}".replace("/", ".").split()
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("pins", IMAGES)
+def test_an_operator_needs_only_the_packages_of_its_image(pins):
+    """The test above has all packages of the test environment."""
+    pinned = {pin.name for pin in read_pins(ROOT / "requirements" / f"{pins}.txt").pins}
     owners = {
         name: {canonicalize_name(o) for o in distributions} for name, distributions in packages_distributions().items()
     }
     lacking = [name for name, distributions in owners.items() if name.isidentifier() and not distributions & pinned]
-    assert {"rich", "cel", "pytest"} <= set(lacking)  # examples that show that the list is right
-    result = subprocess.run(
-        [sys.executable, "-c", IMPORT_SERVER_MODULES, *lacking], cwd=ROOT, check=False, capture_output=True, text=True
-    )
+    lacking = [name for name in lacking if name != "hooks"] + removed_packages(pins)
+    assert {"rich", "pytest", "hooks.fakes"} <= set(lacking)  # examples that show that the list is right
+    packages = [f"hooks.{name}" for name in f"{SERVER_PACKAGES} {IMAGES[pins]}".split()]
+    command = [sys.executable, "-c", IMPORT_MODULES, json.dumps([packages, lacking])]
+    result = subprocess.run(command, cwd=ROOT, check=False, capture_output=True, text=True)
     assert result.returncode == 0, result.stderr

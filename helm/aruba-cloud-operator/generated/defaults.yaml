@@ -491,8 +491,8 @@ items:
     name: resources
     default:
       requests:
-        cpu: 100m
-        memory: 192Mi
+        cpu: 25m
+        memory: 128Mi
       limits:
         memory: 512Mi
     always: false

@@ -349,8 +349,8 @@ items:
     name: resources
     default:
       requests:
-        cpu: 200m
-        memory: 384Mi
+        cpu: 100m
+        memory: 256Mi
       limits:
         memory: 2Gi
     always: false

@@ -23,8 +23,8 @@ from hooks.manifests.chart_values_files import ChartValue
 from hooks.manifests.metacontroller import METACONTROLLER_VALUES
 from hooks.manifests.schema import Schema
 
-_RESOURCES = {"requests": {"cpu": "200m", "memory": "384Mi"}, "limits": {"memory": "2Gi"}}
-"""The request covers the webhooks and two workers at rest. docs/operate/sizing.md explains the limit."""
+_RESOURCES = {"requests": {"cpu": "100m", "memory": "256Mi"}, "limits": {"memory": "2Gi"}}
+"""The request covers the webhooks and one worker. docs/operate/sizing.md explains the limit."""
 _NAME_LIST: Schema = {"type": "array", "uniqueItems": True, "items": {**NAME, "minLength": 1}}
 _ADDRESS: Schema = {"type": "string", "pattern": r"^(https?://[^\s/?#@]+(/[^\s?#]*)?)?$"}
 

@@ -8,6 +8,7 @@ import asyncio
 import marshal
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import AsyncExitStack, suppress
+from contextvars import Context
 from typing import NamedTuple, Protocol
 
 from cachetools import TTLCache
@@ -36,6 +37,8 @@ for longer may wait that long, up to `BORROW_SECONDS`, because it would have to 
 """
 START_AFTER = 0.5
 """Seconds for which a job waits for a running worker before it starts another, which takes time and 90 MB of memory."""
+IDLE_SECONDS = 30.0
+"""Seconds without a job after which the operator ends a worker, to free that memory."""
 
 AnswerQuery = Callable[[Query], Awaitable[Answer | None]]
 """Answers a worker's query, or returns None to end the job. A cancelled call must not lose its answer."""
@@ -70,7 +73,7 @@ class _Assignment(NamedTuple):
 class WorkerPool:
     """Shares the workers fairly among Namespaces. A worker starts only when all running workers stay busy.
 
-    `restarts` counts the workers that a job has stopped.
+    `restarts` counts the workers that a job has stopped. With `idle_seconds`, a worker ends when it is not needed.
 
     A Namespace only borrows the last free worker (`BORROW_SECONDS`). A worker that was always reserved for others would
     halve the speed of a cluster with one Namespace and two workers. Endless templates in as many Namespaces as there
@@ -78,13 +81,21 @@ class WorkerPool:
     """
 
     def __init__(
-        self, workers: Sequence[Worker], seconds: float = RENDER_TIMEOUT, trace: float = TRACE_TIMEOUT
+        self,
+        workers: Sequence[Worker],
+        seconds: float = RENDER_TIMEOUT,
+        trace: float = TRACE_TIMEOUT,
+        idle_seconds: float | None = None,
     ) -> None:
         self.workers = workers
         self.restarts = 0
         self._seconds = seconds
         self._trace_seconds = trace
         self._idle = list(workers)
+        self._idle_seconds = idle_seconds
+        self._unused: set[Worker] = set()
+        """The workers that have had no job since the last check for them."""
+        self._ending_unused: asyncio.Task[None] | None = None
         self._loading = 0
         self._changed = asyncio.Event()
         """Is set when a worker has loaded its libraries, or has become idle."""
@@ -142,6 +153,7 @@ class WorkerPool:
             reversed(self._idle), key=lambda idle: idle.running != (job.component_namespace in self._penalized)
         )
         self._idle.remove(worker)
+        self._unused.discard(worker)
         warm_up = asyncio.get_running_loop().create_task(self._keep_one_ready())
         assignment = _Assignment(worker, slot, answer_query)
         try:
@@ -156,6 +168,17 @@ class WorkerPool:
             warm_up.cancel()
             self._idle.append(worker)
             self._changed.set()
+            if self._idle_seconds and (self._ending_unused is None or self._ending_unused.done()):
+                self._ending_unused = asyncio.create_task(self._end_unused(self._idle_seconds), context=Context())
+
+    async def _end_unused(self, seconds: float) -> None:
+        """Ends each worker that has had no job for `seconds`, at the latest after twice that time."""
+        while self.running:
+            self._unused = set(self._idle)
+            await asyncio.sleep(seconds)
+            for worker in self.workers:
+                if worker in self._unused and worker.running:
+                    await worker.aclose()
 
     async def _wait_for_running_worker(self) -> None:
         """Waits briefly if only workers that would have to start are idle. Most jobs take milliseconds."""
@@ -228,6 +251,8 @@ class WorkerPool:
         async with AsyncExitStack() as slots:
             for _ in self.workers:
                 await slots.enter_async_context(self._limiter.acquire("", len(self.workers)))
+            if self._ending_unused:
+                self._ending_unused.cancel()
             for worker in self.workers:
                 await worker.aclose()
 

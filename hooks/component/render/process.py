@@ -155,10 +155,13 @@ class WorkerProcess:
         return 0
 
     async def aclose(self) -> None:
-        await self._kill()
+        """Ends the process. A request may start the next one meanwhile."""
         scratch, self._scratch = self._scratch, None
-        if scratch:
-            shutil.rmtree(scratch, ignore_errors=True)
+        try:
+            await self._kill()
+        finally:
+            if scratch:
+                shutil.rmtree(scratch, ignore_errors=True)
 
     async def _exchange(self, request: bytes) -> bytes:
         if self._in_job and not self.running:  # a new process would take the answer for a job

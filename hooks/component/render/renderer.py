@@ -19,8 +19,11 @@ from hooks.component.render.process import RenderResult
 
 CACHE_BYTES = 64 * 2**20
 """Memory for results that are kept."""
-IDLE_TTL = 15 * 60.0
-"""Seconds after which an unused result is dropped. Only one of the replicas learns that a Component was deleted."""
+IDLE_TTL = 2 * 3600.0
+"""Seconds after which an unused result is dropped, because only one replica learns that a Component was deleted.
+
+A replica gets only some of a Component's periodic passes. It must still have the result then, or it starts a worker.
+"""
 MAX_LOOKUPS = 500
 MAX_ANSWER_BYTES = 16 * 2**20
 """How much the templates of one Component may read from clusters."""

@@ -957,8 +957,8 @@ spec:
             limits:
               memory: 512Mi
             requests:
-              cpu: 100m
-              memory: 192Mi
+              cpu: 25m
+              memory: 128Mi
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

@@ -23,7 +23,7 @@ from tests.bench.rivals.watches import background_tasks
 ROUND_SECONDS = 130
 """A round that ends earlier is followed by a pause."""
 WARM_UP_FRACTION = 1 / 3
-"""In an hour, the warm-up is longer than the 15 minutes for which the caches keep unused entries."""
+"""In an hour, the caches have then begun to drop unused entries, except for the cache of renders."""
 RESTART_DELAYS = (2, 8, 15, 25, 40)
 """Seconds from the start of a round to its restart. They vary, so that restarts interrupt different operations."""
 

@@ -27,6 +27,10 @@ class Replicas:
         self._ports: list[int] = []
         self._restarted_stack = AsyncExitStack()
 
+    @property
+    def processes(self) -> list[Process]:
+        return [self.permanent, self._restarted]
+
     async def start(self, stack: AsyncExitStack) -> None:
         self.permanent = await self._start_replica(stack, "permanent")
         await stack.enter_async_context(self._restarted_stack)

@@ -13,7 +13,7 @@ from tests.bench.figures import Figure
 from tests.bench.long_run.installation import Installation
 from tests.bench.long_run.previews import PREFIX
 from tests.bench.long_run.replicas import Replicas
-from tests.bench.process import Metrics, process_tree
+from tests.bench.process import Metrics, process_tree, resident_memory
 from tests.bench.rivals.cluster import Admin
 from tests.e2e.system import until_stable
 
@@ -71,7 +71,7 @@ class LowestLevels:
         for operator, replicas in self._operators.items():
             server, *workers = process_tree(replicas.permanent.child.pid)
             levels = {
-                f"{operator}_memory": Level(_resident_kilobytes(server), "kB", MEMORY_LIMIT),
+                f"{operator}_memory": Level(1000 * resident_memory(server), "kB", MEMORY_LIMIT),
                 f"{operator}_open_files": Level(
                     sum(map(_count_open_files, (server, *workers))), "files", OPEN_FILE_LIMIT
                 ),
@@ -89,7 +89,7 @@ async def take_sample(installation: Installation, lowest: LowestLevels, environm
         levels |= {f"{operator}_{name}": level for name, level in (await _replica_levels(replicas)).items()}
     levels |= lowest.take()
     metacontroller = installation.metacontroller
-    levels["metacontroller_memory"] = Level(_resident_kilobytes(metacontroller.child.pid), "kB")
+    levels["metacontroller_memory"] = Level(1000 * resident_memory(metacontroller.child.pid), "kB")
     levels["metacontroller_series"] = Level(len(await metacontroller.metrics()), "series")
     return Sample(environments, levels)
 
@@ -126,18 +126,13 @@ async def _replica_levels(replicas: Replicas) -> dict[str, Level]:
     }
     if workers:
         # A sum would jump when the second worker starts, which can happen at any time.
-        levels["worker_memory"] = Level(max(map(_resident_kilobytes, workers)), "kB", MEMORY_LIMIT)
+        levels["worker_memory"] = Level(1000 * max(map(resident_memory, workers)), "kB", MEMORY_LIMIT)
     return levels
 
 
 def _count_label_sets(metrics: Metrics) -> int:
     """Counts the series, but each histogram and each counter only once for each combination of its labels."""
     return sum(not sample.name.endswith(("_bucket", "_sum", "_created")) for sample in metrics)
-
-
-def _resident_kilobytes(pid: int) -> float:
-    status = Path(f"/proc/{pid}/status").read_text()
-    return int(status.partition("VmRSS:")[2].split()[0]) * 1.024
 
 
 def _count_open_files(pid: int) -> int:

@@ -55,11 +55,6 @@ class Run(dict[str, Figure]):
     def ratio(self, name: str, numerators: list[str], denominators: list[str], limit: float | None = None) -> None:
         self.note(name, self.total(*numerators) / self.total(*denominators), "times", limit)
 
-    def set_goals(self, **goals: float) -> None:
-        """Adds goals by the names of their figures. A figure is missing if the run lacks its rival."""
-        for name in goals.keys() & self.keys():
-            self[name] = self[name]._replace(goal=goals[name])
-
 
 async def chart() -> list[Figure]:
     load = _given_chart()
@@ -90,7 +85,6 @@ async def deploy_chart() -> list[Figure]:
                     run.add(name, [*await measurement.apply(side), *await measurement.delete(side)])
             run.ratio("apply_to_helm", ["command_apply"], ["helm_apply"], limit=1.9)
             run.ratio("delete_to_helm", ["command_delete"], ["helm_delete"], limit=3)
-            run.set_goals(apply_to_helm=1.1, delete_to_helm=1.3)
             return run
 
         return await medians(once)
@@ -148,7 +142,6 @@ async def small(count: int) -> list[Figure]:
                     ["flux_memory_flux"],
                     limit=1.6,
                 )
-            run.set_goals(delete_to_flux=1, memory_to_flux=1)
             return run
 
         return await medians(once)

@@ -106,7 +106,7 @@ def chain(count: int) -> Manifests:
 
 def small(count: int) -> Manifests:
     """Independent applications of ten objects and six kinds. Their ConfigMaps and images change."""
-    return Manifests(f"small-{count}", [_application(f"app-{number}") for number in range(count)])
+    return Manifests(f"small-{count}", [application(f"app-{number}") for number in range(count)])
 
 
 def connected(count: int) -> Manifests:
@@ -116,6 +116,13 @@ def connected(count: int) -> Manifests:
         for number, folder in enumerate(small(count).folders)
     ]
     return Manifests(f"connected-{count}", folders)
+
+
+def small_chart(name: str) -> Chart:
+    """One of these applications as a chart."""
+    (objects,) = application(name).files("{{ .Values.global.bench }}").values()
+    metadata = f"{{apiVersion: v2, name: {name}, version: 1.0.0}}"
+    return _chart(name, {"Chart.yaml": metadata.encode(), "templates/all.yaml": objects.encode()}, {})
 
 
 def warm_up(load: Load) -> Load:
@@ -134,7 +141,7 @@ def _tiny_folder(name: str, after: str = "") -> Folder:
     return Folder(name, lambda version: [_config_map(name, version)], after)
 
 
-def _application(name: str) -> Folder:
+def application(name: str) -> Folder:
     labels, read_pods = {"app": name}, {"apiGroups": [""], "resources": ["pods"], "verbs": ["get"]}
 
     def objects(version: str) -> list[Object]:

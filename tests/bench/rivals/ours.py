@@ -18,7 +18,7 @@ from tests.bench.rivals.loads import FIRST, NAMESPACE, Chart, Load
 from tests.bench.rivals.sides import Operator, chart_arguments, cpu_of_commands, resource_manifest
 from tests.bench.rivals.watches import WatchedCollection, watching
 from tests.bench.service import service
-from tests.bench.shipped import metacontroller_flags
+from tests.bench.shipped import REPLICAS, metacontroller_flags
 from tests.e2e.controlplane.cluster import HOST, free_ports
 from tests.e2e.controlplane.processes import run_plugin
 from tests.e2e.metacontroller import MC_ACCOUNT, MC_NAMESPACE, METACONTROLLER_BINARY, install_controllers
@@ -94,7 +94,7 @@ def _blueprints(load: Load, version: str) -> list[Object]:
 
 
 @asynccontextmanager
-async def ours(bench: BenchCluster, replicas: int = 1, checkout: str | None = None) -> AsyncIterator[Ours]:
+async def ours(bench: BenchCluster, replicas: int = REPLICAS, checkout: str | None = None) -> AsyncIterator[Ours]:
     """`checkout` has another version of the webhooks. The CRDs and controllers are those of this version."""
     version = {"checkout": checkout, "PYTHONPATH": checkout} if checkout else {}
     async with AsyncExitStack() as stack:

@@ -43,7 +43,7 @@ class Operator(ABC):
     """A side that reconciles custom objects and reports in their status. `pids` has the processes of each program."""
 
     def __init__(self, bench: BenchCluster, watched: WatchedCollection, pids: dict[str, list[int]]) -> None:
-        self._admin, self._watched, self._pids = bench.admin, watched, pids
+        self._admin, self._watched, self.pids = bench.admin, watched, pids
 
     @abstractmethod
     def manifests(self, load: Load, version: str) -> list[Object]:
@@ -76,12 +76,12 @@ class Operator(ABC):
         await self._watched.until(_names(manifests), lambda item: item is None)
 
     def cpu(self) -> dict[str, float]:
-        return {name: sum(map(tree_cpu_seconds, pids)) for name, pids in self._pids.items()}
+        return {name: sum(map(tree_cpu_seconds, pids)) for name, pids in self.pids.items()}
 
     def memory(self) -> dict[str, float]:
         return {
             name: sum(peak_memory(item) for pid in pids for item in process_tree(pid))
-            for name, pids in self._pids.items()
+            for name, pids in self.pids.items()
         }
 
 

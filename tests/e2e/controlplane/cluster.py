@@ -5,11 +5,14 @@ from __future__ import annotations
 import base64
 import json
 import os
+import shutil
+import signal
 import socket
 import ssl
 import subprocess
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
+from functools import partial
 from http.client import HTTPSConnection
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -95,16 +98,46 @@ class ControlPlane:
 
     def _start(self) -> None:
         """Returns when the API server is ready. Fails with the logs."""
-        etcd, api = free_ports(2), free_ports(1)[0]  # etcd has a port for clients and one for peers
+        self._etcd_ports, self._port = free_ports(2), free_ports(1)[0]  # etcd has a port for clients and one for peers
         self._write("egress.yaml", EGRESS.replace("SOCKET", str(self.egress)).encode())
         self._write("audit.yaml", AUDIT.encode())
-        self.url = f"https://{HOST}:{api}"
+        self.url = f"https://{HOST}:{self._port}"
         self._write_key_pair("server", HOST, "localhost", common_name="kube-apiserver")
         self._write_key_pair("accounts", "accounts.test")  # its key signs the tokens of ServiceAccounts
         self.admin.write_text(self.user_kubeconfig("admin", "system:masters"))
-        self._run("etcd", self._etcd(etcd))
-        self._run("kube-apiserver", self._api_server(f"http://{HOST}:{etcd[0]}", api))
-        until_blocking(self._is_ready, describe=self._read_logs)
+        self._run_storage(self._port)
+        self._run("kube-controller-manager", self._controller_manager())
+
+    def _run_storage(self, port: int) -> None:
+        self._run("etcd", self._etcd(self._etcd_ports))
+        self._run("kube-apiserver", self._api_server(f"http://{HOST}:{self._etcd_ports[0]}", port))
+        until_blocking(partial(self._is_ready, port), describe=self._read_logs)
+
+    def _stop(self) -> None:
+        self._stack.close()
+        self._processes.clear()
+
+    def save_snapshot(self, folder: Path) -> None:
+        """Copies the data of etcd, which is paused meanwhile."""
+        etcd = self._processes[0]
+        etcd.send_signal(signal.SIGSTOP)
+        try:
+            shutil.copytree(self.folder / "etcd", folder)
+        finally:
+            etcd.send_signal(signal.SIGCONT)
+
+    def restore_snapshot(self, folder: Path) -> str:
+        """Runs only etcd and an API server on another port, and returns its URL. `restart` ends that."""
+        self._stop()
+        shutil.rmtree(self.folder / "etcd")
+        shutil.copytree(folder, self.folder / "etcd")
+        (port,) = free_ports(1)
+        self._run_storage(port)
+        return f"https://{HOST}:{port}"
+
+    def restart(self) -> None:
+        self._stop()
+        self._run_storage(self._port)
         self._run("kube-controller-manager", self._controller_manager())
 
     @property
@@ -195,10 +228,10 @@ class ControlPlane:
         process = background_process([binary(name), *flags], self.folder / f"{name}.log", cwd=self.folder, env=env)
         self._processes.append(self._stack.enter_context(process))
 
-    def _is_ready(self) -> bool:
+    def _is_ready(self, port: int) -> bool:
         assert all(process.poll() is None for process in self._processes), self._read_logs()
         context = ssl.create_default_context(cafile=self.folder / "ca.crt")
-        with suppress(OSError), closing(HTTPSConnection(self.url.removeprefix("https://"), context=context)) as server:
+        with suppress(OSError), closing(HTTPSConnection(HOST, port, context=context)) as server:
             server.request("GET", "/readyz")
             return server.getresponse().status == 200
         return False

@@ -44,7 +44,7 @@ class RealFlux(FakeSourceController):
         flags = (*FLAGS, f"--storage-path={storage}", f"--storage-addr={address}", f"--storage-adv-addr={address}")
         env = {"KUBECONFIG": str(self._kubeconfig), "HOME": str(self._folder), "TMPDIR": str(self._folder)}
         log = self._folder / "source-controller.log"
-        self.stack.enter_context(background_process([BINARY, *flags], log, env=env))
+        self.process = self.stack.enter_context(background_process([BINARY, *flags], log, env=env))
         return self
 
     async def release(self, source: Repository, tag: str, data: bytes) -> None:

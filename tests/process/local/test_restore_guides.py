@@ -40,7 +40,7 @@ def test_a_server_survives_a_restore_and_a_move(reader: GuideReader) -> None:
     reader.follow_page(RESTORE_PAGE, *RESTORE)
     reader.run(TWO_CONTEXTS)
     reader.follow_page(RESTORE_PAGE, "Move a project")
-    reader.follow_page(RESTORE_PAGE, "Restore a snapshot of etcd")
+    reader.follow_page(RESTORE_PAGE, "Restore a snapshot of etcd/Run a clone")
     assert reader.run(GET_RESOURCE_IDS).split() == before
 
     assert set(before) <= reader.resource_ids()  # the IDs of all resources in the simulated cloud

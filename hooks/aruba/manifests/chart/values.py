@@ -27,7 +27,7 @@ from hooks.manifests.metacontroller import METACONTROLLER_VALUES
 
 _DEFAULTS = Settings()
 _VAULT = "config.auth.multi.vault"
-_RESOURCES = {"requests": {"cpu": "100m", "memory": "192Mi"}, "limits": {"memory": "512Mi"}}
+_RESOURCES = {"requests": {"cpu": "25m", "memory": "128Mi"}, "limits": {"memory": "512Mi"}}
 
 
 def _secret_key_ref(path: str, content: str) -> tuple[ChartValue, ChartValue]:

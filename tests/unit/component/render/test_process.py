@@ -41,6 +41,14 @@ async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
         os.kill(first, 0)
 
 
+async def test_a_request_may_arrive_while_the_process_is_being_ended():
+    async with aclosing(WorkerProcess()) as worker:
+        await send_job(worker)
+        _, result = await asyncio.gather(worker.aclose(), send_job(worker))
+        assert result.objects == [RENDERED_OBJECT]
+        assert await asyncio.to_thread(Path(worker._scratch).exists)
+
+
 @needs_linux("it reads /proc")
 async def test_the_process_has_limits_and_inherits_no_secret_variable_or_open_file(monkeypatch):
     monkeypatch.setenv("SECRET", "s")

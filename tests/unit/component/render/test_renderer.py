@@ -124,12 +124,44 @@ class ScriptedWorker:
     async def wait_until_ready(self):
         pass
 
+    async def aclose(self):
+        self.running = False
+
     async def send(self, request, seconds):
         job = RenderJob(*marshal.loads(request))  # noqa: S302 - the pool wrote it
         await asyncio.sleep(seconds if job.name == "endless" else 0.5)
         if job.name == "endless":
             return WorkerStopped(TOO_SLOW, "a.yaml, line 3" if job.trace else "")
         return RenderResult([])
+
+
+class LazyWorker(ScriptedWorker):
+    wait_until_ready = ScriptedWorker.start
+
+
+async def test_a_worker_ends_when_it_has_had_no_job_and_starts_again_for_the_next():
+    pool, job = WorkerPool([LazyWorker(), LazyWorker()], idle_seconds=30), build_render_job({})
+    await asyncio.gather(*(worker.start() for worker in pool.workers))
+    for _ in range(5):
+        await pool.run(job)
+        await asyncio.sleep(20)
+    assert pool.running == 1
+    await asyncio.sleep(41)
+    assert pool.running == 0
+    await pool.run(job)
+    assert pool.running == 1
+    await asyncio.sleep(61)
+    assert (pool.running, pool.restarts) == (0, 0)
+
+
+async def test_a_worker_is_not_ended_during_a_job():
+    pool = WorkerPool([LazyWorker()], idle_seconds=1)
+    await pool.run(build_render_job({}))
+    endless = asyncio.ensure_future(pool.run(build_render_job({}, name="endless")))
+    await asyncio.sleep(9)
+    assert pool.running == 1
+    await endless
+    await pool.aclose()
 
 
 async def test_an_endless_template_ends_within_15_seconds_and_delays_no_other_render():
