@@ -50,7 +50,8 @@ async def cost_at_rest(minutes: int) -> list[Figure]:
         operator = await stack.enter_async_context(ours(bench))
         path = f"/apis/{API_VERSION}/namespaces/{NAMESPACE}/components"
         watched = await stack.enter_async_context(watching(bench.admin.client, path))
-        await for_each(range(FOLDERS + CHARTS), lambda number: _deploy(bench, watched, number, FIRST))
+        for number in range(FOLDERS + CHARTS):
+            await _deploy(bench, watched, number, FIRST)
         our_programs = {"aruba": await _start_aruba(stack, bench), "component": operator.pids["hooks"]}
         our_programs["metacontroller"] = operator.pids["metacontroller"]
         programs = our_programs | {"flux": await _start_flux(stack, bench)}
