@@ -39,6 +39,11 @@ def resident_memory(pid: int) -> float:
     return _megabytes(pid, "VmRSS:")
 
 
+def anonymous_memory(pid: int) -> float:
+    """Returns the part of the resident size that no file backs. The kernel can share and drop the rest."""
+    return _megabytes(pid, "RssAnon:")
+
+
 def _megabytes(pid: int, field: str) -> float:
     status = Path(f"/proc/{pid}/status").read_text()
     return int(status.partition(field)[2].split()[0]) * 1024 / 1e6

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import AsyncExitStack, suppress
 from statistics import mean, median
 
@@ -18,7 +18,7 @@ from tests.bench.figures import Figure
 from tests.bench.long_run.installation import API_KEY
 from tests.bench.long_run.replicas import replicas
 from tests.bench.objects import Objects, for_each
-from tests.bench.process import process_tree, resident_memory, tree_cpu_seconds
+from tests.bench.process import anonymous_memory, process_tree, resident_memory, tree_cpu_seconds
 from tests.bench.rivals import loads
 from tests.bench.rivals.cluster import BenchCluster, bench_cluster
 from tests.bench.rivals.flux import flux_for
@@ -76,12 +76,13 @@ async def _measure_rest(bench: BenchCluster, programs: Programs, seconds: float)
     began, samples, workers = time.monotonic(), [], []
     while time.monotonic() < began + seconds:
         await asyncio.sleep(SAMPLE_SECONDS)
-        samples.append({name: _memory_of(pids) for name, pids in programs.items()})
+        samples.append({name: _memory_of(pids, resident_memory) for name, pids in programs.items()})
         workers.append(sum(len(process_tree(pid)) - 1 for pid in programs["component"]))
     figures = [Figure("render_workers", mean(workers), "processes", limit=0.5)]
     for name, pids in programs.items():
         millicores = 1000 * (sum(map(tree_cpu_seconds, pids)) - cpu[name]) / (time.monotonic() - began)
         figures.append(Figure(f"memory_{name}", mean(sample[name] for sample in samples), "MB"))
+        figures.append(Figure(f"anonymous_{name}", _memory_of(pids, anonymous_memory), "MB"))
         figures.append(Figure(f"cpu_{name}", millicores, "millicores"))
     requests = await bench.requests()
     for side, user in (("component", "hooks"), ("flux", "flux")):
@@ -90,11 +91,11 @@ async def _measure_rest(bench: BenchCluster, programs: Programs, seconds: float)
     return figures
 
 
-def _memory_of(pids: Iterable[int]) -> float:
+def _memory_of(pids: Iterable[int], measure: Callable[[int], float]) -> float:
     total = 0.0
     for process in (process for pid in pids for process in process_tree(pid)):
         with suppress(OSError, IndexError):  # a render worker has just ended
-            total += resident_memory(process)
+            total += measure(process)
     return total
 
 
