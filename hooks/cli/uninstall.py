@@ -82,7 +82,7 @@ async def _uninstall(cluster: ApiClient, args: Namespace) -> int:
     if installed:
         print_message(
             "`install` continues with all of this. An object that you delete until then waits for its operator, which "
-            "then deletes its resources. To remove more, see docs/operate/uninstall.md."
+            "then continues the deletion. To remove more, see docs/operate/uninstall.md."
         )
     return 0
 

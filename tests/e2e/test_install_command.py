@@ -147,7 +147,7 @@ async def test_install_can_be_repeated_and_a_reinstallation_keeps_everything(tmp
         await assert_an_editor_reaches_no_other_team(env)
         await env.sh(BREAK_RESTRICTED_NAMESPACES)
         refusal = await env.sh("aruba-hooks install --operator component", fails=True)
-        advice = "add --restrict-to shop. To give it up, add --operator component --set 'rbac.namespaces={default}'"
+        advice = "leave it out of --restrict-to, and add --set 'component.rbac.namespaces={default}'"
         assert advice in refusal
         repaired = await env.sh("aruba-hooks install --operator component --restrict-to shop")
         assert "Replacing the RoleBinding default/component-operator-hooks-components" in repaired

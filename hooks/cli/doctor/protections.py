@@ -48,7 +48,7 @@ class Protection(NamedTuple):
         return self._level(change.after) < self._level(change.before)
 
     def describe(self, values: Raw) -> str:
-        return f"{self.section}.{self.name}: {as_text(dig(values, self.section, self.name))}"
+        return f"{self.section}.{self.name}={as_text(dig(values, self.section, self.name))}"
 
     def _level(self, values: Raw) -> int:
         text = as_text(dig(values, self.section, self.name)) or self.levels[0]
@@ -57,7 +57,7 @@ class Protection(NamedTuple):
 
 class DroppedProtection(NamedTuple):
     value: str
-    """The value that is dropped, such as `settings.confirm-deletion: true`."""
+    """The value that is dropped, such as `settings.confirm-deletion=true`."""
     objects: Sequence[ObjectView]
     guards_data: bool
 

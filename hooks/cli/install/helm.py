@@ -52,9 +52,14 @@ def render_chart(chart: OperatorChart, release: str, namespace: str, values: Raw
 
 
 def effective_values(chart: OperatorChart, values: Raw) -> Raw:
-    """Returns the values together with the chart's defaults."""
+    """Returns the values together with the chart's defaults. A value that `null` removes has its default too."""
     with Chart.load(chart.folder) as loaded:
-        return merge_values(loaded.values, values)
+        return merge_values(loaded.values, _without_nulls(values))
+
+
+def _without_nulls(values: Raw) -> Raw:
+    present = {key: value for key, value in values.items() if value is not None}
+    return {key: _without_nulls(value) if isinstance(value, dict) else value for key, value in present.items()}
 
 
 def chart_metadata(chart: OperatorChart) -> Raw:

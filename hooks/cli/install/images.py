@@ -41,15 +41,16 @@ def find_image_changes(
             yield change
 
 
-def check_change_is_requested(change: ImageChange, choices: Choices) -> None:
+def check_change_is_requested(change: ImageChange, operator: str, choices: Choices) -> None:
     """Raises `CommandError` if the operator's values would undo an interrupted upgrade, or a `kubectl set image`."""
     is_operator = change.workload.labels.get("app.kubernetes.io/component") == "hooks"
     if not (is_operator and change.is_other_build) or choices.image_tag or _names_build(choices.values):
         return
-    tag, _ = _split_reference(change.old)
+    tag, digest = _split_reference(change.old)
+    value = f"digest={digest}" if digest else f"tag={tag}"
     raise CommandError(
         f"the values of the Helm release would change {change}, so nothing was changed. "
-        f"To keep the running build, add {f'--image-tag {tag}' if tag else 'its digest as the value image.digest'}"
+        f"To keep the running build, add --set-string {operator}.image.{value}"
     )
 
 

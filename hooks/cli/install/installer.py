@@ -188,7 +188,7 @@ class Installer:
         changes = list(find_image_changes(installation, rendered, workloads))
         is_same_version = installation.version == chart_metadata(installation.chart)["version"]
         for change in changes if is_same_version and not self._request.force_conflicts else ():
-            check_change_is_requested(change, choices)
+            check_change_is_requested(change, installation.chart.operator, choices)
         return [f"change {change}" for change in changes]
 
     async def _with_memory(

@@ -10,7 +10,11 @@ from hooks.cli.install.helm import effective_values
 from hooks.cli.install.installations import ChartInstallation
 from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.install.stopped_cloud_access import find_components_without_cloud_role
-from hooks.cli.install.stopped_components import Restriction, find_stopped_components
+from hooks.cli.install.stopped_components import (
+    Restriction,
+    find_components_in_removed_namespaces,
+    find_stopped_components,
+)
 from hooks.cli.install.strict import cloud_needs_binding
 from hooks.cli.install.values import Choices
 from hooks.cli.shared.cluster import ApiClient
@@ -23,7 +27,7 @@ from hooks.component.model.names import GROUP as COMPONENT_GROUP
 
 Account = tuple[str, str]
 """The Namespace and the name of a ServiceAccount."""
-_END_DELETIONS = "Confirm or cancel each of these deletions first (docs/operate/protect-data.md)"
+_END_DELETIONS = "Confirm each of these deletions first, or keep its data (docs/operate/protect-data.md)"
 
 
 class ValueChange(NamedTuple):
@@ -76,20 +80,23 @@ async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to:
 async def check_restrictions(
     cluster: ApiClient, changes: Changes, choices: Choices, cloud_accounts: Sequence[Account]
 ) -> None:
-    """Raises `StopsObjectsError` if `--strict` or `--restrict-to` would stop existing objects."""
+    """Raises `StopsObjectsError` if `--strict`, `--restrict-to` or a shorter list of Namespaces would stop objects."""
     aruba, component = changes[ARUBA], changes[COMPONENT]
     stopped = []
     if component.is_planned and (choices.strict or choices.restrict_to):
         groups = {CLOUD_GROUP: aruba, COMPONENT_GROUP: component}
         granted = [group for group, item in groups.items() if item.is_present and item.after["rbac"]["aggregate"]]
         stopped += await find_stopped_components(cluster, Restriction(component.before, component.after, granted))
+    elif component.is_planned:
+        stopped += await find_components_in_removed_namespaces(cluster, Restriction(component.before, component.after))
     if aruba.is_planned and choices.strict:
         stopped += await find_stopped_cloud_objects(cluster, _changed_settings(aruba))
         if cloud_needs_binding(aruba.after) and not cloud_needs_binding(aruba.before):
             account = component.after["options"]["defaultServiceAccount"]
             stopped += await find_components_without_cloud_role(cluster, account, [team for team, _ in cloud_accounts])
     if stopped:
-        raise StopsObjectsError("--strict" if choices.strict else "--restrict-to", stopped)
+        other_cause = "--restrict-to" if choices.restrict_to else "rbac.namespaces"
+        raise StopsObjectsError("--strict" if choices.strict else other_cause, stopped)
 
 
 async def check_dropped_protections(cluster: ApiClient, changes: Changes) -> list[str]:
@@ -100,7 +107,7 @@ async def check_dropped_protections(cluster: ApiClient, changes: Changes) -> lis
         for value, objects, guards_data in await find_dropped_protections(cluster, chart, values):
             names = [str(obj.key) for obj in objects]
             if names and guards_data:
-                released.append(Stopped(tuple(names), f"only {value} keeps their data", _END_DELETIONS))
+                released.append(Stopped(tuple(names), f"only the value {value} keeps their data", _END_DELETIONS))
             effect = f", which holds back {list_first(names)}" if names else ""
             notes.append(f"drop the {chart.title}'s protection {value}{effect}")
     if released:

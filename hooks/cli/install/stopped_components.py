@@ -47,6 +47,19 @@ async def find_stopped_components(cluster: ApiClient, restriction: Restriction) 
     return [item for item in found if item.names]
 
 
+async def find_components_in_removed_namespaces(cluster: ApiClient, restriction: Restriction) -> list[Stopped]:
+    """An empty list allows all Namespaces. A Component that is being deleted does not count."""
+    before, after = (values["rbac"]["namespaces"] for values in (restriction.before, restriction.after))
+    if not after or before == after:
+        return []
+    components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
+    remaining = (item for item in components if not meta(item).get("deletionTimestamp"))
+    allowed_so_far = (item for item in remaining if not before or meta(item)["namespace"] in before)
+    outside = [item for item in allowed_so_far if meta(item)["namespace"] not in after]
+    step = "Keep their Namespaces in the list, or delete the Components first"
+    return [_stopped(outside, "their Namespaces would no longer be allowed", step)] if outside else []
+
+
 def _stopped(components: Sequence[Raw], cause: str, step: Advice | str) -> Stopped:
     return Stopped(tuple(f"Component {path_name(item)}" for item in components), cause, step)
 
@@ -67,7 +80,7 @@ async def _lose_operators_permissions(
         yield _stopped(lacking, f"their Namespaces have no ServiceAccount {account}", step)
     async for group, kind, users in _kinds_beyond_admin(cluster, affected):
         if group not in restriction.granted_groups:
-            option = ", or add --operator component --set rbac.aggregate=true" if group == GROUP else ""
+            option = ", or add --set component.rbac.aggregate=true" if group == GROUP else ""
             yield _stopped(users, f"the role admin cannot write the kind {kind}", _USE_ACCOUNT + option)
 
 

@@ -30,7 +30,8 @@ async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], cre
     # An empty list would give the operator permissions in all Namespaces.
     remaining = ",".join(name for name in listed if name not in (*deleting, *missing))
     if remaining:
-        steps.append(f"To give it up, add --operator component --set 'rbac.namespaces={{{remaining}}}'")
+        value = f"--set 'component.rbac.namespaces={{{remaining}}}'"
+        steps.append(f"To remove it from the list, leave it out of --restrict-to, and add {value}")
     else:
         steps.append("To replace it, set the Component operator's value rbac.namespaces to another Namespace")
     raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {'. '.join(steps)}")
@@ -48,7 +49,7 @@ async def check_no_restriction_is_lost(cluster: ApiClient) -> None:
         raise CommandError(
             f"the Namespace {teams[0]} has Components and the ServiceAccount {DEPLOYER}, so an earlier release may "
             f"have restricted them. Its values are gone. To restrict them again, add {options}. To give all Components "
-            "the permissions of a cluster administrator, add --operator component --set options.defaultServiceAccount="
+            "the permissions of a cluster administrator, add --set component.options.defaultServiceAccount="
         )
 
 

@@ -72,7 +72,7 @@ async def test_install_stops_for_the_volume_that_the_operator_would_delete(setti
         system.start_hooks()
         await system.until_gone("BlockStorage", "invoices", within=3600)
         (note,) = await install(api_of(system), ARUBA, before, {})
-        assert note == f"drop the Aruba operator's protection settings.{setting}: true"
+        assert note == f"drop the Aruba operator's protection settings.{setting}=true"
 
 
 async def test_a_volume_counts_that_would_ask_only_when_its_server_is_gone():
@@ -106,7 +106,7 @@ async def test_going_back_names_a_deletion_that_only_a_dropped_setting_holds_bac
     async with deleted_volume(ARUBA_DELETION_PROTECTION="true") as system:
         values = {"settings": {"deletion-protection": True}}
         (finding,) = await _check_held_objects(api_of(system), ARUBA, values, WITHOUT_THE_SETTING)
-        assert str(finding).startswith("fail  BlockStorage default/invoices: only settings.deletion-protection")
+        assert str(finding).startswith("fail  BlockStorage default/invoices: only the value settings.deletion-protection")
         assert await _check_held_objects(api_of(system), ARUBA, values, {}) == []
 
 
@@ -117,7 +117,7 @@ async def test_a_dropped_strict_setting_names_the_object_that_it_refuses():
         await asyncio.sleep(30)
         before, after = ({"settings": {"reference-policy": policy}} for policy in ("granted", "same-tenant"))
         (note,) = await install(api_of(system), ARUBA, before, after)
-        assert note.endswith("settings.reference-policy: granted, which holds back VPC default/net")
+        assert note.endswith("settings.reference-policy=granted, which holds back VPC default/net")
         assert await install(api_of(system), ARUBA, after, before) == []
 
 

@@ -184,7 +184,7 @@ DELETING_NAMESPACE = {"/namespaces/blog": {"metadata": {"name": "blog", "deletio
 
 async def test_a_namespace_that_is_being_deleted_is_refused_before_it_can_fail_the_release():
     cluster = FakeCluster(DELETING_NAMESPACE)
-    with pytest.raises(CommandError, match=r"blog, which is being deleted.*--set 'rbac.namespaces={shop}'"):
+    with pytest.raises(CommandError, match=r"blog, which is being deleted.*'component.rbac.namespaces={shop}'"):
         await check_namespaces_usable(cluster, listed=["blog", "shop"], created=["blog", "shop"])
 
 

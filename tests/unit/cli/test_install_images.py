@@ -48,9 +48,9 @@ async def test_a_requested_change_is_announced_with_both_images(options, new):
 
 async def test_a_build_that_the_values_do_not_name_is_replaced_only_on_request():
     running = f"{IMAGE}:build-3"  # as after an interrupted upgrade
-    with pytest.raises(CommandError, match="To keep the running build, add --image-tag build-3"):
+    with pytest.raises(CommandError, match=r"To keep the running build, add --set-string component.image.tag=build-3"):
         await announced(running)
-    assert await announced(running, image_tag="build-3") == []
+    assert await announced(running, values={"component": {"image": {"tag": "build-3"}}}) == []
     assert await announced(running, force_conflicts=True) == [f"{running} to {IMAGE}:build-2"]
 
 

@@ -288,3 +288,23 @@ async def test_a_dry_run_writes_nothing():
     lines = []
     await Installer(cluster, FakeHelm(), request, lines.append).run()
     assert "options.remoteClusters: false" in map(str.strip, lines)
+
+
+async def plan_namespaces(namespaces, *components):
+    """Plans a new value of `rbac.namespaces` for an installation that allows shop and blog."""
+    values = {"rbac": {"namespaces": ["blog", "shop"]}, "options": {"defaultServiceAccount": "deployer"}}
+    helm = FakeHelm(HELM_RELEASE._replace(chart=COMPONENT.name, values=values | {"hookAuth": {"mode": "none"}}))
+    objects = {f"/{COMPONENT.main_kind}": OWNED_BY_HELM, "/components": list(components), "/shop": namespace("shop")}
+    return await plan(Cluster(objects), (COMPONENT,), helm, {"rbac": {"namespaces": namespaces}})
+
+
+async def test_a_namespace_with_components_is_not_removed_from_the_list():
+    with pytest.raises(StopsObjectsError) as error:
+        await plan_namespaces(["shop"], component("blog"), component("shop"), component("never-allowed"))
+    assert [stopped.names for stopped in error.value.found] == [("Component blog/web",)]
+    await plan_namespaces(["shop"], component("blog", deletionTimestamp="2020-01-01T00:00:00Z"))
+
+
+async def test_null_removes_a_restriction_as_with_helm(capsys):
+    await plan_namespaces(None, component("blog"), component("other"))
+    assert "rbac.namespaces=blog,shop, which holds back Component other/web\n" in capsys.readouterr().out
