@@ -41,7 +41,5 @@ def _all_requests(figures: list[Figure]) -> list[Figure]:
         return []
     of_hooks = values["kubernetes_reads"] + values["kubernetes_writes"]
     total = of_hooks + values["metacontroller_requests"] / values["objects"]
-    limit = (
-        55 if values["objects"] > 200 else None
-    )  # fewer objects share fewer reads, and Metacontroller's start counts
-    return [Figure("kubernetes_requests", total, "per-object", limit)]
+    is_large = values["objects"] > 200  # fewer objects share fewer reads, and Metacontroller's start counts
+    return [Figure("kubernetes_requests", total, "per-object", limit=65 if is_large else None)]

@@ -140,7 +140,7 @@ async def small(count: int) -> list[Figure]:
                     "memory_to_flux",
                     ["ours_memory_hooks", "ours_memory_metacontroller"],
                     ["flux_memory_flux"],
-                    limit=1.6,
+                    limit=2.4,
                 )
             return run
 

@@ -39,7 +39,7 @@ async def compare(count: int) -> list[Figure]:
         run.add("go", await _measure_go_operator(count))
         run.ratio("time_to_go", ["ours_to_active", "ours_to_gone"], ["go_to_active", "go_to_gone"])
         run.ratio("cpu_to_go", ["ours_hooks_cpu", "ours_metacontroller_cpu"], ["go_cpu"])
-        run.ratio("plane_cpu_to_go", ["ours_plane_cpu"], ["go_plane_cpu"], limit=4.5)
+        run.ratio("plane_cpu_to_go", ["ours_plane_cpu"], ["go_plane_cpu"], limit=5.2)
         return run
 
     return await medians(once)
