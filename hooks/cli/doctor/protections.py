@@ -15,7 +15,7 @@ from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, PROTECTIO
 from hooks.cli.doctor.teams import TEAM_OPTIONS, TeamOption
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import require
-from hooks.cli.shared.operators import COMPONENT, OperatorChart
+from hooks.cli.shared.operators import OperatorChart
 from hooks.cli.shared.views import ObjectView, parse_cloud_object, parse_component
 from hooks.common.advice import Tool
 from hooks.common.kube_types.objects import Raw, dig
@@ -66,7 +66,7 @@ async def find_dropped_protections(
     cluster: ApiClient, chart: OperatorChart, change: ValuePair
 ) -> list[DroppedProtection]:
     """Raises `CommandError` if the objects cannot be listed."""
-    weakened = [item for item in (_OF_COMPONENTS if chart is COMPONENT else _OF_CLOUD) if item.is_weakened(change)]
+    weakened = [item for item in (_OF_COMPONENTS if chart.has_team_accounts else _OF_CLOUD) if item.is_weakened(change)]
     objects = await list_objects_of(cluster, chart) if weakened else []
     return [
         DroppedProtection(
@@ -78,7 +78,7 @@ async def find_dropped_protections(
 
 async def list_objects_of(cluster: ApiClient, chart: OperatorChart) -> list[ObjectView]:
     """Returns the Components or the cloud objects of all Namespaces."""
-    if chart is COMPONENT:
+    if chart.has_team_accounts:
         items = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
         return list(map(parse_component, require(items, "cannot list the Components") or ()))
     catalog = discover()
