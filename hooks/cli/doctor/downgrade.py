@@ -4,15 +4,18 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from typing import Any
 
 from hooks.aruba.kinds import discover
+from hooks.aruba.model.catalog import Catalog
 from hooks.cli.doctor.downgrade_hooks import check_repeated_hooks, runs_hooks_as_waves
 from hooks.cli.doctor.downgrade_releases import check_stored_releases, lacks_stored_releases
 from hooks.cli.doctor.finding import Finding, fail, not_checked, ok
+from hooks.cli.doctor.protections import find_unpruned_data
 from hooks.cli.shared.cluster import ApiClient, meta
 from hooks.cli.shared.consents import is_waiting
 from hooks.cli.shared.views import ObjectKey, parse_object
 from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
 
 
 def shares_any_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
@@ -26,7 +29,8 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
     if not shares_any_crd(crds, older):
         yield fail("--back-to has no CRD of this operator", "specify the checkout of the older version")
         return
-    findings = []
+    findings: list[Finding] = []
+    catalog = discover()
     for crd in crds:
         spec, old = crd["spec"], older_by_name.get(crd["metadata"]["name"])
         kind = spec["names"]["kind"]
@@ -36,7 +40,7 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
         if isinstance(items, KubeFailure):
             findings.append(not_checked(f"{kind} objects", items))
             continue
-        findings += (finding for item in items or () for finding in _check_object(item, crd, old))
+        findings += (finding for item in items or () for finding in _check_object(item, crd, old, catalog))
         if old and runs_hooks_as_waves(old):
             findings += [finding async for finding in check_repeated_hooks(cluster, items or ())]
         if old and lacks_stored_releases(old):
@@ -45,11 +49,13 @@ async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequen
         yield finding
 
 
-def _check_object(item: Raw, crd: Raw, old: Raw | None) -> Iterator[Finding]:
+def _check_object(item: Raw, crd: Raw, old: Raw | None, catalog: Catalog) -> Iterator[Finding]:
     key = ObjectKey(crd["spec"]["names"]["kind"], meta(item)["namespace"], meta(item)["name"], crd["spec"]["group"])
-    catalog = discover()
     if (key.is_component or catalog.get(key.kind)) and is_waiting(parse_object(catalog, key, item)):
         yield fail(f"{key} waits for a confirmation, which the older version may skip", key.advise(CONFIRM))
+    elif key.is_component and (pending := list_first(list(map(str, find_unpruned_data(item))))):
+        fix = "wait until the Component has pruned them or handed them over, or restore their manifests"
+        yield fail(f"{key} still keeps removed objects, which the older version may delete at once: {pending}", fix)
     if old is None:
         fix = "release or delete it first: the older version neither manages nor protects it"
         yield fail(f"the older version does not know {key}", fix)

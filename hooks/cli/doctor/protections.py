@@ -24,6 +24,7 @@ from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.confirmation import is_deletion_confirmed
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import API_VERSION
+from hooks.component.model.status import Key, Phase
 from hooks.component.sources.untrusted_http import is_allowed
 
 
@@ -127,14 +128,21 @@ def _would_stop_asking(obj: ObjectView, change: ValuePair) -> bool:
     if not isinstance(component, Component):
         return bool(dig(obj.raw, "status", "unconfirmed"))
     before, after = (component._replace(default_prune=dig(values, "options", "prune") or "") for values in change)
-    status = component.status
     if component.deleting:
         stops_asking = before.confirms_deletion and not (after.confirms_deletion or is_deletion_confirmed(component))
-        deleted = status.inventory
+        has_data = any(may_hold_data(item.key) for item in component.status.inventory)
     else:
         stops_asking = before.confirms_pruning and not after.confirms_pruning
-        deleted = tuple(item for item in status.inventory if not item.is_needed)
-    return stops_asking and (bool(status.unconfirmed) or any(may_hold_data(item.key) for item in deleted))
+        has_data = bool(find_unpruned_data(obj.raw))
+    return stops_asking and (has_data or bool(component.status.unconfirmed))
+
+
+def find_unpruned_data(raw: Raw) -> list[Key]:
+    """Returns the objects that may hold data, that a Component's manifests lack, and whose deletion has not begun."""
+    component = read_component(raw)
+    inventory = component.status.inventory if isinstance(component, Component) else ()
+    waiting = (item for item in inventory if not item.is_needed and item.phase is not Phase.DELETING)
+    return [item.key for item in waiting if may_hold_data(item.key)]
 
 
 def _lacks_own_identity(obj: ObjectView, _change: ValuePair) -> bool:

@@ -16,6 +16,8 @@ from hooks.cli.install.stopped import StopsObjectsError
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import ARUBA, COMPONENT
+from hooks.component.manifests import crds as component_crds
+from tests.support.component.app import deployment
 from tests.support.component.rollbacks import claim
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map, operator_annotations
@@ -153,3 +155,19 @@ async def test_components_are_named_that_would_get_the_permissions_of_the_operat
         values = ValuePair({"options": {"defaultServiceAccount": "deployer"}}, {})
         (dropped,) = await find_dropped_protections(ApiClient(user.client, system.clock), COMPONENT, values)
         assert ([obj.key.name for obj in dropped.objects], dropped.guards_data) == (["plain"], False)
+
+
+async def test_data_counts_whose_pruning_waits_for_a_broken_workload():
+    async with running_components(prune="confirm-data") as system:
+        user = system.user()
+        api, current = ApiClient(user.client, system.clock), component_crds()
+        await user.apply(blueprint("app", config_map("a"), claim("data")), component("app"))
+        await asyncio.sleep(60)
+        assert [item.level async for item in check_downgrade(api, current, current)] == ["ok"]
+        await user.apply(blueprint("app", deployment("web")))
+        await asyncio.sleep(60)
+
+        (finding,) = [item async for item in check_downgrade(api, current, current)]
+        assert finding.what.endswith("may delete at once: PersistentVolumeClaim default/data")
+        check = install(api, COMPONENT, {"options": {"prune": "confirm-data"}}, {})
+        assert await refused_objects(check) == ["Component default/app"]
