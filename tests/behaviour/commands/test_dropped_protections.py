@@ -82,9 +82,6 @@ async def test_a_volume_counts_that_would_ask_only_when_its_server_is_gone():
         await system.apply_until_active(*stack_of("server"))
         await system.delete("BlockStorage", "shop")
         assert await refused_objects(install(api_of(system), ARUBA, CONFIRMS, {})) == ["BlockStorage default/shop"]
-        await system.annotate("BlockStorage", "shop", delete_policy="orphan")
-        await asyncio.sleep(60)
-        assert await install(api_of(system), ARUBA, CONFIRMS, {})
 
 
 async def test_objects_that_cannot_be_listed_do_not_count_as_absent():

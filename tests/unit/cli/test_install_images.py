@@ -3,13 +3,17 @@
 import pytest
 
 from hooks.cli.install.helm import render_chart
-from hooks.cli.install.images import may_be_first_build
+from hooks.cli.install.images import ImageChange, may_be_first_build
 from hooks.cli.install.installations import ChartInstallation
 from hooks.cli.install.installer import Installer, Request
 from hooks.cli.install.values import Choices
 from hooks.cli.shared.object_client import CommandError
 from hooks.cli.shared.operators import COMPONENT
+from hooks.common.advice import Advice, Message
+from hooks.common.advice.details import details_of
+from hooks.component.model.names import CONFIRM
 from tests.unit.cli.test_install import HELM_RELEASE, OWNED_BY_HELM, FakeCluster, FakeHelm
+from tests.unit.cli.test_install_restrictions import Cluster, component, plan, refusal
 
 IMAGE = f"r.example/{COMPONENT.name}"
 VALUES = {"image": {"repository": IMAGE, "tag": "build-2"}, "hookAuth": {"mode": "none"}}
@@ -70,3 +74,21 @@ async def test_an_image_that_admission_has_rewritten_is_the_same_build(running):
 )
 def test_only_after_helm_uninstall_the_default_tag_may_be_an_older_build(state, image, is_unknown):
     assert may_be_first_build(ChartInstallation(COMPONENT, "a", "a", **state), {"image": image}) is is_unknown
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_other"),
+    [("a@sha256:1", "a@sha256:2", True), ("a:1@sha256:1", "b:2@sha256:1", False), ("a@sha256:1", "a:2", False)],
+)
+def test_digests_decide_whether_two_images_are_the_same_build(old, new, is_other):
+    assert ImageChange(None, old, new).is_other_build is ImageChange(None, new, old).is_other_build is is_other
+
+
+async def test_after_helm_uninstall_the_tag_must_be_named_while_a_component_waits():
+    command = ("kubectl", "annotate", "component.core.cs.sap.com/web", "-n", "blog", f"{CONFIRM}=a")
+    message = Message("it waits", (Advice("confirm-deletion", "To delete, run", command),))
+    status = {"conditions": [{"type": "Ready", "message": str(message)}], "details": details_of(message)}
+    left = {f"/customresourcedefinitions/{COMPONENT.main_kind}": OWNED_BY_HELM}
+    cluster = Cluster(left | {"/components": [component() | {"status": status}]})
+    assert "Component blog/web" in await refusal(cluster, (COMPONENT,))
+    await plan(cluster, (COMPONENT,), image_tag="build-2")

@@ -12,9 +12,12 @@ from pathlib import Path
 import pytest
 import uvloop
 
+from hooks.component.operator import worker_pool
 from hooks.component.render import process as render_process
-from hooks.component.render.pool import WorkerPool, _describe_stop
-from hooks.component.render.process import TOO_SLOW, WorkerProcess, WorkerStopped
+from hooks.component.render.job import health_check_job
+from hooks.component.render.pool import IDLE_SECONDS, WorkerPool, _describe_stop
+from hooks.component.render.process import COMMAND, TOO_SLOW, WorkerProcess, WorkerStopped
+from hooks.component.settings import Settings
 from tests.support.rendering import build_render_job
 from tests.support.skips import needs_linux
 
@@ -39,6 +42,19 @@ async def test_one_process_answers_many_requests_and_leaves_nothing_behind():
     assert not await asyncio.to_thread(scratch.exists)
     with pytest.raises(ProcessLookupError):
         os.kill(first, 0)
+
+
+async def test_the_operator_ends_its_idle_workers():
+    assert worker_pool(Settings())._idle_seconds == IDLE_SECONDS
+
+
+async def test_a_health_check_loads_no_library_that_the_image_leaves_out():
+    command = (COMMAND[0], "-X", "importtime", *COMMAND[1:])
+    async with aclosing(WorkerProcess(command)) as worker:
+        assert not (await send_job(worker, health_check_job([], [], "default"))).fault
+        imported = worker._read_scratch_file("errors")
+    assert " cel\n" in imported
+    assert "typer" not in imported
 
 
 async def test_a_request_may_arrive_while_the_process_is_being_ended():
