@@ -55,7 +55,7 @@ jobs:
             ~/.cache/aruba-cloud-operator
           key: >-
             ${{ matrix.group }}-${{ hashFiles('.ci/*', 'Containerfile', 'Makefile', 'requirements/**',
-            'tests/e2e/debian.py', 'tests/e2e/programs.py', 'tests/e2e/oracles/**') }}
+            'tests/e2e/debian.py', 'tests/e2e/programs.py', 'tests/e2e/oracles/**', 'tests/e2e/npm/**') }}
       - run: make ci-setup
       - run: make openapi
       - run: .ci/run "$GROUP"

@@ -1,6 +1,7 @@
 """Installs the real programs of the end-to-end tests into a cache outside the repository.
 
-The control plane, Helm and Flux come from conda-forge. Go builds the oracles, which are small wrappers of libraries.
+The control plane, Helm and Flux come from conda-forge. Go builds the oracles, which are small wrappers of libraries,
+or programs that conda-forge lacks. Programs from npm run with a Node.js from conda-forge.
 A program in the folder PREBUILT replaces the pinned one. Arguments limit the installation to these programs.
 
 This module needs only the standard library, so it can run before the virtual environment exists.
@@ -37,10 +38,13 @@ NODE = "kubernetes-node==1.34.3"
 NODE_PACKAGES = {"kube-scheduler": KUBERNETES, "kubelet": NODE, "kube-proxy": NODE}
 """Only `make e2e-node` needs these programs, so they are installed only by name."""
 _PINS = ChainMap(PACKAGES, NODE_PACKAGES)
-_ORACLE_NAMES = ("kstatus", "fluxsubst", "envsubst", "cron")
+_ORACLE_NAMES = ("kstatus", "fluxsubst", "envsubst", "cron", "kubeconform")
 ORACLES = {name: Path(__file__).parent / "oracles" / name for name in _ORACLE_NAMES}
-"""The Go module of each oracle."""
-NAMES = (*PACKAGES, *ORACLES)
+"""The Go module of each oracle. A module without a main.go names its program with the directive `tool`."""
+NODEJS = "nodejs==24.16.0"
+NPM_PROJECTS = {lock.parent.name: lock.parent for lock in sorted(Path(__file__).parent.glob("npm/*/package-lock.json"))}
+"""The folder that pins each program from npm. It has the name of the program."""
+NAMES = (*PACKAGES, *ORACLES, *NPM_PROJECTS)
 KUSTOMIZE_PINS = Path(__file__).parents[2] / kustomize.PINS
 GO = {
     "CGO_ENABLED": "0",
@@ -49,6 +53,10 @@ GO = {
     "GOWORK": "off",
     "GOGC": "400",
 }
+_NPM_LAUNCHER = """#!/bin/sh
+folder=$(dirname "$0")
+PATH="$folder/nodejs/bin:$PATH" exec "$folder/node_modules/.bin/{name}" "$@"
+"""
 
 
 class Unavailable(Exception):
@@ -71,14 +79,19 @@ def install(names: Sequence[str] = NAMES) -> None:
         missing = [name for name in names if not _path(name).is_file()]
         packaged = [name for name in missing if name in _PINS]
         oracles = [name for name in missing if name in ORACLES]
-        _check_tools(packaged, oracles)
+        from_npm = [name for name in missing if name in NPM_PROJECTS]
+        _check_tools([*packaged, *from_npm], oracles)
         if packaged:
             with _timed(f"Installing {', '.join(packaged)} from conda-forge"):
                 _download(packaged, draft)
         for name in oracles:
             with _timed(f"Building the oracle {name}"):
-                _run(["go", "build", "-o", str(draft / name), "."], ORACLES[name], GO)
+                package = "." if (ORACLES[name] / "main.go").exists() else "tool"
+                _run(["go", "build", "-o", str(draft / name), package], ORACLES[name], GO)
                 _move_into_cache(draft / name)
+        for name in from_npm:
+            with _timed(f"Installing {name} from npm"):
+                _install_from_npm(name, draft)
 
 
 def go_proxy() -> Path:
@@ -115,7 +128,10 @@ def _cached(name: str) -> Path:
     """Returns the place of a program in the cache. Another pin or another source leads to another folder."""
     if name in _PINS:
         return cache_home() / _PINS[name].replace("==", "/") / name
-    sources = b"\0".join(file.read_bytes() for file in sorted(ORACLES[name].glob("*go*")))
+    if name in NPM_PROJECTS:
+        sources = NODEJS.encode() + (NPM_PROJECTS[name] / "package-lock.json").read_bytes()
+    else:
+        sources = b"\0".join(file.read_bytes() for file in sorted(ORACLES[name].glob("*go*")))
     return cache_home() / name / hashlib.sha256(sources).hexdigest()[:16] / name
 
 
@@ -130,11 +146,27 @@ def _check_tools(packaged: list[str], oracles: list[str]) -> None:
 
 def _download(names: list[str], draft: Path) -> None:
     """Takes only the programs out of their packages. They need no library but the system's."""
-    words = ["micromamba", "create", "--yes", "--quiet", "--no-deps", "--override-channels", "--channel=conda-forge"]
-    places = [f"--root-prefix={draft / 'root'}", f"--prefix={draft / 'prefix'}", "--always-copy"]
-    _run([*words, *places, *sorted({_PINS[name] for name in names})], draft, {})
+    _create_environment(draft / "prefix", ["--no-deps", *sorted({_PINS[name] for name in names})], draft)
     for name in names:
         _move_into_cache(draft / "prefix" / "bin" / name)
+
+
+def _create_environment(prefix: Path, arguments: list[str], draft: Path) -> None:
+    words = ["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel=conda-forge"]
+    _run([*words, f"--root-prefix={draft / 'root'}", f"--prefix={prefix}", "--always-copy", *arguments], draft, {})
+
+
+def _install_from_npm(name: str, draft: Path) -> None:
+    """Builds a folder with Node.js, the locked packages and a launcher. No script of a package runs."""
+    folder = shutil.copytree(NPM_PROJECTS[name], draft / name)
+    _create_environment(folder / "nodejs", [NODEJS], draft)
+    environ = {"PATH": f"{folder / 'nodejs/bin'}{os.pathsep}{os.environ['PATH']}"}
+    _run(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--no-update-notifier"], folder, environ)
+    (folder / name).write_text(_NPM_LAUNCHER.format(name=name))
+    (folder / name).chmod(0o755)
+    target = _cached(name).parent
+    target.parent.mkdir(exist_ok=True)
+    folder.rename(target)
 
 
 def _run(words: list[str], folder: Path, environ: dict[str, str]) -> None:

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from tests.e2e.programs import ORACLES, PACKAGES, Unavailable, binary, cache_home, install
+from tests.e2e.programs import NAMES, PACKAGES, Unavailable, binary, cache_home, install
 from tests.support.pages import REPO_ROOT
 from tests.support.scripts import write_python_program
 
@@ -70,7 +70,7 @@ def test_a_prebuilt_folder_without_any_of_the_programs_is_refused(folder, tmp_pa
     [
         (["helm"], "Cannot get helm: install micromamba, or name their folder with PREBUILT=FOLDER"),
         (["kstatus"], "Cannot get kstatus: install Go 1.26 or newer, or "),
-        ([], "cron: install micromamba and Go 1.26 or newer, or "),
+        ([], "kubeconform: install micromamba and Go 1.26 or newer, or "),
         (["kubeadm"], "kubeadm is unknown: choose from etcd, "),
     ],
 )
@@ -82,7 +82,7 @@ def test_the_installer_says_in_one_line_what_to_do_about_a_missing_tool_or_unkno
 
 
 def test_a_complete_prebuilt_folder_needs_neither_micromamba_nor_go(tmp_path, monkeypatch):
-    for name in (*PACKAGES, *ORACLES):  # programs from conda-forge, and Go programs that tests compare with
+    for name in NAMES:
         (tmp_path / name).touch()
     monkeypatch.setenv("PREBUILT", str(tmp_path))
     assert run_installer().returncode == 0
