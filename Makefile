@@ -114,7 +114,7 @@ check: $(VENV)/.test ## lint, and check types, import contracts and generated fi
 	$(BIN)/lint-imports --no-logo
 	$(RUN) -m hooks generate --check
 
-generate: $(VENV)/.test ## regenerate crds/, metacontroller/, component-operator/, parts of the charts, samples and reference pages
+generate: $(VENV)/.test ## regenerate crds/, schemas/, metacontroller/, component-operator/, parts of the charts, samples and reference pages
 	$(RUN) -m hooks generate
 	$(RUN) -m tools.overlays --write
 	$(RUN) -m tools.kubernetes_fields

@@ -122,6 +122,7 @@ nav:
       - operate/protect-data.md
       - operate/gitops.md
       - operate/pipelines.md
+      - operate/editors.md
       - operate/monitor.md
       - operate/restore-cloud.md
       - operate/restore-components.md

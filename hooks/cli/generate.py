@@ -1,4 +1,4 @@
-"""`generate`: writes the files that follow from the kinds of all operators: CRDs, controllers, RBAC, samples, pages.
+"""`generate`: writes the files that follow from the kinds of all operators: CRDs, schemas, RBAC, samples and pages.
 
 `make check` calls it with `--check`, which fails if a file differs.
 """
@@ -11,10 +11,14 @@ from typing import NamedTuple
 from hooks.aruba.manifests.files import OVERLAYS
 from hooks.cli.shared.installation import check_checkout
 from hooks.cli.shared.operators import OPERATORS, import_operator_module
+from hooks.manifests import json_schemas
 from hooks.manifests.yaml_writer import is_generated
 
 MANIFEST_PACKAGES = tuple(import_operator_module(operator, "manifests") for operator in OPERATORS)
-"""Each package offers `generate_files()`, the text of its files by path, and `FOLDERS`, which have no other files."""
+"""Each package offers `generate_files()`, the text of its files by path, and `FOLDERS`, which have no other files.
+
+It also offers `all_crds()`, from which the JSON Schemas follow.
+"""
 
 
 class OutdatedFile(NamedTuple):
@@ -41,7 +45,8 @@ def run(args: Namespace) -> int:
 
 def generate_files() -> dict[str, str]:
     """Returns the text of each file of all operators by its path in the repository."""
-    return {path: text for manifests in MANIFEST_PACKAGES for path, text in manifests.generate_files().items()}
+    files = {path: text for manifests in MANIFEST_PACKAGES for path, text in manifests.generate_files().items()}
+    return files | json_schemas.schema_files(crd for manifests in MANIFEST_PACKAGES for crd in manifests.all_crds())
 
 
 def write_files(root: Path, files: Mapping[str, str]) -> None:
@@ -67,8 +72,8 @@ def find_outdated(root: Path, files: Mapping[str, str]) -> Iterator[OutdatedFile
 
 
 def _extra_files(root: Path, files: Mapping[str, str]) -> list[str]:
-    folders = (root / folder for manifests in MANIFEST_PACKAGES for folder in manifests.FOLDERS)
-    found = (path for folder in folders for path in folder.rglob("*") if path.is_file())
+    folders = [json_schemas.FOLDER, *(folder for manifests in MANIFEST_PACKAGES for folder in manifests.FOLDERS)]
+    found = (path for folder in folders for path in (root / folder).rglob("*") if path.is_file())
     names = {path.relative_to(root).as_posix() for path in found} - set(files)
     return sorted(name for name in names if not name.startswith(f"{OVERLAYS}/"))
 

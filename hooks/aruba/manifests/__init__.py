@@ -4,8 +4,8 @@
 """
 
 from hooks.aruba.manifests.crd import crd, crds
-from hooks.aruba.manifests.files import FOLDERS, generate_files, names
+from hooks.aruba.manifests.files import FOLDERS, all_crds, generate_files, names
 from hooks.aruba.manifests.samples import samples
 from hooks.aruba.manifests.text import BANNER
 
-__all__ = ["BANNER", "FOLDERS", "crd", "crds", "generate_files", "names", "samples"]
+__all__ = ["BANNER", "FOLDERS", "all_crds", "crd", "crds", "generate_files", "names", "samples"]

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.chart import FOLDER, TEMPLATES, chart_files
-from hooks.aruba.manifests.crd import describe_kind
+from hooks.aruba.manifests.crd import crds, describe_kind
 from hooks.aruba.manifests.descriptions import copy_for_older_crds
 from hooks.aruba.manifests.groups import group_files
 from hooks.aruba.manifests.needs_page import needs_page
@@ -12,6 +12,7 @@ from hooks.aruba.manifests.pages import kind_pages
 from hooks.aruba.manifests.samples import stack_samples
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.names import BASE_URL, operator_names
+from hooks.common.kube_types.objects import Raw
 from hooks.manifests import OperatorNames, metacontroller_rbac, webhooks_rbac
 from hooks.manifests.files import OperatorManifests, OutputFolders, operator_files, sample_files
 
@@ -25,6 +26,11 @@ OVERLAYS = f"{_FOLDERS.metacontroller}/overlays"
 def names(base_url: str = BASE_URL, groups: Collection[str] = ()) -> OperatorNames:
     """Returns the names of an installation that serves these groups of kinds at this URL."""
     return operator_names(discover(groups), base_url)
+
+
+def all_crds() -> list[Raw]:
+    """Returns the CRDs of all kinds, with those of the optional groups."""
+    return crds(discover())
 
 
 def generate_files() -> dict[str, str]:

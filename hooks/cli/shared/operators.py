@@ -102,6 +102,8 @@ COMPONENT = OperatorChart(
     kept_secrets="the token and the key of the generated passwords",
     has_team_accounts=True,
 )
+_SCHEMA_FILES = "schemas/**/*.json"
+"""Those of both operators, because the schema for editors refers to all others."""
 OPERATORS = MappingProxyType(
     {
         "aruba": OperatorInfo(
@@ -113,6 +115,7 @@ OPERATORS = MappingProxyType(
             },
             written_files={
                 "crds": "crds/**/*.yaml",
+                "schemas": _SCHEMA_FILES,
                 "controllers": "metacontroller/**/*",
                 "charts": "helm/aruba-cloud-operator/**/*",
                 "examples": "hooks/cli/first-steps.yaml hooks/cli/demo/shop.yaml docs/reference/samples/*",
@@ -134,6 +137,7 @@ OPERATORS = MappingProxyType(
             },
             written_files={
                 "crds": "component-operator/crds/*.yaml",
+                "schemas": _SCHEMA_FILES,
                 "controllers": "component-operator/metacontroller/* component-operator/overlay/* "
                 "component-operator/flux/*",
                 "charts": "helm/component-operator/**/*",

@@ -46,7 +46,7 @@ COMMAND_GROUPS = MappingProxyType(
         "install and operate": {
             "install": "install or upgrade the operators in a cluster, and check that they work",
             "uninstall": "remove the operators from a cluster, and keep all cloud resources and applications",
-            "manifests": "print or write the CRDs, controllers, charts and examples included in this package",
+            "manifests": "print or write the CRDs, schemas, controllers, charts and examples in this package",
             "doctor": "check an installation and print a fix for each problem",
             "probe": "test the operator's assumptions about Aruba Cloud against your account",
             "finalizers": "list or remove the operators' finalizers, and keep cloud resources and applications",

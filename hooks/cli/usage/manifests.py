@@ -8,6 +8,7 @@ from hooks.cli.usage.options import BOTH, OPERATORS, add_kind_groups
 EXAMPLES = """
 %(prog)s --to operators      # all parts; then: helm install aruba operators/helm/aruba-cloud-operator ...
 %(prog)s crds --operator component | kubectl apply --server-side -f -
+%(prog)s schemas --to .      # JSON Schemas for editors and kubeconform, in ./schemas
 %(prog)s examples --operator aruba > first-steps.yaml
 %(prog)s flux-policy --namespace operators | kubectl apply -f -
 """
@@ -18,11 +19,12 @@ IMAGE_PART = "image"
 
 def add_arguments(parser: ArgumentParser) -> None:
     help_text = (
-        "the part to print or write. `controllers` includes RBAC. `image` is the build context of the "
+        "the part to print or write. `schemas` are the JSON Schemas of all kinds of both operators, and need --to. "
+        "`controllers` includes RBAC. `image` is the build context of the "
         "container images. `flux-policy` is the NetworkPolicy that admits the Component operator to Flux's "
         "source controller (default with --to: all)"
     )
-    parts = ("crds", "controllers", "charts", "examples", IMAGE_PART, FLUX_POLICY_PART)
+    parts = ("crds", "schemas", "controllers", "charts", "examples", IMAGE_PART, FLUX_POLICY_PART)
     parser.add_argument("part", nargs="?", choices=parts, help=help_text)
     help_text = "operator whose files to use (default: %(default)s)"
     parser.add_argument("--operator", choices=(*OPERATORS, BOTH), default=BOTH, help=help_text)
