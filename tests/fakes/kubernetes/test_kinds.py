@@ -78,6 +78,19 @@ class TestMerging:
         await asyncio.sleep(5)  # a write would now get another time in managedFields
         assert (await apply(client, body)).json() == before
 
+    async def test_the_subresource_scale_changes_only_the_replicas(self, client):
+        before, scale = (
+            (await apply(client, manifest("Deployment", WORKLOAD_SPEC))).json(),
+            f"{path('Deployment', 'web')}/scale",
+        )
+        outdated = (await client.get(scale)).json()
+        headers = {"content-type": "application/merge-patch+json"}
+        patched = (await client.patch(scale, json={"spec": {"replicas": 3}}, headers=headers)).json()
+        assert (patched["kind"], patched["spec"]) == ("Scale", {"replicas": 3})
+        assert (await client.get(path("Deployment", "web"))).json()["spec"] == before["spec"] | {"replicas": 3}
+        assert (await client.put(scale, json=outdated)).status_code == 409
+        assert (await client.patch(scale, json={"spec": {"replicas": "x"}}, headers=headers)).is_client_error
+
     async def test_an_apply_refuses_a_number_as_env_value_and_a_misspelled_field(self, client):
         body = manifest("Deployment", deepcopy(WORKLOAD_SPEC))
         body["spec"]["template"]["spec"]["containers"][0]["env"] = [{"name": "PORT", "value": 80}]

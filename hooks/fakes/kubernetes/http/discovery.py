@@ -1,5 +1,6 @@
 """Discovery: the groups, versions and resources of the API, in the legacy and the aggregated format."""
 
+from hooks.fakes.kubernetes.http.scale import SCALE_TYPE, is_scalable
 from hooks.fakes.kubernetes.kinds.resources import Resource, ResourceCatalog
 from hooks.fakes.kubernetes.objects import Object
 
@@ -68,8 +69,13 @@ def _entries(resource: Resource) -> list[Object]:
     entry |= {"kind": resource.kind, "verbs": list(resource.verbs)}
     aliases = {"shortNames": resource.short_names, "categories": resource.categories}
     entry |= {name: list(values) for name, values in aliases.items() if values}
-    status = {"name": f"{resource.plural}/status", "singularName": "", "namespaced": resource.namespaced}
-    return [entry, status | {"kind": resource.kind, "verbs": _STATUS_VERBS}] if resource.status else [entry]
+    entries = [entry]
+    subresource: Object = {"singularName": "", "namespaced": resource.namespaced, "verbs": _STATUS_VERBS}
+    if is_scalable(resource):
+        entries.append({"name": f"{resource.plural}/scale", **subresource, **SCALE_TYPE})
+    if resource.status:
+        entries.append({"name": f"{resource.plural}/status", **subresource, "kind": resource.kind})
+    return entries
 
 
 def aggregated_discovery(catalog: ResourceCatalog, core: bool) -> Object:
@@ -90,10 +96,14 @@ def _aggregated_version(catalog: ResourceCatalog, group_name: str, version: str)
     resources: list[Object] = []
     for entry in _entries_of_version(catalog, group_name, version):
         plural, _, subresource = entry["name"].partition("/")
-        response = {"group": group_name, "version": version, "kind": entry["kind"]}
+        response = {
+            "group": entry.get("group", group_name),
+            "version": entry.get("version", version),
+            "kind": entry["kind"],
+        }
         shared = {"responseKind": response} | {name: entry[name] for name in _SAME_IN_BOTH_FORMATS if name in entry}
         if subresource:
-            resources[-1]["subresources"] = [{"subresource": subresource, **shared}]
+            resources[-1].setdefault("subresources", []).append({"subresource": subresource, **shared})
         else:
             scope = "Namespaced" if entry["namespaced"] else "Cluster"
             resources.append({"resource": plural, "scope": scope, "singularResource": entry["singularName"], **shared})

@@ -11,6 +11,7 @@ from hooks.fakes.kubernetes.http import access, discovery, responses, writes
 from hooks.fakes.kubernetes.http.bodies import APPLY_PATCH, read_body
 from hooks.fakes.kubernetes.http.negotiate import ResponseFormat
 from hooks.fakes.kubernetes.http.paths import ResourcePath
+from hooks.fakes.kubernetes.http.scale import is_scalable, scale_of, with_scale
 from hooks.fakes.kubernetes.kinds.resources import Resource, ResourceCatalog
 from hooks.fakes.kubernetes.objects import Key, Object, key_of
 from hooks.fakes.kubernetes.registry import watch
@@ -108,11 +109,32 @@ class RequestHandler:
         return self._delete(resource) if method == "DELETE" else self._read_or_write(resource, method, "")
 
     def _handle_subresource(self, resource: Resource, method: str) -> Response:
+        if self._address.subresource == "scale" and is_scalable(resource):
+            return self._handle_scale(resource, method)
         if self._address.subresource != "status":
             raise not_supported(f"the subresource {resource.qualified}/{self._address.subresource}")
         if not resource.status:
             raise no_such_path(self._request.url.path)
         return self._read_or_write(resource, method, "status")
+
+    def _handle_scale(self, resource: Resource, method: str) -> Response:
+        if method == "GET":
+            return responses.build_response(scale_of(self._lifecycle.get(resource, self._key)), self._accepted)
+        if method not in ("PUT", "PATCH"):
+            raise self._method_not_allowed()
+
+        def change(old: Object) -> Object:
+            if method == "PUT":
+                return with_scale(old, self._read_object())
+            patch = writes.patch_function(resource, self._media_type, self._read_body())
+            return with_scale(old, patch(scale_of(old)))
+
+        scaled = self._lifecycle.update(resource, self._key, change, self._write_options(), "scale")
+        return responses.build_response(scale_of(scaled), self._accepted)
+
+    @property
+    def _media_type(self) -> str:
+        return self._request.headers.get("content-type", "").split(";")[0].strip()
 
     def _read_or_write(self, resource: Resource, method: str, subresource: Subresource) -> Response:
         match method:
@@ -135,8 +157,7 @@ class RequestHandler:
 
     def _patch(self, resource: Resource, subresource: Subresource) -> Response:
         options, body = self._write_options(), self._read_body()
-        media_type = self._request.headers.get("content-type", "").split(";")[0].strip()
-        if media_type == APPLY_PATCH:
+        if self._media_type == APPLY_PATCH:
             if "fieldManager" not in self._query:
                 raise ApiError(422, "Invalid", "fieldManager: Required value: is required for apply patch")
             if not subresource and self._lifecycle.store.get(resource.table, self._key) is None:
@@ -144,7 +165,7 @@ class RequestHandler:
             force = self._query.get("force") in ("true", "1")
             obj, created = writes.apply(self._lifecycle, resource, self._key, body, subresource, options, force)
             return self._respond(resource, obj, 201 if created else 200, options.warnings)
-        change = writes.patch_function(resource, media_type, body)
+        change = writes.patch_function(resource, self._media_type, body)
         obj = self._lifecycle.update(resource, self._key, change, options, subresource)
         return self._respond(resource, obj, warnings=options.warnings)
 

@@ -23,7 +23,7 @@ FOREGROUND = "foregroundDeletion"
 ORPHAN = "orphan"
 
 
-Subresource = Literal["", "status"]
+Subresource = Literal["", "status", "scale"]
 _NAME_ALPHABET = "bcdfghjklmnpqrstvwxz2456789"
 
 

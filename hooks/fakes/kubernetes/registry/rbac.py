@@ -21,7 +21,7 @@ _ACCOUNT_PREFIX = "system:serviceaccount:"
 _READ_VERBS = ("get", "list", "watch")
 _APP_RESOURCES = {
     "": "configmaps events persistentvolumeclaims pods serviceaccounts services",
-    "apps": "daemonsets deployments replicasets statefulsets",
+    "apps": "daemonsets deployments deployments/scale replicasets replicasets/scale statefulsets statefulsets/scale",
     "autoscaling": "horizontalpodautoscalers",
     "batch": "cronjobs jobs",
     "events.k8s.io": "events",
