@@ -21,6 +21,7 @@ from textwrap import fill
 
 from hooks import __version__
 from hooks.cli.usage import COMMAND_GROUPS, COMMANDS, HIDDEN_COMMANDS, add_usage, module_name, usage_of
+from hooks.cli.usage.helm_verbs import describe_helm_verb, describe_unknown_arguments
 from hooks.cli.usage.options import add_scope
 
 _ONLY_FOR_THE_CLOUD = ("download", "probe")
@@ -63,7 +64,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         return 0
     command, others = _split_command(arguments)
     if command and command not in COMMANDS:
-        parser.error(f"invalid choice: {command!r} (choose from {', '.join(listed)})")
+        invalid_choice = f"invalid choice: {command!r} (choose from {', '.join(listed)})"
+        parser.error(describe_helm_verb(command, program) or invalid_choice)
     if not command:
         parser.parse_args(arguments)
         return 2
@@ -72,7 +74,9 @@ def main(argv: Sequence[str] | None = None) -> int:
     if for_components:
         subparsers[command].set_defaults(operator="component")
     try:
-        args = parser.parse_args([command, *others])
+        args, unknown = parser.parse_known_args([command, *others])
+        if unknown:
+            parser.error(describe_unknown_arguments(command, unknown, program))
     except SystemExit as error:
         raise SystemExit(error.code and usage_error) from None
     if argv is None and command in _SHORT_COMMANDS:

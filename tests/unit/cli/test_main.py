@@ -174,3 +174,34 @@ def test_finalizers_does_not_take_an_incomplete_selection_for_all_components(lin
     monkeypatch.setattr("hooks.cli.finalizers.with_cluster", pytest.fail)  # the command must not connect
     monkeypatch.setattr("hooks.cli.release.with_cluster", pytest.fail)
     assert main(["finalizers", *line.split(" ")]) == 2
+
+
+@pytest.mark.parametrize(
+    ("line", "ours"),
+    [
+        ("install web ./chart", "deploy"),
+        ("install --create-namespace web ./chart -n shop", "deploy"),
+        ("upgrade --install web ./chart", "deploy"),
+        ("uninstall web", "remove"),
+        ("-n shop delete web", "remove"),
+        ("list -A", "tree"),
+        ("status web", "why"),
+        ("get values web", "notes"),
+        ("template web ./chart", "render"),
+        ("lint ./chart", "check"),
+        ("diff upgrade web ./chart", "plan"),
+        ("repo add shop https://charts.example", "deploy"),
+    ],
+)
+def test_a_command_of_helm_is_a_usage_error_that_names_our_command(line, ours, capsys):
+    with pytest.raises(SystemExit, match="2"):
+        main(line.split())
+    assert f"`{ours}`" in capsys.readouterr().err
+    assert ours in COMMANDS
+
+
+@pytest.mark.parametrize("line", ["install --no-such-flag", "doctor web"])
+def test_other_unknown_arguments_get_no_pointer(line, capsys):
+    with pytest.raises(SystemExit, match="2"):
+        main(line.split())
+    assert capsys.readouterr().err.endswith(f"unrecognized arguments: {line.split()[1]}\n")
