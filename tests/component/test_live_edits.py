@@ -222,3 +222,14 @@ async def test_a_proposed_change_that_would_not_be_applied_is_not_reported_as_an
     proposed = changed_database(database_stateful_set("1Mi" if cause == "too small" else "1Gi"), {"tier": "data"})
     output = await plan(user, blueprint("app", proposed))  # `code` is the command's exit code
     assert (output.code, output.says("was edited")) == (int(cause != "paused"), False), output.text
+
+
+@pytest.mark.quick
+async def test_a_request_of_the_command_flux_is_no_edit(user) -> None:
+    kubectl, flux = Commands(user), as_manager(user, "flux")
+    await user.install(config_map("a"), **HISTORY)
+    await asyncio.sleep(5)
+    await flux.annotate("ConfigMap", "a", {"reconcile.fluxcd.io/requestedAt": "2026-07-01T08:00:00Z"})
+    assert await will_be_reverted(kubectl) == {}
+    await flux.annotate("ConfigMap", "a", {"note": "by hand"})
+    assert list(await will_be_reverted(kubectl)) == ["a metadata.annotations.note"]

@@ -39,7 +39,11 @@ _EXEMPT_MANAGERS = frozenset(
     (SAP_OPERATOR_NAME, PROTECTION_MANAGER, PRE_TAKEOVER_MANAGER, ROLLOUT_MANAGER, "aruba-hooks", "kubectl-aruba")
 )
 """The operator itself, `kubectl rollout restart`, and the commands of both operators."""
-_BOOKKEEPING_ANNOTATIONS = ("kubectl.kubernetes.io/last-applied-configuration", "kubernetes.io/change-cause")
+_BOOKKEEPING_ANNOTATIONS = (
+    "kubectl.kubernetes.io/last-applied-configuration",
+    "kubernetes.io/change-cause",
+    *(f"reconcile.fluxcd.io/{name}" for name in ("requestedAt", "forceAt", "resetAt")),  # from `flux reconcile`
+)
 _MAX_NAME_LENGTH = 200
 
 
