@@ -111,12 +111,31 @@ async def test_the_deletion_of_a_namespace_asks_for_data_in_a_namespace_of_the_s
         assert await remote.get(PVC, "orders", "team")
 
 
+@pytest.mark.quick
 async def test_remove_with_delete_data_is_not_asked_again():
+    async def wait_for_the_question(method, _options):
+        if method == "PATCH":
+            await user.until_status("Deleting", "needs a confirmation")
+
     async with running_components(prune="confirm-deletion") as cluster:
         user = cluster.user()
         await deploy(user, packed_manifests(claim("orders")))
-        await Commands(user)("component remove app --delete-data")
+        kubectl = Commands(user)
+        kubectl.before_write = wait_for_the_question
+        assert "confirmation" not in await kubectl("component remove app --delete-data")
         assert await user.get(PVC, "orders") is None
+
+
+@pytest.mark.quick
+async def test_a_confirmation_that_destroys_no_data_does_not_warn_of_data():
+    async with running_components(prune="confirm-data") as cluster:
+        user = cluster.user()
+        await user.apply(blueprint("child", claim("orders", delete_policy="orphan")))
+        await user.install(config_map("a"), yaml.safe_dump(component("child")))
+        await user.deploy(config_map("a"))
+        await user.until_status("Ready", "need your confirmation")
+        printed = await Commands(user)("component confirm app --dry-run")
+        assert ("destroys no data" in printed, "with all data" in printed) == (True, False)
 
 
 @pytest.mark.parametrize("step", [pytest.param("prune", marks=pytest.mark.quick), "delete", "prune the child"])

@@ -10,7 +10,7 @@ from hooks.cli.shared.cluster_flags import for_cluster
 from hooks.cli.shared.consents import consent_annotations, keeping_annotations
 from hooks.cli.shared.formatting import print_message, wrap_message
 from hooks.cli.shared.views import ObjectView, format_state
-from hooks.common.advice import Message
+from hooks.common.advice import Advice, Message
 from hooks.common.advice.remedies import CONFIRM
 from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.objects import Raw
@@ -35,7 +35,7 @@ def print_review(review: Review, args: Namespace) -> None:
         lines += wrap_message(for_cluster(obstacles.with_cause(cause), args))
     for advice in obj.message.advice:
         if consent_annotations(advice):
-            lines += () if obstacles else wrap_message(f"{advice.action.removesuffix('run')}confirm.")
+            lines += () if obstacles else wrap_message(_describe_consent(advice, review))
         elif advice.name not in (CONFIRM.name, KEEP_OBJECTS.name) and not keeping_annotations([advice]):
             lines += wrap_message(for_cluster(Message("", (advice,)), args))
     if review.keeping and not obj.deleting:
@@ -46,13 +46,24 @@ def print_review(review: Review, args: Namespace) -> None:
     print(*lines, sep="\n", flush=True)
 
 
+def _describe_consent(advice: Advice, review: Review) -> str:
+    """The operator's advice warns of data that may exist. The review has looked for that data."""
+    if _destroys_nothing(review):
+        return "To continue the deletion, confirm."
+    return f"{advice.action.removesuffix('run')}confirm."
+
+
+def _destroys_nothing(review: Review) -> bool:
+    return bool(review.keeping) and not (review.losses.lost or review.losses.obstacles)
+
+
 def _describe_losses(review: Review) -> Iterator[str]:
     losses = review.losses
     destroyed = [item for item in losses.lost if not item.kept_resource]
     endangered = [item for item in losses.lost if item.kept_resource]
     yield from _format_list("A confirmation destroys this data:", destroyed)
     yield from _format_list("It keeps these backups, which are still billed, but THEY MAY BE LOST:", endangered)
-    if review.keeping and not (losses.lost or losses.obstacles):
+    if _destroys_nothing(review):
         yield "  A confirmation destroys no data."
     others = [item for item in losses.remaining if item.identity not in {backup.identity for backup in endangered}]
     if not losses.obstacles:

@@ -77,9 +77,10 @@ async def remove_component(objects: ObjectClient, namespace: str, args: Namespac
         _refuse_data_loss(to_start, forecasts)
     for item in (*filter(None, [live]), *to_delete):
         await _delete(cluster, item)
+        is_confirmed = False
         if item is live and args.delete_data and any(entry.loses_data for entry in forecasts):
-            await _confirm_deletion(objects, parse_component(item.raw))
-        await _wait_until_gone(cluster, item, args)
+            is_confirmed = await _confirm_deletion(objects, parse_component(item.raw))
+        await _wait_until_gone(cluster, item, args, is_confirmed=is_confirmed)
         print_message(f"{item.key} is deleted")
     return 0
 
@@ -157,14 +158,19 @@ async def _delete(cluster: ApiClient, item: LiveObject) -> None:
         raise CommandError(f"cannot delete {item.key}: {failure.text}. Fix the cause, and run the command again")
 
 
-async def _confirm_deletion(objects: ObjectClient, component: ObjectView) -> None:
+async def _confirm_deletion(objects: ObjectClient, component: ObjectView) -> bool:
     """Keeps the operators from asking again. Without this annotation, the wait for the deletion prints the question."""
     with suppress(CommandError):
         await objects.annotate(component, {DELETION_CONFIRMED: component.uid})
+        return True
+    return False
 
 
-async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace) -> None:
-    """Prints each new message of the object. Raises `CommandError` if its deletion is blocked or takes too long."""
+async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace, *, is_confirmed: bool) -> None:
+    """Prints each new message of the object. Raises `CommandError` if its deletion is blocked or takes too long.
+
+    The operator may ask for a confirmation before it sees ours. That question is printed only if it remains.
+    """
     clock, progress = cluster.clock, ProgressMessages(message_of(item.raw), "  ")
     unblocked_at = started = clock.monotonic()
     while (live := await cluster.get(item.path)) is not None:
@@ -173,8 +179,12 @@ async def _wait_until_gone(cluster: ApiClient, item: LiveObject, args: Namespace
         now = clock.monotonic()
         if isinstance(live, KubeFailure) or ready_condition(live).get("reason") != Reason.DELETION_BLOCKED:
             unblocked_at = now
-        progress.print(Message(live.text) if isinstance(live, KubeFailure) else for_cluster(message_of(live), args))
-        if now >= min(started + args.timeout, unblocked_at + BLOCKED_LIMIT):
+        is_late = now >= min(started + args.timeout, unblocked_at + BLOCKED_LIMIT)
+        if isinstance(live, KubeFailure):
+            progress.print(Message(live.text))
+        elif is_late or not (is_confirmed and dig(live, "status", "unconfirmed")):
+            progress.print(for_cluster(message_of(live), args))
+        if is_late:
             cause = f"{item.key} is still being deleted. Run this command again to finish"
             if item.resource != COMPONENT:
                 raise CommandError(f"{cause}. Check that its controller runs")
