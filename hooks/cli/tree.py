@@ -13,6 +13,7 @@ from hooks.cli.shared.arguments import describe_scope, is_component_plugin, run_
 from hooks.cli.shared.billable import summarize_billable
 from hooks.cli.shared.cached_reader import CachedReader
 from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.colours import Colour, colour_of_state
 from hooks.cli.shared.facts import ObjectFacts, read_facts, with_last_backups
 from hooks.cli.shared.formatting import format_table, print_message, print_stderr
 from hooks.cli.shared.inventory import inventory_of
@@ -22,15 +23,19 @@ from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.object_tree import ObjectTree, TreeNode
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Message
+from hooks.common.advice.responses import split_response
 from hooks.common.kube_types.conditions import condition_of
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first, one_line
 from hooks.component.model.resources import COMPONENT
-from hooks.component.model.status import Phase
+from hooks.component.model.status import Phase, Readiness
 
 MAX_HISTORIES = 20
 """With more Components, their histories are not read, because each needs a request."""
-_NO_CREDENTIALS = WRITE_RULES[Cause.CREDENTIALS].reason
+_UNCUT_REASONS = frozenset(
+    WRITE_RULES[cause].reason for cause in (Cause.CREDENTIALS, Cause.SEMANTIC, Cause.FORBIDDEN, Cause.ACCOUNT)
+)
+"""The cloud's refusals that a person must resolve. A row of the usual width has no room for their next step."""
 GAP = 2
 
 
@@ -162,13 +167,13 @@ def _mark_dropped(nodes: list[TreeNode]) -> list[TreeNode]:
 
 
 def _describe_attempts(nodes: list[TreeNode]) -> Iterator[Message]:
-    """Names the revisions that are not applied yet. A row has no room for two revisions."""
+    """Names the versions of sources that are not applied yet. A row has no room for two versions."""
     names: dict[str, list[str]] = {}
     for obj in (node.item for node in nodes if isinstance(node.item, ObjectView)):
         if attempted := obj.revisions.shortened().attempted:
             names.setdefault(attempted, []).append(str(obj.key))
     for revision, keys in names.items():
-        yield Message(f"Revision {revision} is attempted, but not yet applied, by {list_first(keys)}.")
+        yield Message(f"The source {revision} is attempted, but not yet applied, by {list_first(keys)}.")
 
 
 def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:
@@ -215,10 +220,18 @@ def _format_rows(nodes: list[TreeNode], facts: dict[ObjectKey, ObjectFacts], nam
         for index, node in enumerate(nodes, 1)
         if node.item.ready and lines[index - 1]
     }
-    # The message about a missing or refused API key names the cause at its end.
-    uncut = {index: "    " for index, node in enumerate(nodes, 1) if node.item.reason == _NO_CREDENTIALS} | indents
+    uncut = {index: "    " for index, node in enumerate(nodes, 1) if node.item.reason in _UNCUT_REASONS} | indents
     shown = [row[1:] if in_one_namespace else row for row in rows]
-    return format_table(shown, gap=GAP, movable=2, brief=ready - indents.keys(), cut=True, uncut=uncut)
+    state_columns = [shown[0].index(name) for name in ("PHASE", "READY")]
+    colours = {index: dict.fromkeys(state_columns, _colour_of(node)) for index, node in enumerate(nodes, 1)}
+    brief = ready - indents.keys()
+    return format_table(shown, gap=GAP, movable=2, brief=brief, cut=True, uncut=uncut, colours=colours)
+
+
+def _colour_of(node: TreeNode) -> Colour:
+    obj = node.item
+    failing = obj.failing if isinstance(obj, ObjectView) else obj.phase == Readiness.FAILED
+    return colour_of_state(ready=obj.ready, failing=failing)
 
 
 def _draw_lines_below(node: TreeNode, *, has_children: bool) -> str:
@@ -242,7 +255,7 @@ def _format_row(node: TreeNode, facts: str) -> tuple[str, ...]:
     obj, key = node.item, node.item.key
     trunks = ["   " if last else "│  " for last in node.is_last[:-1]]
     lines = "".join([*trunks, *("└─ " if last else "├─ " for last in node.is_last[-1:])])
-    message = obj.message.cause or (f"in the cluster {key.cluster}" if key.cluster else "")
+    message = split_response(obj.message.cause)[0] or (f"in the cluster {key.cluster}" if key.cluster else "")
     if isinstance(obj, ObjectView) and (applied := obj.revisions.shortened().applied):
         message = f"[{applied}] {message}"  # in the last column, so that the others keep their positions
     if facts and obj.ready:

@@ -1,7 +1,7 @@
 """Records Events in the background, so that they never delay or fail a pass.
 
-The name of an Event contains a hash of its text. If another replica records the same text, the count of the existing
-Event increases.
+The name of an Event contains a hash of its text, without trace IDs. If a retry or another replica records the same
+text, the count of the existing Event increases.
 """
 
 import hashlib
@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from cachetools import TTLCache
 
+from hooks.common.advice.responses import without_traces
 from hooks.common.deadline import Deadline
 from hooks.common.http import Response
 from hooks.common.kube_types.objects import Raw
@@ -81,7 +82,7 @@ def build_event(raw: Raw, content: EventContent, source: str, now: datetime, *oc
     fields = ("namespace", "name", "uid", "resourceVersion")
     involved = {field: str(metadata.get(field) or "")[:512] for field in fields}
     severity, message, time = "Warning" if content.warning else "Normal", event_text(content.message), format_time(now)
-    key = (involved["uid"], severity, content.reason, message, *occasion)
+    key = (involved["uid"], severity, content.reason, event_text(without_traces(content.message)), *occasion)
     stem = involved["name"][:230].rstrip(".-")
     name = f"{stem}.{hashlib.sha256(repr(key).encode()).hexdigest()[:16]}"
     return {

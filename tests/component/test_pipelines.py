@@ -33,19 +33,19 @@ async def test_each_view_shows_the_applied_commit_and_the_attempted_one_if_it_di
         shown = await columns(pipeline, "shop")
         assert list(shown) == ["Name", "State", "Reason", "Age", "Message", "Revision", "Attempted", "Unconfirmed"]
         assert (shown["Revision"], shown["Attempted"]) == (good, None)
-        assert f"Applied revision: {good}.\n" in await pipeline.run("component why shop")
+        assert f"Applied source: {good}.\n" in await pipeline.run("component why shop")
         assert "attempted" not in await pipeline.run("component tree")
 
         bad = f"main@sha1:{(await pipeline.merge({'shop/a.yaml': BROKEN}))[:8]}"
         shown = await columns(pipeline, "shop")
         assert (shown["Revision"], shown["Attempted"]) == (good, bad)
         for command in ("why", "reconcile"):
-            assert f"Applied revision: {good}. Attempted revision: {bad}." in await pipeline.run(
+            assert f"Applied source: {good}. Attempted source: {bad}." in await pipeline.run(
                 f"component {command} shop"
             )
         tree = await pipeline.run("component tree shop")
         assert f"[{good}] " in tree
-        assert f"Revision {bad} is attempted, but not yet applied, by Component default/shop" in tree
+        assert f"The source {bad} is attempted, but not yet applied, by Component default/shop" in tree
 
 
 @pytest.mark.core
@@ -113,7 +113,7 @@ async def test_the_error_of_the_previous_commit_does_not_end_the_wait_for_its_co
         waiting = asyncio.create_task(pipeline.run(f"component reconcile root --revision {commit}"))
         await asyncio.sleep(60)
         await pipeline.fetch()
-        assert "its source has revision main@sha1:" in await waiting
+        assert "its source is at main@sha1:" in await waiting
         assert await config_map_text(pipeline.user) == "corrected"
 
 
@@ -130,7 +130,7 @@ async def test_a_timeout_has_the_cause_in_the_pod():
 
 async def test_a_commit_that_the_source_lacks_or_that_is_replaced_is_no_success():
     async with running_pipeline(FILES) as pipeline:
-        with pytest.raises(CommandError, match="does not have revision 0123abc"):
+        with pytest.raises(CommandError, match="is not at 0123abc"):
             await pipeline.run("component reconcile root --with-source --revision 0123abc")
         commit = await pipeline.merge({"shop/web.yaml": deployment("web")}, wait=5)
         waiting = asyncio.create_task(pipeline.run(f"component reconcile shop --revision {commit}", code=1))

@@ -19,7 +19,7 @@ from tests.support.system import System, running_system
 from tests.support.types import Object
 
 PLACEHOLDERS = (
-    (re.compile(r"\btrace [0-9a-f-]{20,}"), "trace <trace>"),
+    (re.compile(r"\b(trace|Trace ID:) [0-9a-f-]{20,}"), r"\1 <trace>"),
     (re.compile(r"\d{4}-\d\d-\d\dT[\d:.]+Z"), "<time>"),
     (re.compile(r"\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b"), "<uid>"),
     (re.compile(r"\b[0-9a-f]{24}\b"), "<id>"),

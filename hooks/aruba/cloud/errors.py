@@ -21,6 +21,8 @@ HIDDEN_TITLE = "Hidden"
 QUOTA_ADVICE = "Ask Aruba to raise the quota, or delete resources that you no longer need"
 GATEWAY_ADVICE = "A gateway or firewall has rejected the request: check the proxy and the network"
 
+_VALIDATION_TITLE = "One or more validation errors occurred"
+_FIELDS_PREFIX = "Validation: "
 _CAUSE_BY_STATUS = {
     401: Cause.CREDENTIALS,
     403: Cause.FORBIDDEN,
@@ -50,7 +52,7 @@ def classify_response(status: int, headers: Mapping[str, str], body: bytes, now:
     problem = parse_problem(lowered.get("content-type", ""), body)
     detail = _format_detail(problem)
     suffix = f" (HTTP {status}, trace {problem.trace})" if problem.trace else f" (HTTP {status})"
-    text = f"{problem.title.rstrip('.')}: {detail}" if detail else problem.title
+    text = _format_cause(problem.title, detail)
     # The API's 401 can come without a problem document, but an HTML page is always that of a gateway.
     is_page = body.lstrip().startswith(b"<")
     refused = problem.from_api or status == 429 or (status == 401 and not is_page)
@@ -107,11 +109,20 @@ def redact_failure(failure: Failure, credentials: Iterable[str], request: object
     return failure._replace(text=text, title=title, detail=detail, trace=trace)
 
 
+def _format_cause(title: str, detail: str) -> str:
+    """Returns the title and the detail, without the words with which every validation error begins."""
+    if not detail:
+        return title
+    if title.rstrip(".") == _VALIDATION_TITLE:
+        return detail.removeprefix(_FIELDS_PREFIX)
+    return f"{title.rstrip('.')}: {detail}"
+
+
 def _format_detail(problem: Problem) -> str:
     """Returns the detail, followed by the field errors in the format of the Go operator (go §2.1)."""
     if not problem.errors:
         return problem.detail
-    fields = "Validation: " + "; ".join(str(error) for error in problem.errors)
+    fields = _FIELDS_PREFIX + "; ".join(str(error) for error in problem.errors)
     return one_line(f"{one_line(problem.detail, 300)} | {fields}" if problem.detail else fields)
 
 

@@ -227,6 +227,11 @@ ADOPT_UNTAGGED = Remedy(
     "The cloud refuses to create a resource with the owner tag, by which the operator recognizes its resources.",
     f"Create the resource in the cloud, and set the annotation {keys.RESOURCE_ID} to its ID",
 )
+ADOPT_DUPLICATE = Remedy(
+    "adopt-duplicate",
+    "The cloud refuses to create a resource because it has an equal one, such as a rule that it adds to each group.",
+    f"To manage the existing resource with this object, set the annotation {keys.RESOURCE_ID} to its ID",
+)
 
 # Differences between the cloud and its published API
 

@@ -27,6 +27,7 @@ from hooks.cli.shared.checkout.discovery import is_component
 from hooks.cli.shared.checkout.findings import CheckedObject, CheckFinding, FileOrigin, Severity, error, unchecked
 from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.advice import Message
+from hooks.common.advice.responses import split_response
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.objects import Raw, dict_at, dig
@@ -205,7 +206,7 @@ def _report(
     if lacks_resource and not named and annotations_of(obj.raw).keys() & set(_NEEDS_EXISTING):
         yield unchecked("it and the objects that refer to it need what exists already: run plan", obj)
         return
-    cause = _RETRY.sub("", outcome.message.cause) or f"it would stay {outcome.phase or 'Pending'}"
+    cause = _RETRY.sub("", split_response(outcome.message.cause)[0]) or f"it would stay {outcome.phase or 'Pending'}"
     # A command is about a live object, which does not exist yet.
     text = str(Message(cause, tuple(advice for advice in outcome.message.brief.advice if not advice.command)))
     is_absent = bool(missing) and not outcome.is_invalid

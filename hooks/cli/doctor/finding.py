@@ -2,9 +2,11 @@
 
 from collections.abc import Iterator, Mapping
 from enum import StrEnum
+from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.cli.shared.formatting import print_line, terminal_width, wrap_message
+from hooks.cli.shared.colours import Colour, paint
+from hooks.cli.shared.formatting import print_line, terminal_width, wrap_line, wrap_message
 from hooks.cli.shared.setup import Step
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.results import KubeFailure
@@ -18,6 +20,9 @@ class Level(StrEnum):
     SKIP = "skip"
     WARN = "warn"
     FAIL = "fail"
+
+
+_COLOURS = MappingProxyType({Level.OK: Colour.GREEN, Level.WARN: Colour.YELLOW, Level.FAIL: Colour.RED})
 
 
 class Finding(NamedTuple):
@@ -44,10 +49,12 @@ class Finding(NamedTuple):
         return self._line(str(self.fix))
 
     def print(self, indent: str = "") -> None:
-        if terminal_width() is None:
+        width = terminal_width()
+        if width is None:
             print_line(indent + str(self))
             return
-        print_line(indent + self._line(self.fix.cause))
+        first, *rest = wrap_line(indent + self._line(self.fix.cause), width, f"{indent}  ")
+        print(first.replace(self.level, paint(self.level, _COLOURS.get(self.level)), 1), *rest, sep="\n", flush=True)
         for line in wrap_message(self.fix.with_cause(""), f"{indent}      "):
             print(line)
 

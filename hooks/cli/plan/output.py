@@ -1,9 +1,7 @@
 """The formats and the exit codes of `plan`, which both operators share."""
 
 import json
-import os
 import re
-import sys
 import textwrap
 from argparse import Namespace
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -15,12 +13,14 @@ from pydantic.alias_generators import to_camel
 
 from hooks.cli.shared import formatting
 from hooks.cli.shared.cluster_flags import for_cluster
+from hooks.cli.shared.colours import Colour, paint
 from hooks.cli.shared.formatting import PIPE_WIDTH, introduce, terminal_width
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.details import advice_as_json
+from hooks.common.advice.responses import split_response
 from hooks.common.kube_types.objects import Raw
 
-_COLOURS = MappingProxyType({"+ ": 32, "~ ": 33, "- ": 31, "! ": 35})
+_COLOURS = MappingProxyType({"+ ": Colour.GREEN, "~ ": Colour.YELLOW, "- ": Colour.RED, "! ": Colour.MAGENTA})
 
 
 class Risk(StrEnum):
@@ -68,8 +68,7 @@ def render(reports: Mapping[str, PlanReport], args: Namespace, output: str = "te
     if output == "markdown":
         parts = [_highlights_as_markdown(highlights), *map(as_markdown, reports.values())]
     else:
-        colour = sys.stdout.isatty() and not os.environ.get("NO_COLOR")
-        texts = (as_text(with_cluster_flags(report, args), colour=colour) for report in reports.values())
+        texts = (as_text(with_cluster_flags(report, args), colour=True) for report in reports.values())
         parts = [_highlights_as_text(highlights), *texts]
     return "\n\n".join(filter(None, parts))
 
@@ -162,12 +161,15 @@ def _wrap_all(lines: Sequence[Message | str], terminal: int | None = None) -> It
     """Wraps the lines. Each advice appears once, below its cause, and its command is never broken."""
     advised: set[Advice] = set()
     for message in (prefixed("", line) for line in lines):
-        yield from wrap_line(message.cause, terminal)
+        cause, response = split_response(message.cause)
+        yield from wrap_line(cause, terminal)
         indent = " " * (len(message.cause) - len(message.cause.lstrip(" ")) + 2)
         for advice in (advice for advice in message.fitted().advice if advice not in advised):
             advised.add(advice)
             yield from wrap_line(indent + introduce(advice), terminal)
             yield from [f"{indent}  {advice.command_line}"] * bool(advice.command)
+        if response:
+            yield from wrap_line(indent + response, terminal)
 
 
 def wrap_line(line: str, terminal: int | None = None) -> list[str]:
@@ -180,5 +182,4 @@ def wrap_line(line: str, terminal: int | None = None) -> list[str]:
 
 
 def _colourize(line: str) -> str:
-    code = _COLOURS.get(line.lstrip()[:2])
-    return f"\x1b[{code}m{line}\x1b[0m" if code else line
+    return paint(line, _COLOURS.get(line.lstrip()[:2]))

@@ -96,9 +96,9 @@ async def fetch_sources(sources: SourceClient, components: list[ObjectView], wan
     """Only Flux has to be asked: the operator reads the other types of source in each pass."""
     for key in dict.fromkeys(key for key in map(source_of, components) if key and key.group == flux.GROUP):
         revision = (await sources.fetch(key)).revision
-        print_message(f"{key} has revision {short_revision(revision)}")
+        print_message(f"{key} is at {short_revision(revision)}")
         if wanted and not matches_revision(revision, wanted):
             raise CommandError(
-                f"{key} does not have revision {wanted}. Either a newer one has replaced it, or it is not on the "
+                f"{key} is not at {wanted}. Either a newer version has replaced it, or it is not on the "
                 "branch or tag that this source follows"
             )

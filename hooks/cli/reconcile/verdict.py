@@ -43,11 +43,11 @@ def check_attempt(
     if not wanted and (source is None or is_pinned(obj.raw) or source.revision == attempted):
         return None
     if source is not None and wanted and not matches_revision(source.revision, wanted):
-        return Unfinished(obj.key, Message(f"its source has revision {short_revision(source.revision)}, not {wanted}"))
+        return Unfinished(obj.key, Message(f"its source is at {short_revision(source.revision)}, not {wanted}"))
     if source is not None and obj.phase == State.ERROR and unchanged_for >= FAILURE_GRACE:  # it cannot load the files
         return Unfinished(obj.key, obj.message, failed=True)
     missing = wanted or (source.revision if source else "")
-    return Unfinished(obj.key, Message(f"it has not read revision {short_revision(missing)} yet"))
+    return Unfinished(obj.key, Message(f"it has not read the source {short_revision(missing)} yet"))
 
 
 def check_result(obj: ObjectView, unchanged_for: timedelta) -> Unfinished | None:

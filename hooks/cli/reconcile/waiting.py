@@ -140,7 +140,7 @@ class ResultWaiter:
         if self._wanted and matches_revision(attempted, self._wanted):
             self._has_attempted = True
         elif self._has_attempted:
-            cause = f"revision {short_revision(attempted)} has replaced {self._wanted} before that was ready"
+            cause = f"the source {short_revision(attempted)} has replaced {self._wanted} before that was ready"
             return Unfinished(root.key, Message(cause), failed=True)
         return None
 

@@ -10,7 +10,9 @@ from contextlib import suppress
 from types import MappingProxyType
 from typing import TextIO
 
+from hooks.cli.shared.colours import Colour, paint
 from hooks.common.advice import Advice, Message
+from hooks.common.advice.responses import split_response, without_traces
 from hooks.common.text import one_line
 
 PIPE_WIDTH = 120
@@ -42,9 +44,11 @@ def print_message(message: Message | str, stream: TextIO | None = None) -> None:
     if terminal_width(stream) is None:
         print_line(indent + str(message), stream)
         return
-    if message.cause:
-        print_line(indent + message.cause, stream)
-    for line in wrap_message(message.with_cause(""), indent + "  " * bool(message.cause)):
+    cause, response = split_response(message.cause)
+    if cause:
+        print_line(indent + cause, stream)
+    below = indent + "  " * bool(cause)
+    for line in (*wrap_message(message.with_cause(""), below), *wrap_message(response, below)):
         print(line, file=stream, flush=True)
 
 
@@ -77,11 +81,12 @@ def wrap_message(message: Message | str, indent: str = "  ") -> list[str]:
     """Returns a message as paragraphs, also for a pipe. A command has its own line, so that it can be copied."""
     message = (Message(message) if isinstance(message, str) else message).fitted()
     width = max(_output_width(), len(indent) + MIN_WIDTH)
-    lines = _wrap(indent + message.cause, width, indent)
+    cause, response = split_response(message.cause)
+    lines = _wrap(indent + cause, width, indent)
     for advice in message.advice:
         lines += _wrap(indent + introduce(advice), width, indent)
         lines += [f"{indent}  {advice.command_line}"] if advice.command else []
-    return lines
+    return lines + _wrap(indent + response, width, indent)
 
 
 def introduce(advice: Advice) -> str:
@@ -103,7 +108,7 @@ class ProgressMessages:
         self._advised: set[Advice] = set()
 
     def print(self, message: Message, *, always: bool = False) -> None:
-        if message and (always or message.cause != self._cause):
+        if message and (always or without_traces(message.cause) != without_traces(self._cause)):
             advice = tuple(item for item in message.advice if item not in self._advised)
             print_message(Message(self._indent + message.cause, advice))
             self._advised.update(advice)
@@ -122,12 +127,14 @@ def format_table(
     brief: Container[int] = (),
     cut: bool = False,
     uncut: Mapping[int, str] = MappingProxyType({}),
+    colours: Mapping[int, Mapping[int, Colour]] = MappingProxyType({}),
 ) -> Iterator[str]:
     """Aligns a header and its rows. The last column is a message, and the other cells must be printable.
 
     On a terminal, what does not fit of the last `movable` columns is shown below its row, except for the rows whose
     index is in `brief`. A pipe gets one line for each row, with a message that `cut` limits to the usual width.
     `uncut` has the indexes of the rows to which that limit does not apply, each with its indentation below the row.
+    `colours` has the colours of cells, by row and then by column.
     """
     widths = [max(map(len, column)) + gap for column in zip(*rows, strict=True)][:-1]
     width = terminal_width()
@@ -135,7 +142,7 @@ def format_table(
         room = _output_width() - sum(widths) if cut else MAX_CELL_LENGTH
         for index, (*cells, message) in enumerate(rows):
             limit = MAX_CELL_LENGTH if index in uncut else room
-            yield _align([*cells, one_line(message, limit) if limit >= MIN_CELL_WIDTH else ""], widths)
+            yield _align([*cells, one_line(message, limit) if limit >= MIN_CELL_WIDTH else ""], widths, {})
         return
     while len(widths) > len(rows[0]) - movable and sum(widths) - gap > width:
         widths.pop()
@@ -146,20 +153,24 @@ def format_table(
         head, moved = row[: len(widths)], [*row[len(widths) : -1], one_line(row[-1], MAX_CELL_LENGTH)]
         stays = index == 0 or index in brief or (room >= MIN_CELL_WIDTH and len(moved[-1]) <= room)
         last = one_line(row[-1], room) if stays and room >= MIN_CELL_WIDTH else ""
-        yield from _align_with_long_cells([*head, last], widths, gap)
+        yield from _align_with_long_cells([*head, last], widths, gap, colours.get(index, {}))
         if not stays:
             indent = uncut[index] if index in uncut and len(uncut[index]) <= width // 2 else "    "
             yield from _wrap(indent + ": ".join(filter(None, moved)), width, indent)
 
 
-def _align(cells: Sequence[str], widths: Sequence[int]) -> str:
-    return "".join(map(str.ljust, cells, [*widths, 0])).rstrip()
+def _align(cells: Sequence[str], widths: Sequence[int], colours: Mapping[int, Colour]) -> str:
+    columns = enumerate(zip(cells, [*widths, 0], strict=False))
+    padded = (paint(cell, colours.get(column)) + " " * (width - len(cell)) for column, (cell, width) in columns)
+    return "".join(padded).rstrip()
 
 
-def _align_with_long_cells(cells: list[str], widths: Sequence[int], gap: int) -> Iterator[str]:
+def _align_with_long_cells(
+    cells: list[str], widths: Sequence[int], gap: int, colours: Mapping[int, Colour]
+) -> Iterator[str]:
     """Aligns a row. After a cell that is wider than its column, the row continues on the next line."""
     for index, width in enumerate(widths[:-1]):
         if len(cells[index]) + gap > width:
-            yield _align(cells[: index + 1], widths)
+            yield _align(cells[: index + 1], widths, colours)
             cells = [""] * (index + 1) + cells[index + 1 :]
-    yield _align(cells, widths)
+    yield _align(cells, widths, colours)

@@ -60,7 +60,7 @@ RESUME_APPLIED = Remedy(
 )
 RESUME_SOURCE = Remedy(
     "resume-source",
-    "The Flux source of a Component is suspended, so no new revision arrives.",
+    "The Flux source of a Component is suspended, so no change arrives.",
     "To let Flux fetch it again",
     'kubectl patch {object} --type=merge -p {{"spec":{{"suspend":false}}}}',
 )

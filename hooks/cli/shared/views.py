@@ -248,8 +248,8 @@ def format_state(obj: ObjectView) -> str:
 
 
 def format_revisions(revisions: SourceRevisions) -> str:
-    """Returns sentences with the applied revision of a Component, and the attempted one if it differs."""
+    """Returns sentences with the applied source of a Component, and the attempted source if that differs."""
     applied, attempted = revisions.shortened()
     if attempted:
-        return f"Applied revision: {applied or 'none'}. Attempted revision: {attempted}."
-    return f"Applied revision: {applied}." if applied else ""
+        return f"Applied source: {applied or 'none'}. Attempted source: {attempted}."
+    return f"Applied source: {applied}." if applied else ""

@@ -24,7 +24,7 @@ def add_arguments(parser: ArgumentParser) -> None:
         "cause and exit with 1"
     )
     parser.add_argument("--wait", action="store_true", help=help_text)
-    help_text = "like --wait, but wait for this revision of a Component's source: a commit, a tag or a chart version"
+    help_text = "like --wait, but wait until a Component has applied its source at this commit, tag or chart version"
     parser.add_argument("--revision", type=_revision, metavar="REVISION", help=help_text)
 
 

@@ -75,7 +75,10 @@ async def diagnose(context: SearchContext, obj: ObjectView) -> Diagnosis:
         obj = obj._replace(message=without_advice(obj.message, UNDELETE_OBJECT, UNDELETE_APPLIED))
     steps = Message() if causes else _next_steps(obj, deleter, cancellation)
     if obj.deleting and not (causes or cancellation) and _can_cancel(obj, deleter):
-        remark = "Its Namespace is being deleted, so the object cannot be kept. Its resource can be imported elsewhere."
+        remark = (
+            "Its Namespace is being deleted, so this deletion cannot be cancelled. You can still keep the cloud "
+            "resource, and import it into another Namespace."
+        )
         steps = Message(remark, (KEEP_RESOURCE.advise(obj.subject),))
     elif not (obj.deleting or obj.key.is_schedule) and await is_namespace_deleting(context.reader, obj):
         remark = (

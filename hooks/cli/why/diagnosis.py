@@ -55,6 +55,8 @@ class Diagnosis(NamedTuple):
     """The causes are problems below the object, which its own state does not show."""
     revisions: SourceRevisions | None = None
     """Set for a Component."""
+    failing: bool = False
+    """An object of the operators has a problem of its own."""
 
     @property
     def remark(self) -> str:
@@ -80,6 +82,7 @@ Cause = Diagnosis | Candidate
 
 def diagnosis_of(obj: ObjectView, steps: Message, causes: list[Cause]) -> Diagnosis:
     diagnosis = Diagnosis(obj.key, obj.phase, obj.reason, obj.message, steps, tuple(causes), obj.is_healthy)
+    diagnosis = diagnosis._replace(failing=obj.failing)
     return diagnosis._replace(revisions=obj.revisions) if obj.key.is_component else diagnosis
 
 

@@ -20,12 +20,10 @@ async def find_unseen_inputs(context: SearchContext, obj: ObjectView, component:
     key = source_of(obj)
     source = await context.reader.get(key) if key and not is_pinned(obj.raw) else None
     if key and isinstance(source, dict) and dig(source, "spec", "suspend"):
-        return Message(f"{key} is suspended, so no new revision arrives.", (RESUME_SOURCE.advise(key.subject),))
+        return Message(f"{key} is suspended, so no change arrives.", (RESUME_SOURCE.advise(key.subject),))
     revision = dig(source, "status", "artifact", "revision") if isinstance(source, dict) else None
     if revision not in (None, component.status.lastAttemptedRevision):
-        return Message(
-            f"Its source has revision {short_revision(str(revision))}, which it has not read yet.", apply_now
-        )
+        return Message(f"Its source is at {short_revision(str(revision))}, which it has not read yet.", apply_now)
     if changed := await _changed_config(context, component):
         interval = format_duration(component.requeue_interval)
         remark = f"The operator reads the latest change of {list_first(changed)} within {interval}."

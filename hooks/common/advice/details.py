@@ -9,6 +9,7 @@ from pydantic import BaseModel, Field, ValidationError
 
 from hooks.common.advice.message import Advice, Message, ObjectName
 from hooks.common.advice.remedies import SHOW_OPTIONS
+from hooks.common.advice.responses import split_response
 from hooks.common.kube_types.objects import Raw
 from hooks.common.model_config import DOCUMENTED
 
@@ -98,8 +99,9 @@ def read_message(status: Mapping[str, Any], text: str) -> Message:
     advice = tuple(Advice(item.name, item.action, item.command, item.destroysData) for item in details.advice)
     objects = tuple(ObjectName(item.kind, item.namespace, item.name, item.group) for item in details.objects)
     message = Message(details.cause, advice, objects)
-    without_pointer = text.rpartition(f". {SHOW_OPTIONS.action}, run `")[0]
-    is_same = text == str(message) or without_pointer == str(message.brief).removesuffix(".")
+    shown, whole, brief = (split_response(item)[0] for item in (text, str(message), str(message.brief)))
+    without_pointer = shown.rpartition(f". {SHOW_OPTIONS.action}, run `")[0]
+    is_same = shown == whole or without_pointer == brief.removesuffix(".")
     return message if advice and is_same else Message(text, (), objects)
 
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from shlex import quote
 from typing import NamedTuple
 
+from hooks.common.advice.responses import response_last, split_response
 from hooks.common.text import one_line
 
 MAX_MESSAGE_LENGTH = 4096
@@ -67,8 +68,9 @@ class Message:
 
     def __str__(self) -> str:
         if not self.advice:
-            return self.cause
-        return ". ".join(filter(None, (self.cause.removesuffix("."), *map(str, self.advice))))
+            return response_last(self.cause)
+        cause, response = split_response(self.cause)
+        return ". ".join(filter(None, (cause.removesuffix("."), *map(str, self.advice), response)))
 
     @classmethod
     def join(cls, messages: Iterable[Message], separator: str = "; ") -> Message:
@@ -109,4 +111,4 @@ class Message:
                 break
             kept.append(printable)
             room -= needed
-        return Message(one_line(self.cause, room), tuple(kept), self.objects)
+        return Message(one_line(response_last(self.cause), room), tuple(kept), self.objects)

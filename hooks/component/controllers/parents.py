@@ -32,7 +32,7 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
     waited = ports.clock.now() - status.revisedAt
     if not must_wait_for_parent(component.raw, parent, status.lastAttemptedDigest, waited, component.timeout):
         return None
-    cause = f"Waiting for Component {name}, which may change this Component with the same revision"
+    cause = f"Waiting for Component {name}, which may change this Component from the same source"
     delay = min(max(waited.total_seconds() / 2, MIN_POLL_DELAY), RETRY_DELAY)
     return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name.object_name,)), delay)
 

@@ -58,7 +58,7 @@ class TakerReader:
         used_folders = {_folder_of(raw) for raw in components if qualified_source(raw) == source}
         claims: dict[Key, str] = {}
         for peer in peers.undecided:
-            reason = f"until Component {ComponentName.of(peer)} has applied this revision, which may move it there"
+            reason = f"until Component {ComponentName.of(peer)} has applied this source, which may move it there"
             claims |= dict.fromkeys(await self._search_files(contents, peer, used_folders), reason)
         for key, part, peer in find_claims(contents, peers.all):
             self._claimants[ComponentName.of(peer)] = peer

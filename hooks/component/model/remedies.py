@@ -159,8 +159,9 @@ DELETE_SUCCESSOR = Remedy(
 REPEAT_RENAME = Remedy(
     "repeat-rename",
     "A renamed object has created a new, empty cloud resource, and another object already uses the renamed object.",
-    "If {new} is the new name of {old}, go back to the old name in the source, and confirm the deletion of {new}."
-    " Then rename {old} again, with the annotation {annotation} in the same commit",
+    "If {new} is meant to replace {old}, keep it. If you only meant to rename {old}, restore the old name in the"
+    " source, and confirm the deletion of {new}, which loses what was written to it. Then rename {old} again, with the"
+    " annotation {annotation} in the same commit",
 )
 DELETE_PREDECESSOR = Remedy(
     "delete-predecessor",

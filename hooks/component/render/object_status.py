@@ -6,6 +6,7 @@ Conditions can be in `status.conditions`, or in the items of a list such as a ro
 import re
 from collections.abc import Iterator, Sequence
 
+from hooks.common.advice.responses import without_attempt
 from hooks.common.kube_types.objects import Raw, dict_at
 from hooks.common.text import one_line
 
@@ -85,4 +86,6 @@ def _is_unmet(condition: Raw) -> bool:
 
 
 def _join(*parts: object) -> str:
-    return ": ".join(one_line(part, _MAX_QUOTE_LENGTH) for part in parts if part and isinstance(part, str))
+    return ": ".join(
+        one_line(without_attempt(part), _MAX_QUOTE_LENGTH) for part in parts if part and isinstance(part, str)
+    )

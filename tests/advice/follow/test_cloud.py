@@ -328,6 +328,14 @@ async def tags_are_refused(system):
     return "VPC"
 
 
+async def equal_resource_exists(system):
+    vpc = await kinds.create_prerequisites(system, "VPC")
+    refusal = {"status": 400, "body": {"title": "Bad", "errors": [{"field": "Rule", "message": "already exists"}]}}
+    await system.inject_faults({"match": {"method": "POST", "path": "/vpcs$"}, "times": None, "then": refusal})
+    await system.apply(vpc)
+    return "VPC"
+
+
 async def create_by_hand(problem: CloudProblem) -> None:
     await creating.create_foreign_vpc(problem.system, tags=[])
     await annotates(resource_id="{id}")(problem)
@@ -632,6 +640,7 @@ ROWS = [  # remedy, title, what produces the problem, what shows that it is solv
         is_ready,
         overrides("BlockStorage", {"response": {"omit": ["properties.image"]}}),
     ),
+    CloudCase(remedies.ADOPT_DUPLICATE, "equal resource", equal_resource_exists, is_ready, create_by_hand),
     CloudCase(remedies.ADOPT_UNTAGGED, "refused tag", tags_are_refused, is_ready, create_by_hand),
     CloudCase(remedies.RESTORE_NAMESPACE, "backup", adopting.restored_from_backup, has_resources("VPC", count=1)),
     CloudCase(remedies.RESTORE_NAMESPACE, "Git", adopting.FOREIGN_BY_NAME, has_resources("VPC", count=1)),

@@ -157,8 +157,9 @@ async def test_a_delete_that_is_rejected_with_field_errors_is_reported_and_retri
         await until_subject_has_reason(system, kind, "DeleteRefused", within=10)
         assert len(await system.calls(since, method="DELETE")) == 1
         item = await live_subject(system, kind)
-        expected = "Bad Request: Validation: Default: must indicate a new default vpc (HTTP 400, trace 00-aa-bb-00)"
+        expected = "Bad Request: Validation: Default: must indicate a new default vpc (HTTP 400)"
         assert expected in item["status"]["message"]
+        assert item["status"]["message"].endswith("Trace ID: 00-aa-bb-00")
         assert (item["status"]["phase"], condition(item, "Deleting")["message"]) == ("Deleting", GO_OPERATOR_MESSAGE)
         assert condition(item, "Stalled")["status"] == "True"
         assert [event["type"] for event in await system.events(reason="DeleteRefused")] == ["Warning"]

@@ -84,6 +84,16 @@ async def test_a_required_member_is_shown_and_can_be_added(show_requests):
         assert ('"state": "Active"' in returned, sent.strip()) == (True, "Nothing.")
 
 
+@pytest.mark.quick
+async def test_a_refused_duplicate_is_not_taken_for_a_missing_member():
+    async with running_system(kinds=["SecurityRule"]) as system:
+        body = {"title": "Invalid", "errors": [{"field": "Rule", "message": "An identical rule already exists"}]}
+        await kinds.apply_with_create_fault(system, "SecurityRule", {"status": 400, "body": body})
+        await kinds.until_message(system, "SecurityRule", "already exists")
+        message = await kinds.subject_message(system, "SecurityRule")
+        assert ("arubacloud.com/resource-id" in message, "cloud-overrides" in message) == (True, False)
+
+
 async def test_a_server_uses_an_address_whose_state_is_declared_ready(show_requests):
     async with running_system(replicas=2) as system:
         rename_state(system, "elasticIps", "NotUsed", "Unassigned")

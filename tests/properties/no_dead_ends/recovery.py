@@ -178,6 +178,7 @@ FIXES: dict[str, Callable[[State], None]] = {
     "Check the account and its billing; the operator keeps checking": _repair_resource,
     "arubacloud.com/drift-policy": partial(_annotate, DRIFT_POLICY, None),
     "Delete these resources in the cloud": _delete_unmanaged_content,
+    "delete these unmanaged resources in the cloud": _delete_unmanaged_content,
     "snapshot": _delete_unmanaged_content,
     "Still used by": _delete_named_dependent,
     "arubacloud.com/resource-id-": _remove_resource_id,

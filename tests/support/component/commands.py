@@ -48,9 +48,10 @@ class Commands:
         self.before_write: BeforeWrite | None = None
         """Sees the method and the arguments of each write."""
 
-    async def __call__(self, line: str, code: int = 0) -> str:
+    async def __call__(self, line: str, code: int = 0, output: io.StringIO | None = None) -> str:
         """Runs a line such as `component why app`, checks its exit code, and returns all that it prints."""
-        with redirect_stdout(io.StringIO()) as output, redirect_stderr(output):
+        output = output or io.StringIO()
+        with redirect_stdout(output), redirect_stderr(output):
             exit_code = await self._execute(line)
         assert exit_code == code, output.getvalue()
         return output.getvalue()

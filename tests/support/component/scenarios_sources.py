@@ -224,7 +224,7 @@ async def tag_comes_later(flux: FakeSourceController) -> None:
         source, user = Repository(f"late-{kind.lower()}", kind), flux.user
         await deploy_tag(flux, source, requeueInterval="1s")
         revision = short_revision(flux.revision(source, "v1"))
-        stale = f"The source is stale, so revision {revision} remains in use: {kind} default/"
+        stale = f"The source is stale, so {revision} remains in use: {kind} default/"
         await flux.select(source, "v2")
         await user.until_state("Pending/Retrying", source.name, f"{stale}{source.name} is not ready")
         await until_repaired(flux, source.name)

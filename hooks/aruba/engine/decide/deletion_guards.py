@@ -375,7 +375,8 @@ def check_unmanaged_contents(ctx: Context, facts: DeletionFacts) -> Iterator[Obj
         if found.rows:
             names = list_first([_describe_row(found, row) for row in found.rows])
             cause = f"{found.container} contains {names}, which no object manages"
-            yield Objection(cause, advice=(advise_step("Delete these resources in the cloud"), *advice))
+            step = advise_step("To let the deletion continue, delete these unmanaged resources in the cloud")
+            yield Objection(cause, advice=(step, *advice))
         elif found.users:
             names = list_first(["/".join(uri.rstrip("/").rsplit("/", 2)[-2:]) for uri in found.users])
             cause = f"{found.container} is used by {names}, which no object manages"

@@ -228,7 +228,8 @@ def _immutable_advice(assessment: Assessment, differences: list[ImmutableField])
         keep = remedies.KEEP_WHEN_DELETED.advise(assessment.subject)
         return Message("Deleting this object deletes the resource", (FOLLOW_CLOUD, keep))
     if all(field.name in assessment.kind.replace.fields for field in fields):
-        return Message("A third value in the spec replaces the resource", (FOLLOW_CLOUD, CHANGE_BACK))
+        cause = "If you edit the spec to yet another value, the operator replaces the resource with a new one"
+        return Message(cause, (FOLLOW_CLOUD, CHANGE_BACK))
     if assessment.origin is Origin.ADOPTED:
         return Message(advice=(FOLLOW_CLOUD,))
     if _was_never_ready(assessment) and (at := fields[0].at) is not None and fields[0].to is None:

@@ -43,13 +43,14 @@ from hooks.common.webhook_api.replies import RetryLater
 _NON_SPEC_REASONS = ("ExternallyDeleted", NO_CONSENT, MAY_HAVE_RUN, CANNOT_MOVE, NOT_RESTORED)
 _TAGS_ERROR = re.compile(r"\btags?(\[\d+\])?:", re.IGNORECASE)
 """A fault that the cloud reports for the field of the tags."""
+_DUPLICATE_ERROR = re.compile(r"\b(already (exist|present|defined)|duplicate)", re.IGNORECASE)
 
 
 def report_request_failed(assessment: Assessment, failure: Failure) -> PassReport | RetryLater:
     """Reports a create or a change that failed or has an unknown result."""
     if failure.cause is Cause.BUSY:
         return retry_cloud(failure, 1)
-    failure, advice, retry_soon = _explain_refusal(assessment, failure)
+    failure, explanation, retry_soon = _explain_refusal(assessment, failure)
     rule = failures.rule_for(assessment, failure, deleting=False)
     if retry_soon:
         rule = rule._replace(max_backoff=failures.MINUTE)
@@ -59,7 +60,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
     if creating and failure.cause is Cause.SEMANTIC and _TAGS_ERROR.search(failure.text):
         failure = _explain_tags(assessment, failure)
         rule = rule._replace(advice=failure.advice)
-    if advice := advice or _assumption_advice(assessment, failure) or _rotation_advice(assessment, failure):
+    if advice := explanation or _assumption_advice(assessment, failure) or _rotation_advice(assessment, failure):
         rule = rule._replace(advice=advice)
     elif failure.cause is Cause.SEMANTIC and not failure.advice:
         failure = _explain_foreign_members(assessment.kind, failure, "create" if creating else "update")
@@ -69,6 +70,8 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
     report = partial(
         PassReport, failure=failure, refused_since=refused_since, show_retry_time=True, advice=failure.remedies
     )
+    if explanation and not unknown:
+        text, report = explanation, partial(report, response=failure.text)
     if failure.cause is Cause.SEMANTIC and not unknown:  # an existing resource stays, so that dependents can continue
         phase, after = Phase.FAILED if creating else Phase.ACTIVE, min(wait, requeue.MAX_WAIT)
         return report(
@@ -83,7 +86,7 @@ def report_request_failed(assessment: Assessment, failure: Failure) -> PassRepor
 
 
 def _explain_refusal(assessment: Assessment, failure: Failure) -> tuple[Failure, str, bool]:
-    """Applies the kind's `refusals`. Returns the reclassified failure, the advice, and whether to retry soon."""
+    """Applies the kind's `refusals`. Returns the reclassified failure, its explanation, and whether to retry soon."""
     if failure.cause is not Cause.SEMANTIC:
         return failure, "", False
     like_create = not assessment.previous.resource_id or assessment.kind.rotation is not None
@@ -125,6 +128,9 @@ def _explain_foreign_members(kind: Kind, failure: Failure, request: str) -> Fail
     members = members_outside_spec(kind, failure.fields)
     if not members:
         return failure
+    if request == "create" and _DUPLICATE_ERROR.search(failure.text):
+        text = "The cloud already has such a resource, and may have created it itself"
+        return failure._replace(advice=text, remedies=(remedies.ADOPT_DUPLICATE.advise(),))
     text = f"The spec has no field for {list_first(list(dict.fromkeys(members)))}"
     return failure._replace(advice=text, remedies=(remedies.OVERRIDE_MEMBER.advise(kind=kind, request=request),))
 

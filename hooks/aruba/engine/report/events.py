@@ -12,6 +12,7 @@ from hooks.aruba.engine.read.status import PreviousStatus
 from hooks.aruba.engine.report.messages import ORPHANED_PREFIX, describe_change, without_times
 from hooks.aruba.model.moves import MOVED
 from hooks.aruba.model.phases import Phase
+from hooks.common.advice.responses import without_traces
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.reconcile.ports import KubePort
@@ -141,7 +142,8 @@ def _status_events(assessment: Assessment, status: Raw) -> Iterator[PassEvent]:
     ready = conditions_by_type(status.get("conditions")).get("Ready", {})
     old_ready = assessment.previous.condition("Ready")
     reason, message = str(ready.get("reason") or ""), without_times(str(ready.get("message") or ""))
-    reworded = reason in MESSAGE_SENSITIVE_REASONS and without_times(str(old_ready.get("message") or "")) != message
+    old_message = without_times(str(old_ready.get("message") or ""))
+    reworded = reason in MESSAGE_SENSITIVE_REASONS and without_traces(old_message) != without_traces(message)
     if after == Phase.FAILED and (before != Phase.FAILED or old_ready.get("reason") != reason):
         yield PassEvent(True, reason or "Failed", message)
     elif reason in REPORTED_REASONS and (old_ready.get("reason") != reason or reworded):

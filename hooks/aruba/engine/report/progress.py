@@ -56,6 +56,8 @@ class PassReport(NamedTuple):
     advice: tuple[Advice, ...] = ()
     objects: tuple[ObjectName, ...] = ()
     """The objects that it waits for."""
+    response: str = ""
+    """The cloud's own words, if the message explains or shortens them. They follow the advice."""
 
     @property
     def full_message(self) -> Message:

@@ -56,6 +56,7 @@ from hooks.aruba.model.failure import Failure
 from hooks.aruba.model.phases import TIMED, Phase, Reason
 from hooks.common.advice import Message
 from hooks.common.advice.message import MAX_MESSAGE_LENGTH
+from hooks.common.advice.responses import with_quote
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.common.reconcile.requeue import MAX_WAIT, USUAL_FIRST_POLL, retry_kubernetes
@@ -65,6 +66,8 @@ from hooks.common.webhook_api.replies import FinalizeReply, Reply, RetryLater, S
 
 SECRET_POLL_INTERVAL = 20.0
 """Seconds between two reads of a password or a connection Secret. Secrets are not watched."""
+MAX_DETAIL_LENGTH = 160
+"""Characters of the cloud's text that may precede the next step."""
 METADATA_PATCHED = RetryLater(30, "the ownership metadata was updated; the next pass continues")
 _BLOCKING_STATES = (DependentState.PROTECTED, DependentState.IN_USE)
 """States in which a deletion has no timeout: a policy forbids it, or another object uses the resource."""
@@ -90,6 +93,7 @@ def build_reply(
     result = _report_step(step, assessment, outcome)
     if isinstance(result, RetryLater):
         return result
+    result = _with_short_detail(result)
     result = with_replacement_note(assessment, with_resize_note(assessment, result))
     result = _with_retry_time(with_secret_readiness(result, secret), ended)
     result = with_wait_limit(assessment, _apply_timeout(step, assessment, with_revert_warning(assessment, result)))
@@ -233,6 +237,16 @@ def _report_waiting(assessment: Assessment) -> PassReport | RetryLater:
     return report_lost_with_reference(assessment) or report_without_effect(assessment) or report_unchanged(assessment)
 
 
+def _with_short_detail(report: PassReport) -> PassReport:
+    """Shortens a long text of the cloud, such as a gateway's page, so that it does not displace the next step."""
+    detail = report.failure.detail if report.failure else ""
+    start, end = report.message.find(detail[:MAX_DETAIL_LENGTH]), report.message.rfind(" (HTTP ")
+    if len(detail) <= MAX_DETAIL_LENGTH or not 0 <= start < end:
+        return report
+    message = report.message[:start] + one_line(detail, MAX_DETAIL_LENGTH) + report.message[end:]
+    return report._replace(message=message, response=detail)
+
+
 def _with_retry_time(report: PassReport, ended: datetime) -> PassReport:
     """Adds to the message when the request is repeated."""
     if not report.show_retry_time or report.backoff is None:
@@ -252,7 +266,8 @@ def _sanitize_messages(report: PassReport) -> PassReport:
     """Reduces messages to one line, because texts of the cloud and of users may have line breaks or escapes."""
     if not (report.message or report.error):
         return report
-    return report.with_message(report.full_message.fitted())._replace(error=one_line(report.error, MAX_MESSAGE_LENGTH))
+    message = report.full_message.with_cause(with_quote(report.message, report.response))
+    return report.with_message(message.fitted())._replace(error=one_line(report.error, MAX_MESSAGE_LENGTH))
 
 
 def _apply_timeout(step: Step, assessment: Assessment, report: PassReport) -> PassReport:

@@ -104,7 +104,7 @@ def unmet_reason(component: Raw, dependency: Raw | None, artifact: Artifact | No
     attempted = (status.get("lastAttemptedDigest"), status.get("lastAttemptedRevision"))
     same_source = artifact and qualified_source(dependency) == qualified_source(component)
     if artifact and same_source and attempted != (artifact.digest, artifact.revision):
-        return f"is not synced: it uses the same source and must apply revision {artifact.revision} first"
+        return f"is not synced: it uses the same source and must apply {artifact.revision} first"
     return None if is_ready(dependency) or _can_pass(component, dependency) else NOT_READY
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
-from hooks.common.text import list_first, one_line
+from hooks.common.text import list_first
 from hooks.component.engine.decide.children import with_rollback_label
 from hooks.component.engine.decide.consent import unlisted_tokens
 from hooks.component.engine.decide.data_loss import describe_pvcs, find_loss, identify_lost
@@ -45,7 +45,7 @@ from hooks.component.engine.decide.shared_crds import (
 )
 from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
 from hooks.component.engine.decide.volume_growth import carried_fields, handover_patch
-from hooks.component.engine.observe.kstatus import CURRENT, MAX_QUOTE_LENGTH, in_progress
+from hooks.component.engine.observe.kstatus import CURRENT, in_progress, quote_message
 from hooks.component.engine.observe.ownership import (
     NO_PVCS,
     OwnedPvcs,
@@ -338,7 +338,7 @@ def _starts_anew(action: WriteAction, item: Item, dependent: Dependent, live: Ra
 def _cause_without_advice(live: Raw) -> str:
     """Returns the cause that a child Component or a cloud object reports, if its message continues with advice."""
     reported = reported_message(live)
-    return one_line(reported.cause, MAX_QUOTE_LENGTH) if reported.advice else ""
+    return quote_message(reported.cause) if reported.advice else ""
 
 
 def may_recreate(

@@ -165,7 +165,7 @@ class PrunePlanner(PlanBuilder):
         reading, now = self._snapshot.takers.reading, self._snapshot.now
         if reading and now < since + PATIENCE:
             others = list_first([f"Component {name}" for name in reading])
-            wait = Message(f"waiting for {others} to read this revision before pruning {names}, which may be moving")
+            wait = Message(f"waiting for {others} to read this source before pruning {names}, which may be moving")
             return plan._replace(waits=(wait,), retry_at=now + min(max(now - since, MIN_POLL_DELAY), POLL_DELAY))
         seconds = OFFER_TIME.total_seconds()
         wait = Message(f"waiting {seconds:g} s before pruning {names}, in case another Component takes over")

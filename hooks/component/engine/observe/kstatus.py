@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from enum import Enum
 from typing import Any, NamedTuple, TypeVar
 
+from hooks.common.advice.responses import without_attempt
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import one_line
 from hooks.common.times import parse_time
@@ -97,6 +98,11 @@ def check_generation(obj: Raw) -> ReadinessResult | None:
     return None if observed == generation else in_progress("its controller has not yet seen the latest change")
 
 
+def quote_message(message: str, limit: int = MAX_QUOTE_LENGTH) -> str:
+    """Returns the beginning of an object's message. A retry of that object must not cause a write or an Event here."""
+    return one_line(without_attempt(message), limit)
+
+
 class StatusCondition(NamedTuple):
     type: str
     status: str
@@ -105,12 +111,12 @@ class StatusCondition(NamedTuple):
 
     @property
     def detail(self) -> str:
-        return ": ".join(filter(None, (self.reason, one_line(self.message, MAX_QUOTE_LENGTH))))
+        return ": ".join(filter(None, (self.reason, quote_message(self.message))))
 
     @property
     def explanation(self) -> str:
         """For the condition Ready, whose name and status only repeat that the object is not ready."""
-        return one_line(self.message, MAX_QUOTE_LENGTH) or str(self)
+        return quote_message(self.message) or str(self)
 
     def __str__(self) -> str:
         return f"condition {self.type} is {self.status}" + (f" ({self.detail})" if self.detail else "")

@@ -11,6 +11,7 @@ from hooks.common.advice.details import read_message
 from hooks.common.kube_types.conditions import conditions_by_type
 from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first, one_line
+from hooks.component.engine.observe.kstatus import quote_message
 from hooks.component.model import remedies
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.kinds import CONFIG_MAP, SECRET, is_custom
@@ -177,7 +178,7 @@ def describe_deletion(live: Raw, afterwards: str = "") -> ObjectWait:
 
 def _reported_cause(live: Raw) -> str:
     """The object's own advice is left to `why`, which knows who deletes the object."""
-    return one_line(reported_message(live).cause, _MAX_CAUSE_LENGTH).removesuffix(".")
+    return quote_message(reported_message(live).cause, _MAX_CAUSE_LENGTH).removesuffix(".")
 
 
 def reported_message(live: Raw) -> Message:

@@ -190,7 +190,7 @@ def fault_result(fault: Fault) -> Outcome:
 def with_stale_source(outcome: Outcome, cause: Message, revision: str, outdated: bool, failing: bool) -> Outcome:
     """Adds a note that the last version of the source was used. If that is outdated, Ready becomes Pending."""
     state = "The source is stale" if failing else "A new version is being fetched"
-    note = cause.with_cause(f"{state}, so revision {short_revision(revision)} remains in use: {cause.cause}")
+    note = cause.with_cause(f"{state}, so {short_revision(revision)} remains in use: {cause.cause}")
     if outdated and outcome.state is State.READY:
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
     must_poll = outdated and outcome.state is not State.PROCESSING

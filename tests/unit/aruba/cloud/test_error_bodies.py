@@ -62,7 +62,7 @@ def test_each_recorded_shape_of_errors_gives_the_same_text(shape: str) -> None:
     failure = classify(validation_error_body(errors))._replace(fields=())  # ignores the list of faulty fields
     assert failure == Failure(
         cause,
-        f"{VALIDATION_TITLE[:-1]}: Validation: {line} (HTTP 400, trace {TRACE})",  # without the title's full stop
+        f"{line} (HTTP 400, trace {TRACE})",  # without the title, which says nothing
         status=400,
         title=VALIDATION_TITLE,
         detail=f"Validation: {line}",
@@ -185,4 +185,4 @@ def test_the_http_status_decides_the_cause_and_the_body_gives_the_text(status: i
         503: Cause.TECHNICAL,
     }
     assert (failure.cause, failure.status) == (expected[status], status)
-    assert failure.text == f"{VALIDATION_TITLE[:-1]}: Validation: {REGION_ERROR} (HTTP {status}, trace {TRACE})"
+    assert failure.text == f"{REGION_ERROR} (HTTP {status}, trace {TRACE})"
