@@ -65,10 +65,13 @@ async def expect_no_write(app: App, state: str) -> None:
     assert app.writes == []
 
 
-async def expect_edit_keeps(app: App, passwords: dict[str, str]) -> None:
-    """Renames the file and inserts a call, which only the stored seeds can survive."""
+async def expect_edit_keeps(app: App, passwords: dict[str, str], *rolled_back: str) -> None:
+    """Renames the file and inserts a call, which only the stored seeds can survive.
+
+    The keys of a version that was rolled back return, because the operator asks if a new key replaces one.
+    """
     await app.until_stored()
-    await app.install({"renamed": db("inserted", *passwords)})
+    await app.install({"renamed": db("inserted", *passwords, *rolled_back)})
     assert passwords.items() < (await app.passwords()).items()
 
 
@@ -139,7 +142,7 @@ async def in_rollback(app: App) -> Steps:
     await expect_no_write(app, "Processing")
     await app.finish("Job", "hook")
     await app.until_state("Pending/RolledBack")
-    await expect_edit_keeps(app, before)
+    await expect_edit_keeps(app, before, "added")
 
 
 async def after_rollback(app: App) -> Steps:
@@ -147,7 +150,7 @@ async def after_rollback(app: App) -> Steps:
     await app.until_state("Pending/RolledBack")
     yield Stage.UPGRADED
     await expect_no_write(app, "Pending/RolledBack")
-    await expect_edit_keeps(app, before)
+    await expect_edit_keeps(app, before, "added")
 
 
 async def take_over(app: App) -> None:
