@@ -37,14 +37,10 @@ subjects: [{kind: ServiceAccount, name: environments, namespace: default}]
 ---
 apiVersion: core.cs.sap.com/v1alpha1
 kind: Component
-metadata:
-  name: environments
-  namespace: default
-  annotations: {component-operator.cs.sap.com/prune: confirm-data}  # asks before it deletes an environment
+metadata: {name: environments, namespace: default}
 spec:
   serviceAccountName: environments
   sourceRef: {fluxGitRepository: {name: shop}}
   path: environments
-  skipTemplates: true  # keeps {{ }} in the files
-  postBuild: {syntax: Flux}  # keeps backslashes if you add variables
+  profile: recommended-v1
   timeout: 30m

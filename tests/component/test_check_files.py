@@ -123,7 +123,7 @@ def test_a_suffix_in_capitals_is_read_unless_the_operator_skips_it(run_check):
     files = {"PROJECT.YAML": SOURCE, "a.yaml": component("a", "a", postBuild={"syntax": "Flux"})}
     errors, (note,) = run_check(files | {"a/map.YAML": config_map("a", "date"), "a/b.yaml": config_map("b")})
     assert errors == []
-    assert note.startswith("a/map.YAML:2: with postBuild.syntax Flux, only files that end in .yaml")
+    assert note.startswith("a/map.YAML:2: with spec.profile or postBuild.syntax Flux, only files that end in .yaml")
 
 
 def test_links_are_named_and_not_followed(run_check):

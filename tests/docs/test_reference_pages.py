@@ -12,6 +12,7 @@ from hooks.aruba.manifests import crds, page_guidance, samples
 from hooks.aruba.manifests.cel_rules import Mutability
 from hooks.aruba.manifests.samples import shorten_references
 from hooks.component.manifests import field_links
+from hooks.component.model.profiles import expand_profile
 from hooks.component.model.spec import ComponentSpec
 from tests.support.pages import REPO_ROOT
 
@@ -149,7 +150,7 @@ def test_each_field_of_a_component_links_to_the_page_that_explains_it():
 def test_the_example_of_a_component_is_valid():
     (block,) = re.findall(r"```yaml\n(.*?)```", COMPONENT_PAGES["component.md"], re.DOTALL)
     spec = yaml.safe_load(block)["spec"]
-    assert ComponentSpec.model_validate(spec).model_dump(mode="json", exclude_unset=True) == spec
+    assert ComponentSpec.model_validate(spec).model_dump(mode="json", exclude_unset=True) == expand_profile(spec)
 
 
 def test_the_pages_of_the_component_operator_show_types_nested_fields_and_links():

@@ -5,14 +5,12 @@ metadata:
   namespace: shop-prod
   annotations:
     component-operator.cs.sap.com/delete-policy: orphan-on-delete  # is kept if the Component `environments` is deleted
-    component-operator.cs.sap.com/prune: confirm-data  # asks before it deletes data that the chart no longer has
     component-operator.cs.sap.com/restart-policy: on-config-change  # for a new password
 spec:
   sourceRef: {fluxGitRepository: {name: shop, namespace: default}}
   path: chart
+  profile: recommended-v1
   timeout: 30m
-  rollback: {history: 5}
-  bundledHealthChecks: true  # a failed Rollout, route or SealedSecret is an error
   values:
     image: nginx:1.28
     replicas: 2

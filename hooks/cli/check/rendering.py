@@ -38,6 +38,7 @@ from hooks.component.engine.read.annotations import AnnotationReader
 from hooks.component.model.faults import Fault
 from hooks.component.model.helm import annotations_of
 from hooks.component.model.kinds import CRD
+from hooks.component.model.profiles import expand_profile
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.spec import ComponentSpec
 from hooks.component.model.status import Key
@@ -129,8 +130,8 @@ class RepositoryReader:
         flux_folders = [origin.path for origin in self.origins if _has_flux_syntax(origin.component)]
         for path in find_contents(self._files, "").manifests if flux_folders else ():
             if not path.endswith((".yaml", ".yml")) and any(is_inside(folder, path) for folder in flux_folders):
-                text = "with postBuild.syntax Flux, only files that end in .yaml or .yml are applied: rename it"
-                yield unchecked(text, FileOrigin(path))
+                cause = "with spec.profile or postBuild.syntax Flux, only files that end in .yaml or .yml are applied"
+                yield unchecked(f"{cause}: rename it", FileOrigin(path))
 
     def _report_source(self, source: Key, component: CheckedObject) -> CheckFinding:
         namesakes = [str(key) for key in self._known if key._replace(namespace=source.namespace) == source]
@@ -223,7 +224,7 @@ class RepositoryReader:
 
     async def _check_without_source(self, component: CheckedObject, reason: CheckFinding) -> Loaded:
         """Renders an empty folder in place of the source, which still shows the mistakes in the Component itself."""
-        spec = _without(component.raw["spec"], "decryption", "valuesFiles")
+        spec = _without(expand_profile(component.raw["spec"]), "decryption", "valuesFiles")
         post_build = _without(spec.get("postBuild") or {}, "patches")
         if post_build.get("syntax") == "Flux":
             post_build = _without(post_build, "components")
@@ -291,7 +292,7 @@ def _is_unmanaged(raw: Raw) -> bool:
 
 
 def _has_flux_syntax(component: CheckedObject | None) -> bool:
-    return component is not None and dig(component.raw, "spec", "postBuild", "syntax") == "Flux"
+    return component is not None and dig(expand_profile(component.raw.get("spec")), "postBuild", "syntax") == "Flux"
 
 
 def _without(fields: Raw, *names: str) -> Raw:

@@ -26,6 +26,7 @@ from hooks.cli.deploy.bundle import Bundle, PackedFiles, build_bundle
 from hooks.cli.deploy.charts import describe_chart, has_tests
 from hooks.cli.deploy.earlier_values import find_dropped, reuses_values, with_earlier_values
 from hooks.cli.deploy.git import build_git_bundle, is_git, read_fetched
+from hooks.cli.deploy.profile import adapt_to_profile
 from hooks.cli.deploy.rejected_values import ask_about_rejected_values, can_ask, describe_rejected_values
 from hooks.cli.deploy.remote import find_remote_chart
 from hooks.cli.deploy.secret_scan import find_secrets, has_private_key, without_examples
@@ -151,7 +152,8 @@ def _print_manifests(inputs: DeployInputs, namespace: str | None) -> None:
     _report_secrets(inputs.secrets, bundle)
     if secret := bundle.secret(namespace):
         _print_stderr("warning: the output contains this Secret unencrypted: apply it, but do not commit it")
-    spec = history.with_rollback(bundle.component, requested and history.choose_rollback(requested, None))
+    rollback = requested and history.choose_rollback(requested, None, has_profile="profile" in bundle.component)
+    spec = adapt_to_profile(history.with_rollback(bundle.component, rollback), bundle.files)
     objects = bundle._replace(component=spec).objects(namespace)
     sys.stdout.buffer.write(as_yaml([*filter(None, [secret]), *objects]).encode())
 
@@ -314,6 +316,7 @@ def _spec_fields(args: Namespace) -> Raw:
     rollback = history.requested_rollback(args)
     post_build = {"substitute": dict(args.substitute)} if args.substitute else None
     return {
+        "profile": args.profile,
         "serviceAccountName": args.service_account,
         "rollback": rollback,
         "timeout": timeout,

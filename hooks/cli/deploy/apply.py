@@ -7,6 +7,7 @@ from typing import NamedTuple
 from hooks.cli.deploy import history
 from hooks.cli.deploy.bundle import MANAGED_FIELDS, Bundle
 from hooks.cli.deploy.ownership import check_ownership
+from hooks.cli.deploy.profile import adapt_to_profile
 from hooks.cli.deploy.writes import (
     DeployError,
     WriteRequest,
@@ -25,6 +26,7 @@ from hooks.common.parsing.documents import merge_values
 from hooks.common.times import format_precise
 from hooks.component.model.names import API_VERSION, PRUNE
 from hooks.component.model.policies import PrunePolicy, to_kebab
+from hooks.component.model.profiles import expand_profile
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.sources import secret_files
 from hooks.component.sources.flux import FETCH_REQUEST
@@ -102,12 +104,14 @@ def _desired_component(bundle: Bundle, namespace: str, live: Raw | None) -> Raw:
     """Returns the Component with its whole spec, including the fields that belong to the user."""
     desired, requested = bundle.objects(namespace)[1], bundle.component.get("rollback")
     kept = {name: value for name, value in (dig(live, "spec") or {}).items() if name not in MANAGED_FIELDS}
-    if live is None and requested is None:
-        desired["metadata"] = desired["metadata"] | {"labels": {history.DEFAULT_LABEL: "true"}}
     spec = kept | bundle.component
+    has_profile = bool(spec.get("profile"))
+    if live is None and requested is None and not has_profile:
+        desired["metadata"] = desired["metadata"] | {"labels": {history.DEFAULT_LABEL: "true"}}
     if "postBuild" in bundle.component:  # --substitute keeps the other variables, and the user's patches
         spec["postBuild"] = merge_values(dict_at(kept, "postBuild"), bundle.component["postBuild"])
-    return desired | {"spec": history.with_rollback(spec, history.choose_rollback(requested, live))}
+    rollback = history.choose_rollback(requested, live, has_profile=has_profile)
+    return desired | {"spec": adapt_to_profile(history.with_rollback(spec, rollback), bundle.files)}
 
 
 async def _write_with_repository(
@@ -226,5 +230,6 @@ class _FilesSecretWriter:
 
 def _loses_templates(bundle: Bundle, live: Raw) -> bool:
     """Whether templates would now be applied literally, so that their text would replace a generated password."""
-    starts_skipping = bundle.component.get("skipTemplates") and not dig(live, "spec", "skipTemplates")
+    has_skipped = dig(expand_profile(live.get("spec")), "skipTemplates")
+    starts_skipping = bundle.component.get("skipTemplates") and not has_skipped
     return bool(starts_skipping) and (bool(bundle.git) or any(b"{{" in content for content in bundle.files.values()))

@@ -4,6 +4,7 @@ from argparse import Namespace
 
 from hooks.cli.usage.deploy import DEFAULT_REVISIONS
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.read.component import keeps_history
 from hooks.component.model.names import PREFIX
 from hooks.component.render.fault import BadInput
 
@@ -20,13 +21,15 @@ def requested_rollback(args: Namespace) -> Raw | None:
     return {name: value for name, value in fields.items() if value is not None} or None
 
 
-def choose_rollback(requested: Raw | None, live: Raw | None) -> Raw | None:
+def choose_rollback(requested: Raw | None, live: Raw | None, *, has_profile: bool) -> Raw | None:
     """Returns `spec.rollback` for a new or a live Component. Only a request changes that of a live Component."""
     current: Raw | None = dig(live, "spec", "rollback")
     if requested is None:
-        return current if live else {"history": DEFAULT_REVISIONS, "automatic": False}
+        return current if live or has_profile else {"history": DEFAULT_REVISIONS, "automatic": False}
     if requested.get("history") == 0:
-        return None
+        return {"history": 0} if has_profile else None
+    if dig(current, "history") == 0:
+        current = None
     if current and dig(live, "metadata", "labels", DEFAULT_LABEL):
         current = {name: value for name, value in current.items() if name != "automatic"}
     return {"history": DEFAULT_REVISIONS, **(current or {}), **requested}
@@ -38,7 +41,7 @@ def with_rollback(spec: Raw, rollback: Raw | None) -> Raw:
 
 def describe_unstored(live: Raw) -> str | None:
     """Says what to do if the operator could not store the last revision. The Component's message has the cause."""
-    entries = dig(live, "status", "history") if dig(live, "spec", "rollback") else None
+    entries = dig(live, "status", "history") if keeps_history(live) else None
     if not entries or entries[-1].get("secret"):
         return None
     return "no rollback to this revision is possible until it is stored. To keep no history, add --history 0"

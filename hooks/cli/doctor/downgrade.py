@@ -89,5 +89,9 @@ def _find_incompatibilities(value: Any, schema: Any, old: Any, path: str) -> Ite
                 yield f"{path}.{name} is unknown"
     elif dig(old, "type") == "string" and not isinstance(value, str):
         yield f"{path} must be a string"
-    elif value not in (dig(old, "enum") or [value]):
+    elif value not in (dig(old, "enum") or [value]) or _is_below(value, dig(old, "minimum")):
         yield f"{path} cannot be {value!r}"
+
+
+def _is_below(value: Any, minimum: float | None) -> bool:
+    return minimum is not None and isinstance(value, int | float) and value < minimum

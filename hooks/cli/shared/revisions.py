@@ -5,7 +5,7 @@ from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.history import find_revision, valid_entries
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.component import Component, keeps_history, read_component
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.status import Revision
 from hooks.component.stored import StoredManifests, read_value_digests, unpack_manifests, verified_content
@@ -17,7 +17,7 @@ def require_history(raw: Raw) -> Component:
     component, name = read_component(raw), f"Component {raw['metadata']['namespace']}/{raw['metadata']['name']}"
     if not isinstance(component, Component):
         raise CommandError(f"{name}: {component.text}")
-    if not component.status.history and "rollback" not in (raw.get("spec") or {}):
+    if not component.status.history and not keeps_history(raw):
         raise CommandError(
             f"{name} keeps no history. To return to an earlier version, deploy the previous files and values again. "
             "With Git, revert the commit. To keep revisions from now on, set spec.rollback.history, or add "

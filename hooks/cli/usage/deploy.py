@@ -3,11 +3,13 @@
 import os
 import re
 from argparse import ArgumentParser, ArgumentTypeError, BooleanOptionalAction
+from typing import get_args
 
 from hooks.cli.usage.helm_options import add_helm_options
 from hooks.cli.usage.options import add_kubeconfig, add_value_options, keep_abbreviations
 from hooks.common.times import parse_duration
 from hooks.component.model.names import OBJECT_NAME
+from hooks.component.model.profiles import Profile
 
 EXAMPLES = """
 %(prog)s web ./chart --values production.yaml --set image.tag=1.4
@@ -16,7 +18,7 @@ EXAMPLES = """
 %(prog)s web oci://registry.example.com/charts/web --version 1.4.0
 %(prog)s web example/web                                # after `helm repo add example URL`
 %(prog)s api ./overlays/prod --substitute DOMAIN=example.com
-%(prog)s shop https://example.com/shop.git --branch main --path production
+%(prog)s shop https://example.com/shop.git --branch main --path production --profile recommended-v1
 %(prog)s web ./chart --auto-rollback --ready-within 2m
 %(prog)s web web-1.4.0.tgz -o yaml > web.yaml
 """
@@ -74,6 +76,12 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("--hide-notes", action="store_true", help="do not print the chart's notes")
     add_reuse_options(parser)
     add_helm_options(parser)
+    keep_abbreviations(parser)
+    help_text = (
+        "select the recommended behaviour, such as a question before data is deleted (spec.profile); "
+        "remembered for later runs"
+    )
+    parser.add_argument("--profile", choices=get_args(Profile), help=help_text)
 
 
 def add_reuse_options(parser: ArgumentParser) -> None:

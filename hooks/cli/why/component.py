@@ -24,7 +24,7 @@ from hooks.common.text import list_first
 from hooks.component.engine.decide.dependencies import unmet_reason
 from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading
 from hooks.component.engine.decide.parents import has_rendered, parent_of
-from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.component import Component, keeps_history, read_component
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import JOB
 from hooks.component.model.messages import without_advice
@@ -123,7 +123,7 @@ def _next_steps(obj: ObjectView) -> Message:
 def _needs_attention(obj: ObjectView) -> bool:
     """Whether a Ready Component has a stale source, waits for consent, or could not store its revision."""
     status = obj.raw["status"]
-    is_unstored = dig(obj.raw, "spec", "rollback") and any(not e.get("secret") for e in status.get("history", ())[-1:])
+    is_unstored = keeps_history(obj.raw) and any(not e.get("secret") for e in status.get("history", ())[-1:])
     keeps_objects = any(item.get("phase") == Phase.SCHEDULED_FOR_DELETION for item in status.get("inventory") or ())
     return any((obj.message.advice, status.get("staleSource"), status.get("unconfirmed"), is_unstored, keeps_objects))
 

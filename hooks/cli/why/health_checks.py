@@ -8,7 +8,7 @@ from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.cli.why import remedies
 from hooks.cli.why.diagnosis import NOT_READY, Candidate, Diagnosis, SearchContext
 from hooks.common.advice import Message
-from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import capitalize, list_first
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
@@ -80,7 +80,8 @@ def _rules_for(obj: ObjectView) -> Mapping[tuple[str, str], Rule]:
 
 
 def _uses_checks(obj: ObjectView) -> bool:
-    return bool(dig(obj.raw, "spec", "bundledHealthChecks"))
+    spec = spec_of(obj)
+    return bool(spec and spec.bundledHealthChecks)
 
 
 def _assess(context: SearchContext, key: ObjectKey, raw: Raw, rule: Rule) -> ReadinessResult:

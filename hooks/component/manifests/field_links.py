@@ -32,6 +32,7 @@ FIELD_LINKS = {
     "spec.postBuild.targetNamespace": _FLUX_SYNTAX,
     "spec.postBuild.commonMetadata": "../../../apps/kustomize.md#labels-and-annotations",
     "spec.postBuild.syntax": _FLUX_SYNTAX,
+    "spec.profile": "../profiles.md",
     "spec.skipTemplates": "../templates.md",
     "spec.skipHooks": "../../../apps/charts.md#hooks",
     "spec.runTests": "../../../apps/charts.md#tests",

@@ -23,14 +23,14 @@ from hooks.manifests.schema import Schema, strip_keyword, structural_schema
 _EXAMPLE_SPEC = {
     "sourceRef": {"fluxGitRepository": {"name": "shop"}},
     "path": "charts/web",
+    "profile": "recommended-v1",
     "values": {"replicas": 2},
     "dependencies": [{"name": "database"}],
-    "rollback": {"history": 3},
 }
 _COMPONENT_EXPLANATION = (
     "When the Component `database` is ready, the operator installs the chart in `charts/web` of"
     " [the Git repository](../../../apps/sources.md#deploy-from-git) `shop`, with these values. Each change of the"
-    " chart upgrades the objects, and a failed upgrade is rolled back. Deleting the Component deletes its objects.\n\n"
+    " chart upgrades the objects. Deleting the Component deletes its objects.\n\n"
     "The samples in `docs/reference/component-operator/samples` show the other fields."
     " [Annotations](../annotations.md#on-a-manifest) override the policies for single objects."
 )

@@ -92,6 +92,7 @@ COMPONENTS = {
             "retryInterval": "1m",
             "retries": {"install": 3, "upgrade": 1},
             "timeout": "5m",
+            "profile": "recommended-v1",
             "rollback": {"history": 3, "retries": 1, "automatic": True},
             "ignoreFields": [{"kind": "Deployment", "paths": ["/spec/replicas"]}],
             "healthCheckExprs": [{"apiVersion": "example.com/v1", "kind": "Pool", "current": "status.phase == 'Up'"}],

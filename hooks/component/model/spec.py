@@ -2,10 +2,12 @@
 
 from typing import Annotated, Any, Literal
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field, model_validator
 
+from hooks.common.kube_types.objects import dig
 from hooks.common.model_config import DOCUMENTED
 from hooks.component.model.policies import AdoptionPolicy, ComponentDeletePolicy, MissingNamespacesPolicy, UpdatePolicy
+from hooks.component.model.profiles import Profile, expand_profile
 
 DURATION_PATTERN = r"^([0-9]+(\.[0-9]+)?(ns|us|µs|ms|s|m|h))+$"
 Duration = Annotated[str, Field(json_schema_extra={"pattern": DURATION_PATTERN})]
@@ -249,8 +251,8 @@ class HealthCheck(ApiModel):
 class RollbackSpec(ApiModel):
     """Keeps the last revisions that were ready, and goes back to one if an upgrade fails."""
 
-    history: Annotated[int, Field(ge=1, le=10)]
-    """Number of revisions to keep, each in a Secret."""
+    history: Annotated[int, Field(ge=0, le=10)]
+    """Number of revisions to keep, each in a Secret. With 0, there is no history and no rollback."""
     retries: Annotated[int, Field(ge=0, le=100)] = 0
     """How often the operator retries a failed upgrade before it rolls back. Default: 0."""
     automatic: bool = True
@@ -273,6 +275,12 @@ class ComponentSpec(ApiModel):
     """Source of the manifests. Set exactly one of its fields."""
     path: str | None = None
     """Folder with the manifests. Default: the root of the source."""
+    profile: Profile | None = None
+    """Selects the recommended behaviour. Fields and annotations that you set yourself take precedence.
+
+    With recommended-v1, plain manifests are no templates, folders and variables work as in Flux, the bundled health
+    checks apply, five revisions are kept for the rollback command, and data is deleted only after a confirmation.
+    """
     revision: str | None = None
     """If set, the operator applies nothing until the source has exactly this revision."""
     digest: str | None = None
@@ -375,3 +383,10 @@ class ComponentSpec(ApiModel):
     The Component applies its objects of these kinds last and deletes them first. The Component's deletion is blocked
     while the cluster has other objects of these kinds.
     """
+
+    @model_validator(mode="before")
+    @classmethod
+    def _expand(cls, fields: Any) -> Any:
+        """Gives all readers the settings of the profile, and no `rollback` if the history is turned off."""
+        expanded = expand_profile(fields)
+        return expanded | {"rollback": None} if dig(expanded, "rollback", "history") == 0 else expanded

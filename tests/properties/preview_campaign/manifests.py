@@ -49,7 +49,11 @@ class Manifests(NamedTuple):
         if entry.kind in CLOUD_KINDS:
             return head | {"apiVersion": "arubacloud.com/v1alpha1", "spec": _cloud_spec(name, entry)}
         if entry.kind == "Component":
-            return head | {"apiVersion": API_VERSION, "spec": self._component_spec(name)}
+            spec = self._component_spec(name)
+            if entry.policy is Policy.CONFIRM_DELETION and _uses_profile(name):
+                del annotations[f"{PREFIX}prune"]
+                spec = self._with_profile(spec)
+            return head | {"apiVersion": API_VERSION, "spec": spec}
         if entry.kind == "ConfigMap":
             return head | {"apiVersion": "v1", "data": {"version": str(entry.version)}}
         if entry.kind == PVC:
@@ -62,6 +66,16 @@ class Manifests(NamedTuple):
         if self.keeps_revisions:
             spec["rollback"] = {"history": 5, "automatic": False}
         return spec
+
+    def _with_profile(self, spec: Object) -> Object:
+        """Leaves the question and the history to the profile."""
+        rest = {name: value for name, value in spec.items() if name != "rollback"} | {"profile": "recommended-v1"}
+        return rest if self.keeps_revisions else rest | {"rollback": {"history": 0}}
+
+
+def _uses_profile(name: str) -> bool:
+    """Selects the root and half of the other Components, without a random number that would change all seeds."""
+    return not name.endswith(tuple("02468"))
 
 
 def _workload_spec(name: str, entry: Entry) -> Object:

@@ -63,6 +63,7 @@ spec:
     install: 3
     upgrade: 1
   timeout: 5m
+  profile: recommended-v1
   rollback:
     history: 3
     retries: 1

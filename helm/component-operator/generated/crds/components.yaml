@@ -152,6 +152,14 @@ spec:
                 path:
                   description: 'Folder with the manifests. Default: the root of the source.'
                   type: string
+                profile:
+                  description: Selects the recommended behaviour. Fields and annotations that you set yourself take precedence.
+                    With recommended-v1, plain manifests are no templates, folders and variables work as in Flux, the bundled
+                    health checks apply, five revisions are kept for the rollback command, and data is deleted only after
+                    a confirmation.
+                  type: string
+                  enum:
+                    - recommended-v1
                 revision:
                   description: If set, the operator applies nothing until the source has exactly this revision.
                   type: string
@@ -567,10 +575,10 @@ spec:
                   type: object
                   properties:
                     history:
-                      description: Number of revisions to keep, each in a Secret.
+                      description: Number of revisions to keep, each in a Secret. With 0, there is no history and no rollback.
                       type: integer
                       format: int32
-                      minimum: 1
+                      minimum: 0
                       maximum: 10
                     retries:
                       description: 'How often the operator retries a failed upgrade before it rolls back. Default: 0.'

@@ -7,16 +7,16 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.common.times import parse_duration, parse_time
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.engine.read.legacy_status import convert_status
 from hooks.component.engine.read.limits import check_spec_limits
 from hooks.component.model.advisor import Advisor
-from hooks.component.model.helm import annotations_of
-from hooks.component.model.names import PARENT_ROLLBACK, PRUNE, SAP_OPERATOR_NAME, TEST_AT
+from hooks.component.model.names import PARENT_ROLLBACK, SAP_OPERATOR_NAME, TEST_AT
 from hooks.component.model.policies import PrunePolicy, to_kebab
+from hooks.component.model.profiles import expand_profile, prune_policy
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
@@ -86,7 +86,7 @@ class Component(NamedTuple):
     @property
     def confirms_deletion(self) -> bool:
         """Its deletion waits for a confirmation if it has data. Only `prune: automatic` overrides the setting."""
-        policies = (to_kebab(self.annotations.get(PRUNE, "").strip()), self.default_prune)
+        policies = (to_kebab(prune_policy(self.raw)), self.default_prune)
         return self.confirms_pruning and to_kebab(PrunePolicy.CONFIRM_DELETION) in policies
 
     @property
@@ -154,10 +154,13 @@ class UnreadableComponent(NamedTuple):
 
 def confirms_pruning(raw: Raw, default: str) -> bool:
     """Says whether a Component prunes data only after a confirmation. With a misspelt policy, it does."""
-    policy = to_kebab(annotations_of(raw).get(PRUNE, "").strip())
-    if policy in ("", "default"):
-        policy = default
+    policy = to_kebab(prune_policy(raw)) or default
     return policy not in ("", to_kebab(PrunePolicy.AUTOMATIC))
+
+
+def keeps_history(raw: Raw) -> bool:
+    """Says whether the spec asks for a history, even if its other fields are invalid."""
+    return bool(dig(expand_profile(raw.get("spec")), "rollback", "history"))
 
 
 def waits_for_readiness(raw: Raw) -> bool:
