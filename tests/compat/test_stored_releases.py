@@ -65,13 +65,13 @@ async def expect_no_write(app: App, state: str) -> None:
     assert app.writes == []
 
 
-async def expect_edit_keeps(app: App, passwords: dict[str, str], *rolled_back: str) -> None:
+async def expect_edit_keeps(app: App, passwords: dict[str, str], *rolled_back: str, **other_files: str) -> None:
     """Renames the file and inserts a call, which only the stored seeds can survive.
 
-    The keys of a version that was rolled back return, because the operator asks if a new key replaces one.
+    No generated value is dropped, not even one that was rolled back, because the operator would then ask.
     """
     await app.until_stored()
-    await app.install({"renamed": db("inserted", *passwords, *rolled_back)})
+    await app.install({"renamed": db("inserted", *passwords, *rolled_back), **other_files})
     assert passwords.items() < (await app.passwords()).items()
 
 
@@ -123,7 +123,7 @@ async def in_wave(app: App) -> Steps:
     await app.finish("Deployment", "web")
     await app.until_state("Ready")
     assert "ADDED late" in app.writes
-    await expect_edit_keeps(app, before)
+    await expect_edit_keeps(app, before, late=late)
 
 
 async def begin_rollback(app: App, takes: str) -> dict[str, str]:
