@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.e2e.flux.definitions import flux_definitions
 from tests.e2e.install_environment import FAST_METACONTROLLER_FLAGS, InstallEnvironment, install_environment
 from tests.e2e.test_install_command import INSTALL, write_settings_file
 
@@ -43,7 +44,9 @@ spec:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: queues, labels: {rbac.authorization.k8s.io/aggregate-to-edit: "true"}}
-rules: [{apiGroups: [example.com], resources: [queues], verbs: ["*"]}]
+rules:
+  - {apiGroups: [example.com], resources: [queues], verbs: ["*"]}
+  - {apiGroups: [source.toolkit.fluxcd.io], resources: ["*"], verbs: ["*"]}
 """
 BLUEPRINT = """
 apiVersion: core.cs.sap.com/v1alpha1
@@ -62,7 +65,8 @@ spec: {sourceRef: {blueprint: {name: notes}}}
 async def become_member(env: InstallEnvironment) -> None:
     write_settings_file(env, metacontroller={"args": FAST_METACONTROLLER_FLAGS})
     env.write("queues.yaml", QUEUES)
-    await env.sh("kubectl apply -f queues.yaml")
+    env.write("sources.yaml", flux_definitions("GitRepository")[0])
+    await env.sh("kubectl apply -f queues.yaml -f sources.yaml")
     await env.sh(f"{INSTALL} --strict --restrict-to blue")
     await env.sh("kubectl -n blue create rolebinding team --clusterrole=edit --group=team-blue")
     env.write("member", env.cluster.user_kubeconfig("member", "team-blue"))
@@ -119,6 +123,13 @@ async def check_advice(env: InstallEnvironment) -> None:
     await env.sh("kubectl -n blue get project site")
 
 
+async def check_a_preview_is_removed_with_its_source(env: InstallEnvironment) -> None:
+    await env.sh("kubectl component deploy pr-1 https://git.example/shop.git --branch pr-1 -n blue --timeout 0s")
+    assert "pr-1" in await env.sh("kubectl -n blue get gitrepositories")
+    await env.sh("kubectl component remove pr-1 -n blue")
+    assert "pr-1" not in await env.sh("kubectl -n blue get gitrepositories")
+
+
 async def test_a_member_previews_correctly_and_can_follow_the_advice(tmp_path: Path) -> None:
     async with install_environment(tmp_path) as env:
         await become_member(env)
@@ -127,3 +138,4 @@ async def test_a_member_previews_correctly_and_can_follow_the_advice(tmp_path: P
         await check_previews(env)
         await check_plan_finds_the_users_of_a_source(env)
         await check_advice(env)
+        await check_a_preview_is_removed_with_its_source(env)

@@ -107,19 +107,42 @@ async def _find_files_secret(cluster: ApiClient, source: LiveObject) -> list[Liv
 async def _reason_to_keep(cluster: ApiClient, source: LiveObject, neighbours: Neighbours) -> Message:
     namespace, name = source.key[2:]
     components = (item for item in neighbours.active if source_kind(item, namespace, name) == source.resource)
-    users, complete = [f"Component {path_name(item)}" for item in components], neighbours.complete
-    if source.resource == BLUEPRINT and not complete:  # unlike a source of Flux, it cannot be shared
-        complete = dig(await read_published_settings(cluster), "COMPONENT_CROSS_NAMESPACE_SOURCES") == "false"
+    users = [f"Component {path_name(item)}" for item in components]
+    is_private = await _is_private(cluster, source)
+    complete = neighbours.complete or is_private
     for resource in _FLUX_USERS if source.resource == GIT_REPOSITORY else ():
-        items = await cluster.list_items(resource_path(resource, ""))
-        if isinstance(items, KubeFailure):
+        items = await _list_flux_users(cluster, resource, namespace, is_private)
+        if items is None:
             complete = False
         else:
-            users += [f"{resource.kind} {path_name(item)}" for item in items or () if _reads(item, source.key)]
+            users += [f"{resource.kind} {path_name(item)}" for item in items if _reads(item, source.key)]
     if users:
         return Message(f"it is the source of {list_first(users)}")
     delete = remedies.DELETE_SOURCE.advise(Subject(source.key.object_name))
     return Message() if complete else Message("you cannot check whether other Namespaces use it", (delete,))
+
+
+async def _is_private(cluster: ApiClient, source: LiveObject) -> bool:
+    """Says whether the installation reserves a source for its own Namespace. A Blueprint cannot be shared."""
+    if dig(await read_published_settings(cluster), "COMPONENT_CROSS_NAMESPACE_SOURCES") != "false":
+        return False
+    return source.resource == BLUEPRINT or flux.allowed_namespaces(source.raw) <= {source.key.namespace}
+
+
+async def _list_flux_users(
+    cluster: ApiClient, resource: ApiResource, namespace: str, is_private: bool
+) -> list[Raw] | None:
+    """Returns the objects of a kind that may read a source in this Namespace, or None if they are unknown."""
+    items = await cluster.list_items(resource_path(resource, ""))
+    if is_private and isinstance(items, KubeFailure) and items.code == 403:
+        items = await cluster.list_items(resource_path(resource, namespace))
+    if not isinstance(items, KubeFailure):
+        return items or []
+    # A kind that is not installed is forbidden too, because no Role names it.
+    installed = await cluster.discover_resources()
+    if isinstance(installed, KubeFailure) or resource.group in installed.unavailable:
+        return None
+    return None if installed.find(resource.group, resource.kind) else []
 
 
 def _reads(item: Raw, source: Key) -> bool:

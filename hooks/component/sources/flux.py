@@ -144,8 +144,13 @@ class FluxSource(Source):
 
 def is_shared_with(source: Raw, namespace: str) -> bool:
     """Returns whether the owner of a source lets the Components of another Namespace use it."""
+    return not {namespace, "*"}.isdisjoint(allowed_namespaces(source))
+
+
+def allowed_namespaces(source: Raw) -> set[str]:
+    """Returns the Namespaces with which the owner shares a source. `*` stands for all."""
     listed = str(dig(source, "metadata", "annotations", SOURCE_USERS) or "")
-    return not {namespace, "*"}.isdisjoint(name.strip() for name in listed.split(","))
+    return {name.strip() for name in listed.split(",")} - {""}
 
 
 def server_of(url: str) -> str:
