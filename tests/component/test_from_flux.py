@@ -6,15 +6,22 @@ HELM_CHART has hook Jobs, and renders INSTALLED_CONFIG_MAP when it continues Hel
 
 from __future__ import annotations
 
+from argparse import ArgumentParser
+
 import pytest
 import yaml
 
+from hooks.cli.import_.flux import import_cluster
 from hooks.cli.import_.flux_cluster import read_cluster
 from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.usage import usage_of
+from hooks.component.importing.flux_setup import ALERT, IMAGE_AUTOMATION
 from hooks.component.importing.switch import import_flux
 from hooks.component.model.names import OWNER_ID
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component.app import confirm_as_advised
+from tests.support.component.cluster import KUBE
+from tests.support.component.faults import refuse
 from tests.support.component.flux_objects import FLUX_GROUPS, flux_object, installed_by_flux
 from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret
 from tests.support.component.scenarios_rendering import until_rendered_text
@@ -197,3 +204,29 @@ async def test_an_unsuspended_flux_object_is_pruned_only_if_no_component_has_rep
     await user.until_status("Processing", "Flux would delete the objects of Component default/child")
     await user.until_gone(kind, "other")
     assert await user.get(kind, "child")
+
+
+@pytest.mark.quick
+async def test_an_import_from_the_cluster_names_alerts_and_the_markers_that_it_cannot_see(
+    cluster, user, capsys
+) -> None:
+    await installed_by_flux(user, "Kustomization", config_map("a"))
+    others = {
+        ALERT: {"eventSources": [{"kind": "Kustomization", "name": "*"}]},
+        IMAGE_AUTOMATION: {"update": {"path": "./apps"}},
+    }
+    for (group, kind), spec in others.items():
+        await user.install_crd(crd_manifest(group, kind))
+        await user.apply({"apiVersion": f"{group}/v1", "kind": kind, "metadata": {"name": "all"}, "spec": spec})
+    parser = ArgumentParser()
+    usage_of("import").add_arguments(parser)
+
+    async def run_import() -> str:
+        assert await import_cluster(ApiClient(user.client, user.clock), parser.parse_args(["--flux", "-A"])) == 0
+        return " ".join(capsys.readouterr().err.split())
+
+    messages = await run_import()
+    assert "Kustomization default/app: Alert default/all selects it" in messages
+    assert "ImageUpdateAutomation default/all updates the values with an $imagepolicy marker" in messages
+    refuse(cluster, "GET", "/alerts", host=KUBE)
+    assert "warning: cannot list all objects of the kind Alert" in await run_import()

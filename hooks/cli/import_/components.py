@@ -10,10 +10,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from hooks.cli.import_.marked_yaml import as_marked_yaml
 from hooks.cli.import_.writing import LEFT_OUT_FILE, SUGGESTED_FILE, select_manifests, write_folder, write_stdout
 from hooks.cli.shared.cluster_flags import cluster_flags, for_cluster
 from hooks.cli.shared.formatting import print_line, print_stderr
-from hooks.cli.shared.yaml_output import as_yaml
 from hooks.cli.usage.import_ import STDOUT
 from hooks.common.advice import Message
 from hooks.common.text import list_first, one_line
@@ -100,7 +100,7 @@ def _format(result: ImportedComponent) -> str:
     comments = "".join(f"# {one_line(line, sys.maxsize)}\n" for line in lines)
     if result.component is None:
         return comments
-    return f"---\n{comments}" + as_yaml([*result.inputs, result.component]).removeprefix("---\n")
+    return f"---\n{comments}" + as_marked_yaml(result.marked or result.manifests).removeprefix("---\n")
 
 
 def _severity(note: ImportNote) -> str:

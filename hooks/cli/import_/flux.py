@@ -6,13 +6,16 @@ import json
 from argparse import Namespace
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 from hooks.cli.doctor.flux_access import SUBJECT
+from hooks.cli.import_.automation import find_checkout, warn_of_lost_markers, warn_of_renovate, warn_of_uncovered_output
 from hooks.cli.import_.components import Command, SwitchStep, apply_step, commands_for, select, write_components
 from hooks.cli.import_.flux_cluster import check_downloads, read_cluster
 from hooks.cli.shared.cluster import ApiClient, with_cluster
 from hooks.cli.shared.formatting import report_failure
 from hooks.cli.shared.remedies import CHECK_OPERATOR
+from hooks.cli.usage.import_ import STDOUT
 from hooks.common.advice import Message
 from hooks.common.kube_types.tool_keys import FLUX_KEPT_MANAGER
 from hooks.component.importing.flux_setup import FluxSetup
@@ -25,32 +28,53 @@ _SUSPEND = "--type=merge", f"--field-manager={FLUX_KEPT_MANAGER}", "-p", json.du
 
 
 def import_from_flux(args: Namespace) -> int:
-    async def from_cluster(cluster: ApiClient) -> int:
-        namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
-        setup = await read_cluster(cluster, namespace)
-        warnings = [] if isinstance(setup, str) else await check_downloads(cluster)
-        return _import(setup, namespace, warnings, args)
-
     if args.filename:
-        from hooks.cli.import_.flux_files import read_repository  # noqa: PLC0415 - it loads Helm's library
-
-        setup = read_repository(args.filename, args.files, args.namespace)
-        warning = Message(f"{SUBJECT} not checked: -f reads no cluster", (CHECK_OPERATOR.advise(plugin="component"),))
-        return _import(setup, args.namespace or "", [warning], args)
-    return with_cluster("import", args, from_cluster)
+        return _import_files(args)
+    return with_cluster("import", args, lambda cluster: import_cluster(cluster, args))
 
 
-def _import(setup: FluxSetup | str, namespace: str, warnings: Sequence[Message], args: Namespace) -> int:
-    if isinstance(setup, str):
+async def import_cluster(cluster: ApiClient, args: Namespace) -> int:
+    namespace = "" if args.all_namespaces else args.namespace or cluster.namespace
+    if isinstance(setup := await read_cluster(cluster, namespace), str):
         return report_failure("import", setup)
+    if isinstance(results := _translate(setup, namespace, args), str):
+        return report_failure("import", results)
+    warnings = [
+        *warn_of_lost_markers(setup),
+        *warn_of_renovate(results, args.files or find_checkout(".")),
+        *await check_downloads(cluster),
+    ]
+    return write_components(results, list(_steps(setup, results, args)), args, warnings)
+
+
+def _import_files(args: Namespace) -> int:
+    from hooks.cli.import_.flux_files import read_repository  # noqa: PLC0415 - it loads Helm's library
+
+    checkout = args.files or find_checkout(args.filename[0])
+    if isinstance(files := read_repository(args.filename, checkout, args.namespace), str):
+        return report_failure("import", files)
+    if isinstance(results := _translate(files.setup, args.namespace or "", args), str):
+        return report_failure("import", results)
+    results = files.keep_markers(results)
+    output = None if args.output == STDOUT else Path(args.output)
+    warnings = [
+        *(Message(f"the markers in {name} cannot be read: copy them by hand") for name in files.tracer.unreadable),
+        *warn_of_uncovered_output(files.setup, results, output, checkout),
+        *warn_of_renovate(results, checkout),
+        Message(f"{SUBJECT} not checked: -f reads no cluster", (CHECK_OPERATOR.advise(plugin="component"),)),
+    ]
+    return write_components(results, list(_steps(files.setup, results, args)), args, warnings)
+
+
+def _translate(setup: FluxSetup, namespace: str, args: Namespace) -> list[ImportedComponent] | str:
+    """Returns the Components for the selected objects, or why none is selected."""
     selected = select((key for key in setup.applied if namespace in ("", key.namespace)), args.resource)
     if isinstance(selected, str):
-        return report_failure("import", selected)
+        return selected
     if not selected:
         place = f"in the namespace {namespace}: pass another one, or -A" if namespace else "to import"
-        return report_failure("import", f"there is no Kustomization and no HelmRelease {place}")
-    results = import_flux(setup, selected)
-    return write_components(results, list(_steps(setup, results, args)), args, warnings)
+        return f"there is no Kustomization and no HelmRelease {place}"
+    return import_flux(setup, selected)
 
 
 def _steps(setup: FluxSetup, results: Sequence[ImportedComponent], args: Namespace) -> Iterator[SwitchStep]:

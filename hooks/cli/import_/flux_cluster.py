@@ -11,11 +11,11 @@ from hooks.cli.shared.formatting import print_stderr
 from hooks.cli.shared.setup import find_setup
 from hooks.cli.shared.workloads import list_workloads
 from hooks.common.advice import Message
-from hooks.common.kube_types.api_resources import ApiResource
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.importing.conversions import optional_references
-from hooks.component.importing.flux_setup import ARTIFACT_GENERATOR, FluxSetup
+from hooks.component.importing.flux_setup import ALERT, ARTIFACT_GENERATOR, IMAGE_AUTOMATION, RECEIVER, FluxSetup
 from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION, FluxObject
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.resources import COMPONENT
@@ -28,6 +28,12 @@ _DEPLOYMENT = "apps", "Deployment"
 _CONTROLLERS = f"app.kubernetes.io/component in ({','.join(kind.controller for kind in APPLIED_KINDS.values())})"
 _NEEDED = (*APPLIED_KINDS, (COMPONENT.group, COMPONENT.kind))
 _HELPFUL = (_DEPLOYMENT, ARTIFACT_GENERATOR, (sources.GROUP, "OCIRepository"), (sources.GROUP, "HelmChart"))
+_ONLY_FOR_NOTES = {
+    ALERT: "check yourself whether one selects an object that you switch",
+    RECEIVER: "check yourself whether one selects an object that you switch",
+    IMAGE_AUTOMATION: "check yourself whether your manifests have $imagepolicy markers, which the Components lack",
+}
+"""The kinds without which the import continues, and what the user must then do."""
 _AT_RISK = {
     _DEPLOYMENT: "the Components lack the --default-service-account of Flux's controllers",
     **dict.fromkeys(APPLIED_KINDS, "objects in other namespaces may depend on those that you switch"),
@@ -72,6 +78,20 @@ async def _list_all(cluster: ApiClient, namespace: str) -> dict[Key, Raw] | str:
         if isinstance(listed, KubeFailure) and (kind in _NEEDED or not namespace or listed.code != 403):
             return f"cannot list the objects of the kind {kind[1]}: {listed.text}"
         objects |= {} if isinstance(listed, KubeFailure) else {Key.of(raw): raw for raw in listed}
+    return objects | await _list_for_notes(cluster, resources, namespace)
+
+
+async def _list_for_notes(cluster: ApiClient, resources: ApiResources, namespace: str) -> dict[Key, Raw]:
+    objects: dict[Key, Raw] = {}
+    for kind, step in _ONLY_FOR_NOTES.items():
+        resource = resources.find(*kind)
+        listed = await _list(cluster, resource, "") if resource else []
+        if isinstance(listed, KubeFailure) or kind[0] in resources.unavailable:
+            print_stderr("import", f"warning: cannot list all objects of the kind {kind[1]}: {step}")
+        if resource and namespace and isinstance(listed, KubeFailure):
+            listed = await _list(cluster, resource, namespace)
+        if not isinstance(listed, KubeFailure):
+            objects |= {Key.of(raw): raw for raw in listed}
     return objects
 
 

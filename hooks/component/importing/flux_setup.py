@@ -16,6 +16,9 @@ from hooks.component.model.status import Key
 from hooks.component.sources import flux as sources
 
 ARTIFACT_GENERATOR = "source.extensions.fluxcd.io", "ArtifactGenerator"
+ALERT = "notification.toolkit.fluxcd.io", "Alert"
+RECEIVER = "notification.toolkit.fluxcd.io", "Receiver"
+IMAGE_AUTOMATION = "image.toolkit.fluxcd.io", "ImageUpdateAutomation"
 RELEASE_SUFFIX = "-release"
 _ACCOUNT_FLAG = "--default-service-account"
 
@@ -23,7 +26,7 @@ _ACCOUNT_FLAG = "--default-service-account"
 @dataclass(frozen=True)
 class FluxSetup:
     objects: Mapping[Key, Raw]
-    """Kustomizations, HelmReleases, sources, ArtifactGenerators, Flux's Deployments, and existing Components."""
+    """Kustomizations, HelmReleases, sources, Flux's other objects and its Deployments, and existing Components."""
     parents: Mapping[Key, Key] = field(default_factory=dict)
     """The Kustomization that applies an object. A Component may have replaced it already."""
     absent: frozenset[Key] = frozenset()
@@ -35,6 +38,12 @@ class FluxSetup:
     def applied(self) -> dict[Key, FluxObject]:
         """The Kustomizations and HelmReleases."""
         return {key: FluxObject(raw) for key, raw in sorted(self.objects.items()) if key[:2] in APPLIED_KINDS}
+
+    @cached_property
+    def selecting(self) -> list[Key]:
+        """The objects that can select a Kustomization or a HelmRelease."""
+        kinds = ALERT, RECEIVER, (KUSTOMIZATION.group, KUSTOMIZATION.kind)
+        return sorted(key for key in self.objects if key[:2] in kinds)
 
     def post_build_above(self, key: Key) -> Raw:
         """Returns `spec.postBuild` of what applies an object. A Component has the same fields for variables."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 import json
 import os
 import re
-from collections import defaultdict
+from collections import ChainMap, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -19,6 +19,7 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.text import list_first
 from hooks.component.importing.conversions import Translated
 from hooks.component.importing.flux_setup import FluxSetup
+from hooks.component.importing.patches import Patch, find_patches_in_files, note_patches
 from hooks.component.importing.result import ImportNote
 from hooks.component.importing.translation import MALFORMED, translate
 from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION
@@ -28,6 +29,7 @@ from hooks.component.render import kustomize
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, select_files, select_path
 from hooks.component.render.flux_substitution import substitute_as_flux
+from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.substitution import has_opted_out
 
 MAX_ROUNDS = 20
@@ -43,17 +45,40 @@ class _Build(NamedTuple):
     changes: str = "{}"
 
 
+class _Built(NamedTuple):
+    objects: list[Raw]
+    files: dict[str, bytes]
+    """The files that kustomize has read as YAML."""
+    patches: list[Patch]
+
+
 class Repository:
     def __init__(self, files: Mapping[str, bytes], default_namespace: str) -> None:
         self._files, self._namespace = files, default_namespace
-        self._builds: dict[_Build, list[Raw] | BadInput] = {}
+        self._builds: dict[_Build, _Built | BadInput] = {}
+        self._first_patches: list[Patch] = []
+
+    @property
+    def used_files(self) -> dict[str, bytes]:
+        """The manifests, patches and kustomizations of all builds so far."""
+        builds = (built for built in self._builds.values() if isinstance(built, _Built))
+        return dict(sorted(item for built in builds for item in built.files.items()))
+
+    def with_changes(self, changed: dict[str, bytes]) -> Repository:
+        """Returns a repository in which these files differ. It repeats only the builds that read one of them."""
+        other = Repository(ChainMap(changed, self._files), self._namespace)  # type: ignore[arg-type]  # only read
+        for build, built in self._builds.items():
+            if isinstance(built, BadInput) or changed.keys().isdisjoint(built.files):
+                other._builds[build] = built
+        return other
 
     def build(self, path: str) -> list[Raw]:
         """Returns the objects of a folder. Raises BadInput."""
         self._build_all([_Build(path)])
         if isinstance(found := self._builds[_Build(path)], BadInput):
             raise found
-        return found
+        self._first_patches += found.patches
+        return found.objects
 
     def follow(self, first: Sequence[Raw]) -> FluxSetup:
         """Returns these objects and all that they apply. Each round uses the objects that the last one has found."""
@@ -74,6 +99,8 @@ class Repository:
 
     def _run_round(self, start: Mapping[Key, Raw], last: FluxSetup, own_source: Key | None) -> FluxSetup:
         objects, parents, notes = dict(start), dict[Key, Key](), defaultdict[Key, list[ImportNote]](list)
+        for key in (key for key in start if key[:2] in APPLIED_KINDS):
+            notes[key] += note_patches(self._first_patches, start[key])
         builds: dict[Key, tuple[_Build, PostBuild]] = {}
         for key, (source, path) in _folders(last).items():
             if source != own_source:
@@ -87,10 +114,12 @@ class Repository:
                 notes[key].append(ImportNote(f"its folder cannot be built: {built}", blocks=True))
                 continue
             variables = _Variables.of(post_build, key, last)
-            for raw in variables.substitute(self._with_namespace(built), key, notes):
+            for raw in variables.substitute(self._with_namespace(built.objects), key, notes):
                 child = Key.of(raw)
                 if child in parents and child[:2] in APPLIED_KINDS and objects[child] != raw:
                     notes[child].append(ImportNote(f"{parents[child]} and {key} define it differently", blocks=True))
+                if child[:2] in APPLIED_KINDS:
+                    notes[child] += note_patches(built.patches, raw)
                 objects[child], parents[child] = raw, key
         return FluxSetup(objects, parents, notes=dict(notes))
 
@@ -104,15 +133,18 @@ class Repository:
         with ThreadPoolExecutor(os.cpu_count()) as pool:  # each waits for a process of kustomize
             self._builds.update(zip(new, pool.map(self._run_kustomize, new), strict=True))
 
-    def _run_kustomize(self, build: _Build) -> list[Raw] | BadInput:
+    def _run_kustomize(self, build: _Build) -> _Built | BadInput:
         changes, load = json.loads(build.changes), partial(select_files, self._files)
+        used = UsedFiles({}, set())
         try:
             folder = entry_folder(self._files, build.path)
-            objects = kustomize.build_as_flux(select_path(self._files, folder), folder, load, changes, trace=False)
+            tree = select_path(self._files, folder)
+            objects = kustomize.build_as_flux(tree, folder, load, changes, trace=False, used=used)
         except BadInput as fault:
             return fault
         kustomize.add_common_metadata(objects, changes.get("commonMetadata", {}))
-        return objects
+        files = {name: content for name, content in used.contents.items() if name not in used.generator_inputs}
+        return _Built(objects, files, list(find_patches_in_files(files)))
 
 
 def _folders(setup: FluxSetup) -> dict[Key, tuple[Key, str]]:

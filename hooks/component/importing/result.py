@@ -1,5 +1,6 @@
 """What `import` makes of one Kustomization, HelmRelease or Helm release."""
 
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
@@ -14,6 +15,16 @@ class ImportNote(NamedTuple):
     """The Component cannot replace the object until this is solved."""
 
 
+@dataclass(frozen=True)
+class MarkedValue:
+    """A value with the comments by which a tool updates it."""
+
+    spelling: str
+    """The value as one line of YAML."""
+    above: tuple[str, ...]
+    behind: tuple[str, ...]
+
+
 class ImportedComponent(NamedTuple):
     origin: Key
     component: Raw | None
@@ -21,6 +32,14 @@ class ImportedComponent(NamedTuple):
     notes: tuple[ImportNote, ...] = ()
     inputs: tuple[Raw, ...] = ()
     """The new objects that the Component refers to, such as its source."""
+    marked: tuple[Raw, ...] = ()
+    """If the repository has markers: the manifests, with a MarkedValue in place of each value that has one."""
+    policy_namespaces: frozenset[str] = frozenset()
+    """The Namespaces of the ImagePolicies that these markers name."""
+
+    @property
+    def manifests(self) -> list[Raw]:
+        return [*self.inputs, self.component] if self.component else []
 
     @property
     def is_blocked(self) -> bool:

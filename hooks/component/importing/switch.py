@@ -17,6 +17,7 @@ from hooks.component.engine.decide.dependencies import qualified_source
 from hooks.component.importing.conversions import Translated
 from hooks.component.importing.flux_setup import FluxSetup, dependencies_of
 from hooks.component.importing.result import ImportedComponent, ImportNote
+from hooks.component.importing.selectors import note_selectors
 from hooks.component.importing.translation import MALFORMED, translate
 from hooks.component.model.status import Key
 
@@ -34,7 +35,8 @@ def import_flux(setup: FluxSetup, selected: Collection[Key]) -> list[ImportedCom
             results[key] = _as_safe_to_apply(result, setup, names)
         more = {key for key, result in results.items() if not result.takes_over} - staying
         if not more:
-            return [results[key] for group in reversed(switch_order(setup, selected)) for key in group]
+            ordered = (results[key] for group in reversed(switch_order(setup, selected)) for key in group)
+            return [_with_selectors(result, setup, staying) for result in ordered]
         staying |= more
 
 
@@ -62,8 +64,17 @@ def _dependents(setup: FluxSetup) -> Mapping[Key, list[Key]]:
 
 
 def _stopped_dependents(staying: Iterator[Key], setup: FluxSetup) -> Iterator[ImportNote]:
-    for key in (key for key in staying if not setup.applied[key].get("suspend")):
-        yield ImportNote(f"Flux would stop updating {key}, which depends on it: switch that first, or both", True)
+    for key in staying:
+        if setup.applied[key].get("suspend"):
+            yield ImportNote(f"the suspended {key} has it in spec.dependsOn: remove that entry before you resume it")
+        else:
+            yield ImportNote(f"Flux would stop updating {key}, which depends on it: switch that first, or both", True)
+
+
+def _with_selectors(result: ImportedComponent, setup: FluxSetup, staying: Collection[Key]) -> ImportedComponent:
+    if result.component is None:
+        return result
+    return result._replace(notes=(*result.notes, *note_selectors(result.origin, setup, staying)))
 
 
 def _as_safe_to_apply(result: ImportedComponent, setup: FluxSetup, names: Counter[Key]) -> ImportedComponent:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
@@ -14,9 +14,9 @@ from hooks.component.engine.read.known_kinds import KindDefinition, Scope, read_
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.model.built_in_kinds import BUILT_IN_GROUPS, BUILT_IN_KINDS
 from hooks.component.render.fault import BadInput
+from hooks.component.render.label_selectors import matches_selector
 
 VERBS = frozenset({"create", "delete", "get", "list", "patch", "update", "watch"})
-_REQUIREMENT = re.compile(r"!\s*([\w./-]+)|([\w./-]+)(?:\s*(==?|!=)\s*([\w.-]*)|\s+(in|notin)\s*\(([^()]*)\))?")
 
 
 class OfflineCluster:
@@ -107,17 +107,3 @@ def _defined_kinds(manifests: Sequence[Manifest]) -> Iterator[ApiResource]:
         if isinstance(found, KindDefinition):
             kind = "*" * (found.scope is Scope.CLUSTER) + found.managed.kind
             yield from (_guess_resource(f"{found.managed.group}/{version}", kind) for version in found.versions)
-
-
-def matches_selector(selector: str, labels: Mapping[str, str]) -> bool:
-    def is_met(requirement: str) -> bool:
-        found = _REQUIREMENT.fullmatch(requirement.strip())
-        if found is None:
-            raise BadInput(f'"{selector}" is not a valid label selector: use a form such as app=web,tier in (a,b)')
-        absent, key, sign, value, word, values = found.groups()
-        if not (sign or word):
-            return absent not in labels if absent else key in labels
-        is_member = labels.get(key) in [item.strip() for item in (value if sign else values).split(",")]
-        return is_member != (sign == "!=" or word == "notin")
-
-    return not selector.strip() or all(map(is_met, re.split(r",(?![^(]*\))", selector)))

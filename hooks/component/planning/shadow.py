@@ -21,7 +21,8 @@ from hooks.component.model.kinds import CRD
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.status import Key
-from hooks.component.planning.offline_cluster import VERBS, matches_selector
+from hooks.component.planning.offline_cluster import VERBS
+from hooks.component.render.label_selectors import matches_selector
 from hooks.kube.dynamic import (
     ABSENT_VERSION,
     HELD_BY_PREDECESSOR,
