@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 import yaml
 
+from hooks.component.sources import flux
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE
 from tests.support.component.faults import refuse
@@ -23,6 +24,8 @@ from tests.support.component.monitoring import (
 )
 from tests.support.component.user import component, config_map, crd_manifest
 from tests.support.pages import steps
+
+SOURCE_KINDS = {"HelmRepository", *(kind.name for kind in flux.KINDS)}
 
 
 @pytest.mark.component_scenario(89)
@@ -116,20 +119,27 @@ async def test_a_stopping_replica_keeps_posting_events_for_two_seconds(cluster, 
 
 async def test_the_documented_crd_patch_lets_a_flux_alert_name_components(user) -> None:
     """The CRD has only that part of Flux's schema which the patch changes."""
-    page = steps("docs/operate/monitor.md", "Send notifications")
-    files = {step.file: yaml.safe_load(step.text) for step in page if step.file.startswith("alert")}
+    files = {step.file: step.text for step in steps("docs/operate/monitor.md", "Send notifications")}
+    alerts = list(yaml.safe_load_all(files["alert.yaml"]))
 
     def object_schema(**properties: Any) -> dict[str, Any]:
         return {"type": "object", "x-kubernetes-preserve-unknown-fields": True, "properties": properties}
 
-    sources = {"type": "array", "items": object_schema(kind={"type": "string", "enum": ["Kustomization"]})}
+    sources = {"type": "array", "items": object_schema(kind={"type": "string", "enum": sorted(SOURCE_KINDS)})}
     crd = yaml.safe_load(crd_manifest("notification.toolkit.fluxcd.io", "Alert"))
     schema = {"openAPIV3Schema": object_schema(spec=object_schema(eventSources=sources))}
     crd["spec"]["versions"][0] |= {"name": "v1beta3", "schema": schema}
     await user.apply(crd)
     await asyncio.sleep(1)
-    with pytest.raises(AssertionError, match="Unsupported value"):
-        await user.apply(files["alert.yaml"])
-    await user.patch("CustomResourceDefinition", crd["metadata"]["name"], files["alert-kinds.yaml"])
+    with pytest.raises(AssertionError, match='"Component": supported values'):
+        await user.apply(*alerts)
+    await user.patch("CustomResourceDefinition", crd["metadata"]["name"], yaml.safe_load(files["alert-kinds.yaml"]))
     await asyncio.sleep(1)
-    await user.apply(files["alert.yaml"])
+    await user.apply(*alerts)
+
+
+def test_the_documented_alerts_report_the_failures_of_every_kind_of_source() -> None:
+    (step,) = (step for step in steps("docs/operate/monitor.md", "Send notifications") if step.file == "alert.yaml")
+    specs = [alert["spec"] for alert in yaml.safe_load_all(step.text)]
+    kinds = {source["kind"] for spec in specs if spec["eventSeverity"] == "error" for source in spec["eventSources"]}
+    assert kinds == SOURCE_KINDS
