@@ -9,19 +9,19 @@ import posixpath
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from itertools import product
 from typing import NamedTuple
 
 import yaml
 
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.parsing.documents import find_objects
 from hooks.common.parsing.text import normalize_bytes
 from hooks.component.importing.result import ImportNote
 from hooks.component.importing.translation import MALFORMED
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key
-from hooks.component.render.documents import find_objects, read_map
 from hooks.component.render.fault import BadInput
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
 from hooks.component.render.label_selectors import matches_selector
 
 _PATCH_FIELDS = ("patches", "patchesStrategicMerge", "patchesJson6902", "replacements")
@@ -67,14 +67,12 @@ def find_patches_in_spec(owner: Key, raw: Raw) -> Iterator[Patch]:
                 yield Patch(f"{'.'.join(path)}[{number}] of {owner}", target)
 
 
-def find_patches_in_files(files: Mapping[str, bytes]) -> Iterator[Patch]:
-    """Yields the patches and replacements of the kustomizations among the files of one successful build."""
-    names = [name for name in files if posixpath.basename(name) in KUSTOMIZATION_FILES]
-    contents = {name: read_map(name, files[name]) for name in names}
-    may_be_renamed = any(content.get("namePrefix") or content.get("nameSuffix") for content in contents.values())
-    for name, content in contents.items():
-        for field in _PATCH_FIELDS:
-            for number, entry in enumerate(content.get(field) or ()):
+def find_patches_in_files(kustomizations: Mapping[str, Raw], files: Mapping[str, bytes]) -> Iterator[Patch]:
+    """Yields the patches and replacements of one successful build. `files` are all that it has read."""
+    may_be_renamed = any(item.get("namePrefix") or item.get("nameSuffix") for item in kustomizations.values())
+    for name, field in product(kustomizations, _PATCH_FIELDS):
+        with suppress(*MALFORMED):  # a note is no reason to refuse what kustomize has accepted
+            for number, entry in enumerate(kustomizations[name].get(field) or ()):
                 for target in _targets(entry, posixpath.dirname(name), files):
                     place = f"the entry of {field} in {name}{_line_suffix(files[name], field, number)}"
                     yield Patch(place, target, may_be_renamed)
@@ -89,7 +87,7 @@ def _targets(entry: Raw | str, folder: str, files: Mapping[str, bytes]) -> Itera
         return
     yield from (target["select"] for target in entry.get("targets") or () if target.get("select"))
     path = posixpath.normpath(posixpath.join(folder, entry.get("path") or ""))
-    for patch in find_objects({path: files.get(path) or entry.get("patch") or ""})[0]:
+    for _, patch in find_objects({path: files.get(path) or entry.get("patch") or ""}).objects:
         yield {"kind": patch["kind"], "name": re.escape(str(dig(patch, "metadata", "name")))}
 
 

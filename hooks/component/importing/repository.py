@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import posixpath
 import re
 from collections import ChainMap, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -26,10 +27,11 @@ from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION
 from hooks.component.model.spec import PostBuild
 from hooks.component.model.status import Key
 from hooks.component.render import kustomize
+from hooks.component.render.documents import read_map
 from hooks.component.render.fault import BadInput
 from hooks.component.render.files import entry_folder, select_files, select_path
 from hooks.component.render.flux_substitution import substitute_as_flux
-from hooks.component.render.kustomize_paths import UsedFiles
+from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, UsedFiles
 from hooks.component.render.substitution import has_opted_out
 
 MAX_ROUNDS = 20
@@ -144,7 +146,9 @@ class Repository:
             return fault
         kustomize.add_common_metadata(objects, changes.get("commonMetadata", {}))
         files = {name: content for name, content in used.contents.items() if name not in used.generator_inputs}
-        return _Built(objects, files, list(find_patches_in_files(files)))
+        names = (name for name in files if posixpath.basename(name) in KUSTOMIZATION_FILES)
+        kustomizations = {name: read_map(name, files[name]) for name in names}
+        return _Built(objects, files, list(find_patches_in_files(kustomizations, files)))
 
 
 def _folders(setup: FluxSetup) -> dict[Key, tuple[Key, str]]:

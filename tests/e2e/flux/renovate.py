@@ -15,8 +15,11 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
+from hooks.cli.shared.source_folder import SourceFolder
 from hooks.common.parsing.documents import find_objects
+from hooks.component.importing.repository import Repository
 from hooks.component.model.flux import APPLIED_KINDS
+from hooks.component.sources.flux import SOURCE_IGNORE
 from tests.e2e.programs import binary
 
 EXAMPLE_CONFIGURATION = Path(__file__).parents[3] / "examples/shop/renovate.json5"
@@ -60,7 +63,9 @@ def switch_to_components(repository: Path, folder: str) -> int:
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     replaced = _REPLACED.findall(done.stdout)
     assert replaced, done.stderr
-    for file in (file for file in repository.rglob("*.y*ml") if file.is_file()):
+    builds = Repository(SourceFolder(repository, ignore_file=SOURCE_IGNORE), "default")
+    builds.follow(builds.build(folder))
+    for file in (repository / name for name in builds.used_files):  # other files can have objects with the same names
         documents = _DOCUMENT_START.split(file.read_text())
         file.write_text("".join(document for document in documents if _flux_name(document) not in replaced))
     (repository / "imported.yaml").write_text(done.stdout)
