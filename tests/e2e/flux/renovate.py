@@ -65,7 +65,8 @@ def switch_to_components(repository: Path, folder: str) -> int:
     assert replaced, done.stderr
     builds = Repository(SourceFolder(repository, ignore_file=SOURCE_IGNORE), "default")
     builds.follow(builds.build(folder))
-    for file in (repository / name for name in builds.used_files):  # other files can have objects with the same names
+    used = (repository / name for name in builds.used_files)  # other files can have objects with the same names
+    for file in filter(Path.exists, used):  # a folder without a kustomization gets one only in memory
         documents = _DOCUMENT_START.split(file.read_text())
         file.write_text("".join(document for document in documents if _flux_name(document) not in replaced))
     (repository / "imported.yaml").write_text(done.stdout)
