@@ -18,14 +18,17 @@ from hooks.component.chart_archives import unpack_chart, unpack_subcharts
 from hooks.component.render import kustomize
 from hooks.component.render.documents import find_objects, read_map
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, files_below, is_inside, resolve_path
-from hooks.component.render.helm import ignore
-from hooks.component.render.kustomize_paths import (
+from hooks.component.render.files import (
     KUSTOMIZATION_FILES,
-    OutsideSourceError,
-    kustomization_in,
-    named_paths,
+    apply_ignore_file,
+    as_bytes,
+    as_text,
+    files_below,
+    is_inside,
+    resolve_path,
 )
+from hooks.component.render.helm import ignore
+from hooks.component.render.kustomize_paths import OutsideSourceError, kustomization_in, named_paths
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, find_manifests, find_resources, suggest_folder
 from hooks.component.render.templates import CONFIG_FILE, IGNORE_FILE
 from hooks.component.sources.blueprint_archive import MAX_UNPACKED_BYTES

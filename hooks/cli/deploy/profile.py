@@ -8,8 +8,7 @@ from hooks.common.text import list_first
 from hooks.component.archive import CHART_FILE
 from hooks.component.model.profiles import expand_profile
 from hooks.component.render.fault import BadInput
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
-from hooks.component.render.manifest_files import YAML_SUFFIXES
+from hooks.component.render.files import KUSTOMIZATION_FILES, YAML_SUFFIXES
 
 
 def adapt_to_profile(spec: Raw, files: Mapping[str, bytes]) -> Raw:

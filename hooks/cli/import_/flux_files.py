@@ -20,7 +20,7 @@ from hooks.component.importing.repository import Repository
 from hooks.component.importing.result import ImportedComponent
 from hooks.component.model.flux import KUSTOMIZATION
 from hooks.component.render.fault import BadInput
-from hooks.component.render.manifest_files import YAML_SUFFIXES
+from hooks.component.render.files import YAML_SUFFIXES
 from hooks.component.sources.flux import SOURCE_IGNORE
 
 _TOP_KUSTOMIZATION = re.compile(

@@ -8,6 +8,8 @@ from typing import TypeVar
 from hooks.common.parsing.text import normalize_text
 from hooks.component.render.fault import BadInput
 
+KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+YAML_SUFFIXES = (".yaml", ".yml")
 T = TypeVar("T")
 MAX_FOLDER_BYTES = 64 * 2**20
 """Largest folder that is sent to a worker."""

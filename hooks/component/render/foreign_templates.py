@@ -9,8 +9,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.parsing.errors import ParseFault
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import normalize_text
+from hooks.component.render.files import KUSTOMIZATION_FILES
 from hooks.component.render.helm import seeded_random
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES
 from hooks.component.render.parser import parse
 

@@ -17,16 +17,9 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kustomize_program import kustomize_command, read_error
 from hooks.component.render.documents import find_objects, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import files_below
+from hooks.component.render.files import KUSTOMIZATION_FILES, files_below
 from hooks.component.render.job import IN_KUSTOMIZE, TRACE_FILE
-from hooks.component.render.kustomize_paths import (
-    KUSTOMIZATION_FILES,
-    FileCollector,
-    LoadFiles,
-    UsedFiles,
-    check_patches,
-    kustomization_in,
-)
+from hooks.component.render.kustomize_paths import FileCollector, LoadFiles, UsedFiles, check_patches, kustomization_in
 from hooks.component.render.manifest_files import find_resources
 
 _YAML_ERROR = re.compile(r"MalformedYAMLError: yaml: line (?P<line>\d+): (?P<text>.*?) in File: (?P<file>[^']+)")

@@ -15,9 +15,7 @@ from typing import Any, NamedTuple
 from hooks.common.parsing.text import as_utf8, normalize_bytes
 from hooks.component.render.documents import check_aliases, check_separators, read_map, read_objects
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import as_bytes, as_text, resolve_path
-
-KUSTOMIZATION_FILES = ("kustomization.yaml", "kustomization.yml", "Kustomization")
+from hooks.component.render.files import KUSTOMIZATION_FILES, as_bytes, as_text, resolve_path
 
 _BASE_FIELDS = ("resources", "bases", "components")
 _PLUGIN_FIELDS = ("generators", "transformers", "validators")

@@ -7,10 +7,8 @@ from collections.abc import Mapping
 from hooks.common.parsing.splitting import split_documents
 from hooks.common.parsing.text import decode_text, normalize_text
 from hooks.common.text import MAX_LISTED
-from hooks.component.render.files import is_inside
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
+from hooks.component.render.files import KUSTOMIZATION_FILES, YAML_SUFFIXES, is_inside
 
-YAML_SUFFIXES = (".yaml", ".yml")
 MANIFEST_SUFFIXES = (*YAML_SUFFIXES, ".json")
 
 _TOKEN = re.compile(r'"((?:[^"\\\n]|\\.)*+)"(\s*:\s*(?:"([^"\\\n]*)")?)?|\{\{|[\[\]{}]')

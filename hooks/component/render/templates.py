@@ -12,14 +12,22 @@ from hooks.common.parsing.documents import merge_values
 from hooks.common.parsing.text import as_utf8, decode_text
 from hooks.component.render.documents import find_objects, is_blank, read_map
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import apply_ignore_file, as_bytes, as_text, files_below, is_inside, resolve_path
+from hooks.component.render.files import (
+    KUSTOMIZATION_FILES,
+    apply_ignore_file,
+    as_bytes,
+    as_text,
+    files_below,
+    is_inside,
+    resolve_path,
+)
 from hooks.component.render.foreign_templates import differs_only_in_comments, is_foreign_template
 from hooks.component.render.helm.dialect import Dialect
 from hooks.component.render.helm.engine import BadTemplate, HelmEngine
 from hooks.component.render.helm.rewrite import DELIMITERS
 from hooks.component.render.job import RenderContext, RenderJob
 from hooks.component.render.kustomize import with_kustomization
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, UsedFiles
+from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.manifest_files import MANIFEST_SUFFIXES, is_hidden, may_be_manifest
 from hooks.component.render.text_warnings import Change, TextWarning
 

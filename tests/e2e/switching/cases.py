@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import yaml
 
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
+from hooks.component.render.files import KUSTOMIZATION_FILES
 from tests.bench.rivals.flux import HelmReleases, Kustomizations
 from tests.e2e.flux.controller import REAL_FLUX_LABEL
 from tests.support.types import Object

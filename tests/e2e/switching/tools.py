@@ -14,7 +14,7 @@ from typing import ClassVar
 import yaml
 
 from hooks.common.kustomize_program import kubectl_path
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES
+from hooks.component.render.files import KUSTOMIZATION_FILES
 from tests.e2e.controlplane.processes import run_program
 from tests.e2e.installing.expected import Loader, capabilities
 from tests.e2e.programs import binary
