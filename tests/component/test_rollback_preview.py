@@ -207,3 +207,8 @@ async def test_a_removal_that_admission_refuses_is_not_shown_as_done(cluster, us
     await user.annotate("CustomResourceDefinition", "gadgets.example.org", {f"{SHARED_WITH_PREFIX}x": "c/default/x"})
     inject(cluster.net, KUBE, respond_with_status(422, "Invalid"), matching(method, path))
     assert "the rollback would not finish" in await preview(Commands(user, fake_host()))
+
+
+async def test_a_revision_in_the_place_where_helm_takes_it_gets_a_pointer_to_the_option(user) -> None:
+    output = await Commands(user).run("component rollback app 2 --dry-run")
+    assert "--to-revision 2" in output.stderr

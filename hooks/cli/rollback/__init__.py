@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from argparse import Namespace
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from hooks.cli.rollback.preview import print_preview
 from hooks.cli.rollback.progress import RollbackProgress
@@ -13,7 +13,7 @@ from hooks.cli.shared import remedies
 from hooks.cli.shared.arguments import run_with_objects
 from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.cluster_flags import for_cluster
-from hooks.cli.shared.components import annotate_component, component_path, find_component
+from hooks.cli.shared.components import annotate_component, component_path, find_component, is_component_kind
 from hooks.cli.shared.formatting import print_message
 from hooks.cli.shared.object_client import CommandError, ObjectClient
 from hooks.cli.shared.revisions import current_revision, list_revisions, require_history
@@ -35,6 +35,7 @@ def run(args: Namespace) -> int:
 
 async def roll_back(objects: ObjectClient, namespace: str, args: Namespace) -> int:
     cluster = objects.cluster
+    _refuse_helm_syntax(args.names)
     component = require_history(await find_component(cluster, args.names, namespace))
     name = f"Component {component.namespace}/{component.name}"
     if component.deleting:
@@ -115,6 +116,12 @@ def _earlier_revisions(component: Component, current: Revision | None) -> list[R
     if operation and operation.rollback:
         entries = [entry for entry in list_revisions(component) if entry.revision < current.revision]
     return [entry for entry in entries if entry is not current and not have_same_objects(entry, current)]
+
+
+def _refuse_helm_syntax(names: Sequence[str]) -> None:
+    """Helm takes the revision as a second argument, which would be read as a name after a kind."""
+    if len(names) > 1 and names[-1].isdecimal() and not is_component_kind(names[-2]):
+        raise CommandError(f"unlike Helm, this command takes the revision as an option: --to-revision {names[-1]}")
 
 
 async def _undo(cluster: ApiClient, component: Component, args: Namespace) -> int:
