@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.parsing.documents import find_objects
 from hooks.component.importing.flux_setup import IMAGE_AUTOMATION, FluxSetup
 from hooks.component.importing.result import ImportedComponent
 from hooks.component.model.status import Key
 
 _GUIDE = "docs/apps/from-flux.md#keep-versions-up-to-date"
+_HELM_REPOSITORY = "HelmRepository"
 _RENOVATE_FILES = ("renovate.json*", ".renovaterc*", ".*/renovate.json*")
 _OWN_RENOVATE_RULE = b"spec.postBuild.images"
 """A configuration with this text has been adapted to Components."""
@@ -54,14 +56,35 @@ def warn_of_renovate(results: Sequence[ImportedComponent], checkout: Path) -> It
     """Renovate's manager for Flux reads images only in HelmReleases and Kustomizations."""
     if not any(_may_have_images(result.component) for result in results if result.component):
         return
-    for file in sorted(file for pattern in _RENOVATE_FILES for file in checkout.glob(pattern)):
+    for file in _find_renovate_files(checkout):
         with suppress(OSError):
             if _OWN_RENOVATE_RULE in file.read_bytes():
                 continue
         yield Message(
-            f"Renovate's manager flux does not read the images in a Component. To keep them updated, extend "
+            "Renovate's manager flux does not read the images in a Component. To keep them updated, extend "
             f"{file.relative_to(checkout).as_posix()}: see {_GUIDE}"
         )
+
+
+def warn_of_unmatched_repositories(
+    results: Sequence[ImportedComponent], files: Mapping[str, bytes], checkout: Path
+) -> Iterator[Message]:
+    """Renovate compares the Namespaces as the files state them, and an imported HelmChart always states one."""
+    if not _find_renovate_files(checkout):
+        return
+    used = [dig(chart, "spec", "sourceRef") for result in results for chart in result.inputs]
+    candidates = {name: content for name, content in files.items() if _HELM_REPOSITORY.encode() in content}
+    for name, raw in find_objects(candidates).objects:
+        reference = {"kind": raw["kind"], "name": dig(raw, "metadata", "name")}
+        if raw["kind"] == _HELM_REPOSITORY and reference in used and not dig(raw, "metadata", "namespace"):
+            yield Message(
+                f"Renovate will not update the HelmCharts of the HelmRepository {reference['name']}, because its "
+                f"manifest has no Namespace: add metadata.namespace in {name}"
+            )
+
+
+def _find_renovate_files(checkout: Path) -> list[Path]:
+    return sorted(file for pattern in _RENOVATE_FILES for file in checkout.glob(pattern))
 
 
 def _may_have_images(component: Raw) -> bool:

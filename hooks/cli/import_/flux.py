@@ -9,7 +9,13 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from hooks.cli.doctor.flux_access import SUBJECT
-from hooks.cli.import_.automation import find_checkout, warn_of_lost_markers, warn_of_renovate, warn_of_uncovered_output
+from hooks.cli.import_.automation import (
+    find_checkout,
+    warn_of_lost_markers,
+    warn_of_renovate,
+    warn_of_uncovered_output,
+    warn_of_unmatched_repositories,
+)
 from hooks.cli.import_.components import Command, SwitchStep, apply_step, commands_for, select, write_components
 from hooks.cli.import_.flux_cluster import check_downloads, read_cluster
 from hooks.cli.shared.cluster import ApiClient, with_cluster
@@ -61,6 +67,7 @@ def _import_files(args: Namespace) -> int:
         *(Message(f"the markers in {name} cannot be read: copy them by hand") for name in files.tracer.unreadable),
         *warn_of_uncovered_output(files.setup, results, output, checkout),
         *warn_of_renovate(results, checkout),
+        *warn_of_unmatched_repositories(results, files.contents, checkout),
         Message(f"{SUBJECT} not checked: -f reads no cluster", (CHECK_OPERATOR.advise(plugin="component"),)),
     ]
     return write_components(results, list(_steps(files.setup, results, args)), args, warnings)

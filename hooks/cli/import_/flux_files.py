@@ -30,6 +30,8 @@ _TOP_KUSTOMIZATION = re.compile(
 
 class FluxFiles(NamedTuple):
     setup: FluxSetup
+    contents: Mapping[str, bytes]
+    """The files that the objects come from."""
     tracer: MarkerTracer
     traced: FluxSetup | None
     """The setup with placeholders instead of the marked values, or None if there are no markers."""
@@ -59,13 +61,14 @@ def read_repository(names: Sequence[str], checkout: Path, namespace: str | None)
     contents = {name: content for name, content in single_files.items() if isinstance(content, bytes)}
     changed_single_files = tracer.insert_placeholders(contents)
     changed = tracer.insert_placeholders(repository.used_files)
+    untraced = FluxFiles(setup, repository.used_files | contents, tracer, None)
     if not (changed or changed_single_files):
-        return FluxFiles(setup, tracer, None)
+        return untraced
     try:
         traced = follow(repository.with_changes(changed), contents | changed_single_files)
     except (OSError, InvalidFileError, BadInput):
         traced = FluxSetup({})  # each Component gets a note
-    return FluxFiles(setup, tracer, traced)
+    return untraced._replace(traced=traced)
 
 
 def _read_objects(

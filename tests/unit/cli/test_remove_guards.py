@@ -515,13 +515,13 @@ async def test_a_dry_run_names_everything_that_would_be_deleted(capsys):
         assert text in printed
 
 
-def deployed_by_member(source="GitRepository", cross_namespace_sources="false"):
+def deployed_by_member(source="GitRepository", cross_namespace_sources="false", code=403):
     """Returns a cluster as a member of a team sees it, who can list nothing in all Namespaces."""
     cluster = deployed(source)
     settings = json.dumps({"COMPONENT_CROSS_NAMESPACE_SOURCES": cross_namespace_sources})
     role = {"metadata": {"annotations": {"component-operator.cs.sap.com/settings": settings}}}
     cluster.respond(f"/clusterroles/{SETTINGS_ROLE}", 200, role)
-    cluster.respond(r"/v1\w*/(components|kustomizations|helmcharts)$", 403)
+    cluster.respond(r"/v1\w*/(components|kustomizations|helmcharts)$", code)
     return cluster
 
 
@@ -577,3 +577,9 @@ async def test_a_forbidden_kind_that_is_not_installed_does_not_keep_a_source():
     cluster.respond("/apis$", 200, {"items": []})
     assert await cluster.run(REMOVE) == 0
     assert cluster.get("GitRepository", "app") is None
+
+
+async def test_a_temporary_failure_to_list_all_kustomizations_keeps_even_a_source_that_is_not_shared():
+    cluster = deployed_by_member(code=503)
+    assert await cluster.run(REMOVE) == 0
+    assert cluster.get("GitRepository", "app")

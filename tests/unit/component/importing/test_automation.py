@@ -270,3 +270,18 @@ def test_a_renovate_configuration_is_named_until_it_reads_components(run, name):
     assert f"extend {name}: see docs/apps/from-flux.md#keep-versions-up-to-date" in run({name: "{}"})[1]
     assert "Renovate" not in run({"cluster/web.yaml": RELEASE})[1]
     assert "Renovate" not in run({"cluster/web.yaml": release("tag: v1"), name: '["spec.postBuild.images"]'})[1]
+
+
+@pytest.mark.parametrize(
+    ("metadata", "is_named"),
+    [({"name": "charts"}, True), ({"name": "charts", "namespace": "default"}, False), ({"name": "unused"}, False)],
+)
+def test_a_helm_repository_that_renovate_cannot_relate_to_the_new_chart_is_named(run, metadata, is_named):
+    repository = other_object("source", "HelmRepository") | {"metadata": metadata}
+    assert "Renovate" not in run({"cluster/web.yaml": RELEASE, "cluster/charts.yaml": repository})[1]
+    assert ("add metadata.namespace in cluster/charts.yaml" in run({"renovate.json": "{}"})[1]) == is_named
+
+
+def test_a_file_that_only_kubernetes_can_scan_is_named(run):
+    _, messages = run({"web.yaml": release(f'title: "it\\\'s"\ntag: v1 {TAG}')}, path="web.yaml")
+    assert "the markers in web.yaml cannot be read" in messages
