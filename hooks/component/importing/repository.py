@@ -29,9 +29,9 @@ from hooks.component.model.status import Key
 from hooks.component.render import kustomize
 from hooks.component.render.documents import read_map
 from hooks.component.render.fault import BadInput
-from hooks.component.render.files import entry_folder, select_files, select_path
+from hooks.component.render.files import KUSTOMIZATION_FILES, entry_folder, select_files, select_path
 from hooks.component.render.flux_substitution import substitute_as_flux
-from hooks.component.render.kustomize_paths import KUSTOMIZATION_FILES, UsedFiles
+from hooks.component.render.kustomize_paths import UsedFiles
 from hooks.component.render.substitution import has_opted_out
 
 MAX_ROUNDS = 20
