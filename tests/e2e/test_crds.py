@@ -20,6 +20,7 @@ from tests.e2e.install_environment import AdminShell
 from tests.e2e.metacontroller import COLLECTION_PATHS, until_found
 from tests.support.pages import REPO_ROOT
 from tests.support.releases import BEFORE_ATOMIC_STATUS, extract_release
+from tests.support.schema_cases import ACCEPTED, REFUSED
 from tests.support.types import Object
 from tests.support.waiting import until
 
@@ -148,3 +149,18 @@ async def test_the_advised_command_changes_the_type_of_a_secret_and_keeps_its_va
         await AdminShell(cluster, tmp_path).sh(advice.command_line)
         secret = (await kube.get(f"{path}/opaque-password")).json()
         assert (secret["type"], secret["data"]) == (PASSWORD, data)
+
+
+async def test_the_api_server_agrees_with_the_cases_of_the_json_schemas(empty_cluster: ControlPlane) -> None:
+    files = {"Component": "component-operator/crds/components.yaml", "SecurityRule": "crds/securityrules.yaml"}
+    async with empty_cluster.client() as kube:
+        paths = {}
+        for kind, file in files.items():
+            definition = await install_crd_copy(kube, (REPO_ROOT / file).read_text())
+            paths[kind] = f"/apis/{COPY_GROUP}/v1alpha1/namespaces/default/{definition['spec']['names']['plural']}"
+            await until_found(kube, paths[kind])
+        for case, obj in (ACCEPTED | REFUSED).items():
+            copy = obj | {"apiVersion": f"{COPY_GROUP}/v1alpha1"}
+            options = {"dryRun": "All", "fieldValidation": "Strict"}
+            response = await kube.post(paths[obj["kind"]], params=options, json=copy)
+            assert response.is_success == (case in ACCEPTED), (case, response.text)

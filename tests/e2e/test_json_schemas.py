@@ -64,6 +64,17 @@ def test_kubeconform_names_the_field_of_each_mistake(repository):
         assert field in json.dumps(result["validationErrors"])
 
 
+def test_kubeconform_reads_the_objects_that_check_prints(repository, capsys):
+    capsys.readouterr()
+    assert main(["check", str(REPO_ROOT / "examples/shop"), "-o", "yaml"]) == 0
+    printed = capsys.readouterr().out
+    results = run_kubeconform(repository, printed)
+    assert len(results) == printed.count("# Source: ")
+    own = [result for result in results if result["version"].startswith(("arubacloud.com/", "core.cs.sap.com/"))]
+    assert {result["status"] for result in own} == {"statusValid"}
+    assert {"Component", "DBaaS"} <= {result["kind"] for result in own}
+
+
 @pytest.fixture
 def editor(repository):
     settings = json.loads(re.search(r"```json\n(.*?)```", EDITOR_GUIDE, re.DOTALL)[1])

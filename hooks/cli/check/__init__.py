@@ -3,6 +3,7 @@
 `rendering` renders the Components of a checkout, `schemas` validates each object, and `relations` runs the plan
 of the cloud and the other checks between objects. `locations` then finds the line of each finding.
 For single files, the whole repository is checked, and `selection` keeps what concerns them.
+`printed_objects` prints the objects themselves.
 """
 
 from __future__ import annotations
@@ -21,6 +22,7 @@ from hooks.cli.check.absent import postpone_absences
 from hooks.cli.check.encrypted import excuse_placeholders
 from hooks.cli.check.locations import Locator, Place
 from hooks.cli.check.output import FORMATS, CheckReport, LocatedFinding
+from hooks.cli.check.printed_objects import Listing, as_repeatable, list_objects, print_listings
 from hooks.cli.check.rendering import RepositoryReader
 from hooks.cli.check.schemas import SchemaCheck
 from hooks.cli.check.selection import FileSelection
@@ -38,20 +40,47 @@ from hooks.common.parsing.documents import read_objects
 from hooks.common.parsing.errors import InvalidFileError
 from hooks.component.model.kinds import CRD
 from hooks.component.planning.offline import ClusterFacts
+from hooks.component.planning.remote_charts import DownloadChart
 from hooks.component.render.fault import BadInput
+from hooks.component.render.files import is_inside
 from hooks.component.render.pool import WorkerPool
 from hooks.component.render.process import WorkerProcess
 
 
 class _FolderResult(NamedTuple):
     checkout: Checkout
-    objects: list[CheckedObject]
-    origins: list[FileOrigin]
+    reader: RepositoryReader
     findings: list[CheckFinding]
     locator: Locator
 
     def select(self, files: Sequence[str]) -> FileSelection:
-        return FileSelection(files, self.checkout.files, self.origins, self.objects, self.locator)
+        return FileSelection(files, self.checkout.files, self.reader.origins, self.reader.objects, self.locator)
+
+
+class _Checked(NamedTuple):
+    """What the command has found for one folder, or for the named files of one repository."""
+
+    result: _FolderResult
+    files: Sequence[str] = ()
+    cluster: str = ""
+    """The folder, if the command line has several."""
+
+
+class _Inputs(NamedTuple):
+    """What is the same for all folders."""
+
+    args: Namespace
+    given: Sequence[CheckedObject]
+    pool: WorkerPool
+    download: DownloadChart | None
+
+    def new_reader(self, checkout: Checkout, schemas: SchemaCheck, *, for_printing: bool) -> RepositoryReader:
+        served = [*self.args.api_versions, *schemas.own_kinds]
+        facts = ClusterFacts(self.args.kube_version, served, 1, token_bytes(32), SystemClock().now())
+        if for_printing:
+            facts = as_repeatable(facts)
+        namespace = self.args.namespace
+        return RepositoryReader(checkout, self.given, namespace, facts, self.pool, schemas, self.download, for_printing)
 
 
 def run(args: Namespace) -> int:
@@ -59,11 +88,14 @@ def run(args: Namespace) -> int:
     if problem := check_installed("component"):
         return report_failure("check", problem)
     try:
-        report = asyncio.run(_check_all(args))
+        report, listings = asyncio.run(_check_all(args))
     except (InvalidFileError, BadInput, OSError) as error:
         texts = [f"cannot read {error.filename}: {error.strerror}"] if isinstance(error, OSError) else error.args
         return report_failure("check", *texts)
-    print(*FORMATS[args.output](report), sep="\n")
+    if args.output == "yaml":
+        print_listings(listings, report)
+    else:
+        print(*FORMATS[args.output](report), sep="\n")
     return int(bool(report.of(Severity.ERROR)))
 
 
@@ -78,21 +110,36 @@ def _read_given(args: Namespace) -> list[CheckedObject]:
     return [schemas.as_stored(obj) for obj in given]
 
 
-async def _check_all(args: Namespace) -> CheckReport:
+async def _check_all(args: Namespace) -> tuple[CheckReport, list[Listing]]:
+    """Returns the findings, and the objects if they are to be printed."""
     given = _read_given(args)
     folders = [path for path in args.paths if path.is_dir()]
     files = [_resolve_file(path) for path in args.paths if not path.is_dir()]
+    download = ChartDownloads().download if args.download_charts else None
     async with aclosing(WorkerPool([WorkerProcess()])) as pool:
-        reports = []
+        inputs = _Inputs(args, given, pool, download)
+        parts = []
         for folder in folders:
-            result = await _check_folder(folder, args.files, given, pool, args)
-            reports.append(_report(result))
+            result = await _check_folder(folder, args.files, inputs)
+            parts.append(_Checked(result, cluster=str(folder) if len(folders) > 1 else ""))
             files = _without_used(files, result)
         for top, named in _group_by_repository(files, args.files).items():
-            result = await _check_folder(top, top, given, pool, args)
-            reports.append(_report_files(result, named))
+            parts.append(_Checked(await _check_folder(top, top, inputs), named))
+        listings = [await _list_objects(part, inputs) for part in parts if args.output == "yaml"]
+    reports = [_report_files(part) if part.files else _report_folder(part) for part in parts]
     findings = [finding for report in reports for finding in report.findings]
-    return CheckReport(findings, sum(report.objects for report in reports), sum(item.components for item in reports))
+    report = CheckReport(findings, sum(item.objects for item in reports), sum(item.components for item in reports))
+    return report, listings
+
+
+async def _list_objects(part: _Checked, inputs: _Inputs) -> Listing:
+    reader = inputs.new_reader(part.result.checkout, SchemaCheck(), for_printing=True)
+    await reader.read()
+    objects = reader.objects
+    if part.files:
+        result = part.result._replace(reader=reader, locator=Locator(part.result.checkout.files, reader.downloaded))
+        objects = list(filter(result.select(part.files).has_object, objects))
+    return list_objects(objects, inputs.given, reader, part.result.reader, part.cluster)
 
 
 def _resolve_file(path: Path) -> Path:
@@ -112,24 +159,19 @@ def _group_by_repository(files: Sequence[Path], given_top: Path | None) -> dict[
     return groups
 
 
-async def _check_folder(
-    path: Path, top: Path | None, given: Sequence[CheckedObject], pool: WorkerPool, args: Namespace
-) -> _FolderResult:
+async def _check_folder(path: Path, top: Path | None, inputs: _Inputs) -> _FolderResult:
     checkout = open_checkout(path, top)
     schemas = SchemaCheck()
-    served = [*args.api_versions, *schemas.own_kinds]
-    facts = ClusterFacts(args.kube_version, served, 1, token_bytes(32), SystemClock().now())
-    download = ChartDownloads().download if args.download_charts else None
-    reader = RepositoryReader(checkout, given, args.namespace, facts, pool, schemas, download)
+    reader = inputs.new_reader(checkout, schemas, for_printing=False)
     await reader.read()
-    between_objects = await _check_objects(reader, given, schemas, checkout.folder, args)
+    between_objects = await _check_objects(reader, inputs.given, schemas, checkout.folder, inputs.args)
     findings = [*reader.findings, *(between_objects if reader.is_complete else postpone_absences(between_objects))]
     findings = list(excuse_placeholders(findings))
     has_errors = any(finding.severity is Severity.ERROR for finding in findings)
     if not (has_errors or any(is_component(obj.raw) or is_cloud_object(obj.raw) for obj in reader.objects)):
         raise InvalidFileError(f"{path} has no Component and no cloud object: pass the folder with their manifests")
     locator = Locator(checkout.files, reader.downloaded)
-    return _FolderResult(checkout, reader.objects, reader.origins, findings, locator)
+    return _FolderResult(checkout, reader, findings, locator)
 
 
 async def _check_objects(
@@ -162,22 +204,28 @@ def _without_used(files: Sequence[Path], result: _FolderResult) -> list[Path]:
     return [file for file in files if file not in used]
 
 
-def _report_files(result: _FolderResult, files: Sequence[str]) -> CheckReport:
+def _report_folder(part: _Checked) -> CheckReport:
+    return _report(part, part.result.findings, part.result.reader.objects)
+
+
+def _report_files(part: _Checked) -> CheckReport:
+    result, files = part.result, part.files
     selection = result.select(files)
     findings = [item for item in result.findings if selection.has_finding(item, result.locator.locate(item))]
     explained = {item.subject.path for item in findings if isinstance(item.subject, FileOrigin)}
     text = "it is not read as a manifest, and no Component that was found uses it"
     findings += [unchecked(text, FileOrigin(file)) for file in files if file not in selection.used | explained]
-    objects = list(filter(selection.has_object, result.objects))
-    return _report(result._replace(objects=objects, findings=findings))
+    return _report(part, findings, list(filter(selection.has_object, result.reader.objects)))
 
 
-def _report(result: _FolderResult) -> CheckReport:
+def _report(part: _Checked, findings: Sequence[CheckFinding], objects: Sequence[CheckedObject]) -> CheckReport:
+    checkout, locator = part.result.checkout, part.result.locator
     located = []
-    for finding in result.findings:
-        places = result.locator.locate(finding)
+    for finding in findings:
+        places = locator.locate(finding)
         if finding.other:
-            places.append(result.locator.locate_object(finding.other))
-        relative = [Place(os.path.relpath(result.checkout.top / file), line) for file, line in places]
-        located.append(LocatedFinding(finding, relative))
-    return CheckReport(located, len(result.objects), sum(is_component(obj.raw) for obj in result.objects))
+            places.append(locator.locate_object(finding.other))
+        relative = [Place(os.path.relpath(checkout.top / file), line) for file, line in places]
+        place_names_cluster = is_inside(checkout.folder, places[0].file)
+        located.append(LocatedFinding(finding, relative, "" if place_names_cluster else part.cluster))
+    return CheckReport(located, len(objects), sum(is_component(obj.raw) for obj in objects))

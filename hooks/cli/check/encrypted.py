@@ -48,7 +48,9 @@ class MaskedFiles(LazyFiles):
 
     def __getitem__(self, name: str) -> bytes:
         content = self._files[name]
-        return _mask(normalize_text(content)).encode(errors="replace") if b"ENC[AES256_GCM," in content else content
+        if b"ENC[AES256_GCM," not in content:
+            return content
+        return mask_ciphertext(normalize_text(content)).encode(errors="replace")
 
     def __contains__(self, name: object) -> bool:
         return name in self._files
@@ -60,7 +62,7 @@ class MaskedFiles(LazyFiles):
         return len(self._files)
 
 
-def _mask(text: str) -> str:
+def mask_ciphertext(text: str) -> str:
     if _ENCRYPTED_KIND.search(text):  # nothing is known about such an object
         return ""
     with suppress(ValueError, AttributeError):

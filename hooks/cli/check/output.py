@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 from hooks.cli.check.locations import Place
@@ -20,6 +20,8 @@ class LocatedFinding(NamedTuple):
 
     finding: CheckFinding
     places: list[Place]
+    cluster: str = ""
+    """The folder that was checked, if there are several and the place of the mistake is outside of it."""
 
     @property
     def message(self) -> str:
@@ -28,6 +30,8 @@ class LocatedFinding(NamedTuple):
         text = self.finding.text if self.finding.text.startswith(prefix) else prefix + self.finding.text
         others = "".join(f" (see also {file}:{line})" for file, line in self.places[1:])
         message = one_line(text, MAX_MESSAGE_LENGTH) + others
+        if self.cluster:
+            message += f" (in {one_line(self.cluster)})"
         return f"{message.removesuffix('.')}. {self.finding.hint}" if self.finding.hint else message
 
 
@@ -45,7 +49,7 @@ class CheckReport(NamedTuple):
         """Yields the findings with their messages. What is not checked stands once for each reason, and comes first."""
         by_reason = defaultdict(list)
         for item in self.of(Severity.UNCHECKED):
-            by_reason[item.finding.text].append(item)
+            by_reason[item.finding.text, item.cluster].append(item)
         for first, *others in by_reason.values():
             yield first, first.message + f" (and {len(others)} more)" * bool(others)
         for severity in (Severity.WARNING, Severity.ERROR):
@@ -58,9 +62,9 @@ class CheckReport(NamedTuple):
         return f"{text}, warnings: {warnings}" if warnings else text
 
 
-def as_text(report: CheckReport) -> Iterator[str]:
+def as_text(report: CheckReport, redact: Callable[[str], str] = str) -> Iterator[str]:
     for item, message in report.for_people():
-        yield f"{one_line(item.places[0].file)}:{item.places[0].line}: {item.finding.severity}: {message}"
+        yield f"{one_line(item.places[0].file)}:{item.places[0].line}: {item.finding.severity}: {redact(message)}"
     yield report.summary
 
 

@@ -9,6 +9,7 @@ from contextlib import suppress
 from hooks.cli.check.absent import report_absent
 from hooks.cli.check.encrypted import MaskedFiles
 from hooks.cli.check.schemas import SchemaCheck
+from hooks.cli.check.secret_values import has_encrypted_values, mask_input
 from hooks.cli.shared.checkout.discovery import (
     find_contents,
     folders_of,
@@ -60,7 +61,10 @@ from hooks.component.sources.secrets import referenced_objects
 
 
 class RepositoryReader:
-    """`given` are objects that exist elsewhere, and are not checked. With `download`, it renders remote charts too."""
+    """`given` are objects that exist elsewhere, and are not checked. With `download`, it renders remote charts too.
+
+    With `masks_secrets`, no render sees the value of a Secret.
+    """
 
     def __init__(
         self,
@@ -71,16 +75,20 @@ class RepositoryReader:
         pool: WorkerPool,
         schemas: SchemaCheck,
         download: DownloadChart | None = None,
+        masks_secrets: bool = False,
     ) -> None:
+        self._masks_secrets = masks_secrets
         self._download = download
         self._checkout = checkout
         self._files = checkout.files
         self._folders = folders_of(checkout.files)
         self._namespace = namespace
-        self._facts = facts._replace(objects=as_manifests(obj.raw for obj in given), may_have_other_apis=True)
+        existing = (mask_input(obj.raw) if masks_secrets else obj.raw for obj in given)
+        self._facts = facts._replace(objects=as_manifests(existing), may_have_other_apis=True)
         self._pool = pool
         self._schemas = schemas
-        self._known = {obj.key: obj.raw for obj in given}
+        self._given = {obj.key: obj.raw for obj in given}
+        self._known = dict(self._given)
         self._crds: list[Raw] = []
         self.objects: list[CheckedObject] = []
         self.unmanaged: list[CheckedObject] = []
@@ -92,20 +100,26 @@ class RepositoryReader:
         """The files and folders of the checkout that were read or rendered, also without success."""
         self.downloaded: set[Key] = set()
         """The Components whose files are not those of the checkout."""
+        self.rendered: set[Key] = set()
+        """The Components whose objects are among `objects`."""
+        self.unread: set[str] = set()
+        """The manifests and kustomizations of which some objects may be missing."""
 
     async def read(self) -> None:
         objects, findings = await read_roots(self._checkout, self._namespace, self._facts, self._pool)
         self.origins += (obj.origin for obj in objects)
-        self.origins += (finding.subject for finding in findings if isinstance(finding.subject, FileOrigin))
+        failed = [finding.subject for finding in findings if isinstance(finding.subject, FileOrigin)]
+        self.origins += failed
+        self.unread = {origin.path for origin in failed}
         waiting = self._add(objects, findings)
-        rendered: set[Key] = set()
+        tried: set[Key] = set()
         while waiting:  # one Component can provide the Secret or the Blueprint of another
             sources = OwnSources(self.objects, self._folders)
             ready = [component for component in waiting if not self._lacks_objects(component, sources)]
             batch = ready or waiting
             waiting = [component for component in waiting if ready and self._lacks_objects(component, sources)]
-            for component in (item for item in batch if item.key not in rendered):
-                rendered.add(component.key)
+            for component in (item for item in batch if item.key not in tried):
+                tried.add(component.key)
                 if sources.folders_of([component]):
                     self.origins.append(FileOrigin(path_of_component(component.raw), component))
                 waiting += self._add(*await self._render_component(component, sources))
@@ -233,10 +247,22 @@ class RepositoryReader:
             post_build = _without(post_build, "substituteFrom")
         files = {posixpath.join(path_of_component(component.raw), ".keep"): b""}
         _, findings = await self._preview(component, spec | {"postBuild": post_build}, files)
+        self.rendered.discard(component.key)
         return [], [reason, *findings]
 
+    def _read_input(self, key: Key, spec: ComponentSpec) -> Raw:
+        """Returns an object that a render reads. A stand-in replaces a Secret with an encrypted values file."""
+        raw = self._known[key]
+        return self._given.get(key, raw) if has_encrypted_values(raw, spec) else raw
+
     async def _preview(self, component: CheckedObject, spec: Raw, files: Mapping[str, bytes] | None) -> Loaded:
-        referenced = [self._known[key] for key in inputs_of(component) if key in self._known]
+        parsed = ComponentSpec.model_validate(spec)
+        referenced = [self._read_input(key, parsed) for key in inputs_of(component) if key in self._known]
+        if self._masks_secrets:
+            referenced = [mask_input(raw, parsed) for raw in referenced]
+        elif encrypted := [Key.of(raw) for raw in referenced if has_encrypted_values(raw, parsed)]:
+            text = f"its objects are not checked, because {encrypted[0]} is encrypted: pass a stand-in with -f"
+            return [], [unchecked(text, component, "spec.valuesFrom")]
         inputs = [component.raw | {"spec": spec}, *referenced, *self._crds]
         try:
             offline = await load_offline(as_manifests(inputs), files, self._facts)
@@ -246,6 +272,7 @@ class RepositoryReader:
         if isinstance(result, Fault):
             hint = _suggest_stand_ins(offline.cluster.not_found)
             return [], [error(text, component)._replace(hint=hint) for text in _describe(result)]
+        self.rendered.add(component.key)
         origin = FileOrigin(path_of_component(component.raw), component)
         objects = [CheckedObject(raw, origin, Key.of(raw) in result.shared) for raw in result.objects]
         warnings = (str(describe_warnings([warning])) for warning in result.warnings)

@@ -9,6 +9,7 @@ from hooks.cli.usage.render import add_cluster_facts
 EXAMPLES = """
 %(prog)s .
 %(prog)s . -o github                  # annotations for a pull request
+%(prog)s . -o yaml > objects.yaml     # all rendered objects, for a scanner or a diff
 %(prog)s envs/prod/shop.yaml          # only what concerns this file
 %(prog)s clusters/eu clusters/us      # each folder is one cluster
 %(prog)s envs/prod -f stand-ins.yaml  # with objects that exist elsewhere
@@ -27,8 +28,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("-f", "--filename", action="append", default=[], metavar="FILE", help=help_text)
     help_text = "namespace for objects that have none (default: %(default)s)"
     parser.add_argument("-n", "--namespace", default="default", help=help_text)
-    help_text = "output format (default: %(default)s)"
-    parser.add_argument("-o", "--output", choices=("text", "json", "github"), default="text", help=help_text)
+    help_text = "output format. `yaml` prints the rendered objects, and the findings to stderr (default: %(default)s)"
+    parser.add_argument("-o", "--output", choices=("text", "json", "github", "yaml"), default="text", help=help_text)
     help_text = (
         "accept regions, flavors, images and engines that are missing from the operator's built-in list, for "
         "example because they are new"

@@ -40,7 +40,7 @@ from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.faults import Fault, FaultCause, invalid, refused
 from hooks.component.model.health_checks import own_rules
-from hooks.component.model.helm import SUCCEEDED, TEST, annotation_values, annotations_of
+from hooks.component.model.helm import ROLLBACK_EVENTS, SUCCEEDED, TEST, annotation_values, annotations_of
 from hooks.component.model.names import HOOK_DELETE_POLICY
 from hooks.component.model.resources import BLUEPRINT, COMPONENT
 from hooks.component.model.spec import ComponentSpec
@@ -77,6 +77,8 @@ class ClusterFacts(NamedTuple):
     """Objects that exist already, and that `lookup` finds."""
     may_have_other_apis: bool = False
     """A lookup in an unknown API group finds nothing, as with `helm template`, and does not fail."""
+    with_later_hooks: bool = False
+    """The preview also has the hooks that the Component would run in upgrades, rollbacks and tests."""
 
 
 class Preview(NamedTuple):
@@ -147,7 +149,8 @@ class OfflineComponent(NamedTuple):
             return dependents
         operation = next_operation(ComponentStatus.model_validate(self.component["status"]))
         pre, post = operation.hook_event("pre"), operation.hook_event("post")
-        events = [pre, post, *DELETE_EVENTS]
+        later = self._later_events() if self.facts.with_later_hooks else []
+        events = [pre, post, *DELETE_EVENTS, *later]
         if wants_tests(self.component):
             events.append(TEST)
         hooks = read_hooks(parts, () if self.spec.skipHooks else events, defaults, resources)
@@ -166,10 +169,18 @@ class OfflineComponent(NamedTuple):
         ]
         if ("seed",) in result.queries:
             notes.append("generated passwords, keys and certificates differ in each run, and from those in a cluster")
-        objects = [_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, post)]
+        objects = [_tidy_manifest(obj.body) for obj in _in_apply_order(dependents, hooks, pre, (post, *later))]
         chart_crds = {obj.key for obj in dependents if obj.is_chart_crd}
         kept_hooks = {hook.key for event in (pre, post) for hook in hooks.get(event, ()) if _stays(hook)}
         return Preview(objects, notes, frozenset(chart_crds | (hook_objects.keys() - kept_hooks)), result.warnings)
+
+    def _later_events(self) -> list[str]:
+        events = ["pre-upgrade", "post-upgrade"]
+        if self.spec.rollback is not None:
+            events += sorted(ROLLBACK_EVENTS)
+        if wants_tests(self.component):
+            events.append(TEST)
+        return events
 
     def _check_sizes(self, dependents: Sequence[Dependent], hooks: HooksByEvent) -> Fault | None:
         """The status must have room for the records, and a Secret for the hooks of a chart with delete hooks."""
@@ -299,11 +310,11 @@ def _tidy_manifest(body: Raw) -> Raw:
 
 
 def _in_apply_order(
-    dependents: Iterable[Dependent], hooks: Mapping[str, Sequence[Dependent]], pre: str, post: str
+    dependents: Iterable[Dependent], hooks: Mapping[str, Sequence[Dependent]], pre: str, post: Sequence[str]
 ) -> Iterable[Dependent]:
     """Returns the objects between the hooks of the events `pre` and `post`, and then the delete hooks; each once."""
     wanted = (obj for obj in dependents if not (obj.is_chart_crd and obj.unmanaged))
     objects = sorted(wanted, key=lambda obj: obj.apply_order)
     early = [obj for obj in objects if is_within_waves(obj, -HOOK_WAVE - 1)] if pre in hooks else []
-    post_hooks = [hook for event in (post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
+    post_hooks = [hook for event in (*post, *DELETE_EVENTS) for hook in hooks.get(event, ())]
     return {(obj.key, obj.digest): obj for obj in (*early, *hooks.get(pre, ()), *objects, *post_hooks)}.values()
