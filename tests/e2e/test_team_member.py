@@ -113,7 +113,8 @@ async def check_advice(env: InstallEnvironment) -> None:
         await env.sh(f"{line} {AS_DEPLOYER}")
 
     assert "kubectl component confirm web -n blue" in await env.sh(f"{DEPLOY} --delete-data")
-    assert "BlockStorage blue/files (WITH ITS DATA)" in await env.sh("kubectl component confirm web -n blue --yes")
+    confirmation = await env.sh("kubectl component confirm web -n blue --yes")
+    assert "BlockStorage blue/files (WITH ITS DATA; 10 GB)" in confirmation
     await env.sh("kubectl -n blue wait blockstorage/files --for=delete --timeout=90s")
 
     refusal = await env.sh("kubectl component remove web -n blue", fails=True)
