@@ -94,7 +94,7 @@ nav:
       - apps/from-sap.md
       - Reference:
           - Kinds: [reference/component-operator/kinds/*]
-          - reference/component-operator/profiles.md
+          - reference/component-operator/spec.md
           - reference/component-operator/states.md
           - reference/component-operator/annotations.md
           - reference/component-operator/templates.md

@@ -15,6 +15,8 @@ from hooks.component.manifests import field_links
 from hooks.component.model.profiles import expand_profile
 from hooks.component.model.spec import ComponentSpec
 from tests.support.pages import REPO_ROOT
+from tools.docs.commands import END
+from tools.docs.component_spec import refresh_sections
 
 CATALOG = discover()
 CRDS = {crd["spec"]["names"]["kind"]: crd for crd in crds(CATALOG)}
@@ -27,6 +29,11 @@ def read_pages(folder: str) -> dict[str, str]:
 
 ARUBA_PAGES = read_pages("docs/reference/kinds")
 COMPONENT_PAGES = read_pages("docs/reference/component-operator/kinds")
+SPEC_PAGE = read_pages("docs/reference/component-operator")["spec.md"]
+
+
+def spec_section(field: str) -> str:
+    return SPEC_PAGE.partition(f"\n## spec.{field}\n")[2].partition("\n## ")[0]
 
 
 def page(kind: str) -> str:
@@ -139,12 +146,37 @@ def test_fields_of_cloud_kinds_link_to_the_pages_that_explain_them():
         assert re.search(rf"\[`{field}[.\w]*`\]\({re.escape(target)}\)", text.replace("[]", "")), key
 
 
-def test_each_field_of_a_component_links_to_the_page_that_explains_it():
-    text = COMPONENT_PAGES["component.md"]
-    missing = {f"spec.{name}" for name in rows(text, "Spec")} - set(field_links.FIELD_LINKS)
-    assert not missing, f"Add {sorted(missing)} to hooks/component/manifests/field_links.py, and run make generate"
-    for path, target in field_links.FIELD_LINKS.items():
-        assert f"[`{path.rpartition('.')[2]}`]({target})" in text, path
+def test_each_field_of_a_component_has_one_heading():
+    titles = re.findall(r"^## spec\.(.*)", SPEC_PAGE, re.MULTILINE)
+    assert sorted(titles) == sorted(ComponentSpec.model_json_schema()["properties"])
+
+
+def test_each_link_of_a_field_is_on_its_page():
+    for path, target in field_links.SPEC_GUIDES.items():
+        label = "the guide" if path.count(".") == 1 else f"`{path.rpartition('.')[2]}`"
+        assert f"[{label}]({target})" in spec_section(path.split(".")[1]), path
+    for path, target in field_links.STATUS_LINKS.items():
+        assert f"[`{path.rpartition('.')[2]}`]({target})" in COMPONENT_PAGES["component.md"], path
+
+
+def test_refreshing_the_page_of_the_spec_keeps_the_written_text_and_adds_new_fields():
+    page = f"# Title\n\n## spec.a\n\nOld.\n\n{END}\nWritten.\n\n### Part\n"
+    assert refresh_sections(page, {"spec.a": "New.", "spec.b": "Added."}) == (
+        f"# Title\n\n## spec.a\n\nNew.\n\n{END}\nWritten.\n\n### Part\n\n## spec.b\n\nAdded.\n\n{END}"
+    )
+
+
+@pytest.mark.parametrize(
+    ("sections", "problem"),
+    [
+        (f"## spec.gone\n{END}Written.", "is not a field"),
+        (f"## spec.a\n{END}Written.\n## spec.a\n{END}", "is repeated"),
+        ("## spec.a\nWritten.", "lacks the line"),
+    ],
+)
+def test_refreshing_the_page_of_the_spec_drops_no_written_text(sections, problem):
+    with pytest.raises(ValueError, match=problem):
+        refresh_sections(f"# Title\n{sections}", {"spec.a": "New."})
 
 
 def test_the_example_of_a_component_is_valid():
@@ -155,11 +187,10 @@ def test_the_example_of_a_component_is_valid():
 
 def test_the_pages_of_the_component_operator_show_types_nested_fields_and_links():
     pages = COMPONENT_PAGES
-    spec = rows(pages["component.md"], "Spec")
-    assert spec["sourceRef"][0] == "[object, required](#specsourceref)"
-    assert "    - `url` (string): URL of a gzipped tar archive.\n" in pages["component.md"]
-    assert spec["values"][0] == "any"
-    assert "#variables) (map of strings)" in pages["component.md"].partition("### spec.postBuild\n")[2]
+    assert "Type: object, required." in spec_section("sourceRef")
+    assert "    - `url` (string): URL of a gzipped tar archive.\n" in spec_section("sourceRef")
+    assert "Type: any." in spec_section("values")
+    assert "#variables) (map of strings)" in spec_section("postBuild")
     assert "- `phase` (" in pages["component.md"].partition("### status.inventory\n")[2]
     assert re.findall("^## (.*)", pages["blueprintversion.md"], re.MULTILINE) == ["Details", "Spec", "Columns"]
     assert set(re.findall(r"\| \[\w+\]\((.+?)\)", pages["README.md"])) == set(pages) - {"README.md"}

@@ -1,4 +1,4 @@
-"""Writes the pictures, the list of all pages, and the references of Flux's fields, of kept fields and of the commands.
+"""Writes the pictures, the list of all pages, and the reference pages that follow from the code.
 
 `make generate` runs it.
 """
@@ -10,7 +10,7 @@ from pathlib import Path
 
 import yaml
 
-from tools.docs import commands, contents, flux_fields, kept_fields
+from tools.docs import commands, component_spec, contents, flux_fields, kept_fields
 from tools.docs.pictures import architecture, cascade, component, draw_pictures, life
 
 DOCS = Path(__file__).parents[2] / "docs"
@@ -33,6 +33,7 @@ def generate_files() -> dict[str, str]:
     pictures = draw_pictures(architecture, cascade, component, life)
     pages = {flux_fields.PATH: flux_fields.flux_fields_page(), kept_fields.PATH: kept_fields.kept_fields_page()}
     pages |= commands.command_pages(DOCS)
+    pages[component_spec.PATH] = component_spec.spec_page(DOCS)
     pages[contents.PATH] = contents.contents_page(DOCS, pages)
     return pictures | {f"it/{name}": text for name, text in italian.items()} | pages
 

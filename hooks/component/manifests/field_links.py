@@ -1,67 +1,52 @@
-"""Where the behaviour of each field of a Component is described. The links start at the page of the kind."""
+"""The pages to which the generated descriptions of a Component's fields link."""
 
-_PINNING = "../../../apps/sources.md#pinning-a-version"
-_FOLDERS = "../source-rules.md#charts-kustomizations-and-plain-manifests"
-_VALUES = "../../../apps/sources.md#values"
-_FLUX_SOURCES = "../source-rules.md#flux-sources"
-_FLUX_SYNTAX = "../../../apps/kustomize.md#flux-syntax"
+_PINNING = "../../apps/sources.md#pinning-a-version"
+_VALUES = "../../apps/sources.md#values"
+_FLUX_SYNTAX = "../../apps/kustomize.md#flux-syntax"
 
-FIELD_LINKS = {
-    "spec.sourceRef": "../../../apps/sources.md",
-    "spec.sourceRef.httpRepository": "../../../apps/sources.md#archives-behind-a-url",
-    "spec.sourceRef.fluxGitRepository": _FLUX_SOURCES,
-    "spec.sourceRef.fluxOciRepository": _FLUX_SOURCES,
-    "spec.sourceRef.fluxBucket": _FLUX_SOURCES,
-    "spec.sourceRef.fluxHelmChart": _FLUX_SOURCES,
-    "spec.path": _FOLDERS,
+SPEC_GUIDES = {
+    "spec.sourceRef": "../../apps/sources.md",
+    "spec.sourceRef.httpRepository": "../../apps/sources.md#archives-behind-a-url",
     "spec.revision": _PINNING,
     "spec.digest": _PINNING,
-    "spec.sticky": _PINNING,
-    "spec.namespace": "../../../apps/charts.md",
-    "spec.name": "../../../apps/charts.md",
     "spec.values": _VALUES,
     "spec.valuesFiles": _VALUES,
     "spec.valuesFrom": _VALUES,
-    "spec.decryption": "../source-rules.md#files-encrypted-with-sops",
-    "spec.postBuild": "../../../apps/kustomize.md#change-objects-with-postbuild",
-    "spec.postBuild.substitute": "../../../apps/kustomize.md#variables",
-    "spec.postBuild.substituteFrom": "../../../apps/kustomize.md#variables",
-    "spec.postBuild.patches": "../../../apps/kustomize.md#patches",
-    "spec.postBuild.images": "../../../apps/kustomize.md#images",
+    "spec.decryption": "../../apps/secrets.md#encrypt-a-secret-with-sops",
+    "spec.postBuild": "../../apps/kustomize.md#change-objects-with-postbuild",
+    "spec.postBuild.substitute": "../../apps/kustomize.md#variables",
+    "spec.postBuild.substituteFrom": "../../apps/kustomize.md#variables",
+    "spec.postBuild.patches": "../../apps/kustomize.md#patches",
+    "spec.postBuild.images": "../../apps/kustomize.md#images",
     "spec.postBuild.components": _FLUX_SYNTAX,
     "spec.postBuild.targetNamespace": _FLUX_SYNTAX,
-    "spec.postBuild.commonMetadata": "../../../apps/kustomize.md#labels-and-annotations",
+    "spec.postBuild.commonMetadata": "../../apps/kustomize.md#labels-and-annotations",
     "spec.postBuild.syntax": _FLUX_SYNTAX,
-    "spec.profile": "../profiles.md",
-    "spec.skipTemplates": "../templates.md",
-    "spec.skipHooks": "../../../apps/charts.md#hooks",
-    "spec.runTests": "../../../apps/charts.md#tests",
-    "spec.skipCrds": "../../../apps/charts.md#crds",
-    "spec.dependencies": "../../../apps/order.md#dependencies",
-    "spec.serviceAccountName": "../../../operate/teams-components.md",
-    "spec.kubeConfig": "../remote-clusters.md#how-remote-clusters-work",
-    "spec.adoptionPolicy": "../../../apps/drift.md#existing-objects",
-    "spec.updatePolicy": "../../../apps/drift.md#existing-objects",
-    "spec.ignoreFields": "../../../apps/drift.md#ignoring-fields",
-    "spec.deletePolicy": "../../../apps/deletion.md#keep-objects",
-    "spec.missingNamespacesPolicy": "../deletion-rules.md#namespaces-and-crds",
-    "spec.requeueInterval": "../states.md#the-next-pass",
-    "spec.retryInterval": "../states.md#the-next-pass",
-    "spec.timeout": "../states.md#the-timeout",
-    "spec.wait": "../../../apps/order.md#stop-waiting",
-    "spec.healthCheckExprs": "../../../apps/order.md#define-readiness-yourself",
-    "spec.bundledHealthChecks": "../../../apps/order.md#objects-of-other-operators",
-    "spec.argoOrder": "../../../apps/from-argo.md",
-    "spec.retries": "../../../apps/upgrades.md#retry-a-failed-release",
-    "spec.rollback": "../../../apps/upgrades.md",
-    "spec.rollback.history": "../../../apps/upgrades.md#where-revisions-are-stored",
-    "spec.rollback.automatic": "../../../apps/upgrades.md#roll-back-automatically",
-    "spec.reapplyInterval": "../drift-rules.md#when-drift-is-corrected",
-    "spec.suspend": "../../commands/suspend.md",
-    "spec.additionalManagedTypes": "../deletion-rules.md#namespaces-and-crds",
+    "spec.skipHooks": "../../apps/charts.md#hooks",
+    "spec.runTests": "../../apps/charts.md#tests",
+    "spec.skipCrds": "../../apps/charts.md#crds",
+    "spec.dependencies": "../../apps/order.md#dependencies",
+    "spec.serviceAccountName": "../../operate/teams-components.md",
+    "spec.kubeConfig": "../../apps/other-cluster.md",
+    "spec.adoptionPolicy": "../../apps/drift.md#existing-objects",
+    "spec.updatePolicy": "../../apps/drift.md#how-objects-are-updated",
+    "spec.ignoreFields": "../../apps/drift.md#ignoring-fields",
+    "spec.deletePolicy": "../../apps/deletion.md#keep-objects",
+    "spec.wait": "../../apps/order.md#stop-waiting",
+    "spec.healthCheckExprs": "../../apps/order.md#define-readiness-yourself",
+    "spec.bundledHealthChecks": "../../apps/order.md#objects-of-other-operators",
+    "spec.argoOrder": "../../apps/from-argo.md",
+    "spec.retries": "../../apps/upgrades.md#retry-a-failed-release",
+    "spec.rollback": "../../apps/upgrades.md#keep-a-history",
+    "spec.rollback.automatic": "../../apps/upgrades.md#roll-back-automatically",
+    "spec.reapplyInterval": "../../apps/drift.md",
+    "spec.suspend": "../../incident.md",
+}
+"""The guide that shows a field in use. The links start at spec.md, which has the details of each field."""
+
+STATUS_LINKS = {
     "status.lastHandledReconcileAt": "../annotations.md#on-a-component",
-    "status.processingSince": "../states.md#the-timeout",
-    "status.operation": "../chart-rules.md#install-upgrade-and-delete",
+    "status.processingSince": "../spec.md#spectimeout",
     "status.history": "../../../apps/upgrades.md",
     "status.tests": "../../../apps/charts.md#tests",
     "status.keyFingerprint": "../templates.md#generated-values",
@@ -72,9 +57,9 @@ FIELD_LINKS = {
     "status.staleSource": "../states.md#a-stale-source",
     "status.sinceReady": "../../../operate/monitor.md#what-is-reported",
     "status.state": "../states.md",
-    "status.cluster": "../remote-clusters.md#how-remote-clusters-work",
+    "status.cluster": "../spec.md#speckubeconfig",
     "status.clusterID": "../../../apps/other-cluster.md#if-the-cluster-is-unreachable-or-replaced",
-    "status.sourceRef": _PINNING,
+    "status.sourceRef": "../../../apps/sources.md#pinning-a-version",
     "status.sourceWait": "../states.md#a-server-asks-to-wait",
 }
-"""Each top-level field of the spec needs an entry. An inner field has an entry only if it has a section of its own."""
+"""The page that explains a field. The links start at the page of the kind."""

@@ -1,8 +1,9 @@
-"""Generates the reference pages of the kinds, in Markdown. Called by `files`."""
+"""Generates the reference pages of the kinds, in Markdown. Called by `files`, and for spec.md by `tools.docs`."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from hooks.component.manifests.field_links import FIELD_LINKS
+from hooks.component.manifests.field_links import SPEC_GUIDES, STATUS_LINKS
+from hooks.component.manifests.kinds import served_kinds
 from hooks.component.model.names import API_VERSION
 from hooks.component.model.spec import DURATION_PATTERN, ObjectRef
 from hooks.manifests import ServedKind
@@ -34,6 +35,7 @@ _COMPONENT_EXPLANATION = (
     "The samples in `docs/reference/component-operator/samples` show the other fields."
     " [Annotations](../annotations.md#on-a-manifest) override the policies for single objects."
 )
+_SPEC_NOTE = "[Fields of a Component](../spec.md) has a heading for each field of the spec."
 _BLUEPRINT_EXPLANATION = (
     "[Components](component.md) use a Blueprint as their source. Its deletion waits until no Component uses it."
 )
@@ -69,6 +71,22 @@ def generate_pages(banner: str, kinds: Sequence[ServedKind]) -> dict[str, str]:
     return {**by_name, "README.md": _index_page(banner, kinds)}
 
 
+def describe_component_spec() -> dict[str, str]:
+    """Returns what the CRD says about each field of a Component's spec, by the title of its section in spec.md."""
+    spec = next(kind.spec for kind in served_kinds() if kind.names["kind"] == "Component")
+    sections = {f"spec.{name}": _describe_spec_field(spec, name) for name in spec["properties"]}
+    return sections | {"Shared types": _describe_shared_types(spec)}
+
+
+def _describe_spec_field(spec: Schema, name: str) -> str:
+    path, node = f"spec.{name}", spec["properties"][name]
+    summary = f"Type: {_describe_value(spec, name, 'spec')}."
+    if path in SPEC_GUIDES:
+        summary += f" See [the guide]({SPEC_GUIDES[path]})."
+    inner_fields = "\n".join(_list_fields(node, path, SPEC_GUIDES))
+    return "\n\n".join(filter(None, (node["description"], summary, inner_fields)))
+
+
 def _index_page(banner: str, kinds: Sequence[ServedKind]) -> str:
     rows = ([_link(kind), f"`{kind.names['plural']}`", kind.spec["description"]] for kind in kinds)
     text = f"All kinds are namespaced and belong to `{API_VERSION}`."
@@ -82,16 +100,17 @@ def _page_of(banner: str, kind: ServedKind) -> str:
     match kind.names["kind"]:
         case "Component":
             example = kind.samples["minimal"] | {"spec": _EXAMPLE_SPEC}
-            sections["Example"], links = example_section(example, "web", _COMPONENT_EXPLANATION), FIELD_LINKS
+            sections["Example"] = example_section(example, "web", _COMPONENT_EXPLANATION)
+            sections["Spec"] = _SPEC_NOTE
+            links = STATUS_LINKS
         case "Blueprint":
             sections["Example"] = example_section(kind.samples["full"], "shop", _BLUEPRINT_EXPLANATION)
+            sections["Spec"] = _describe_fields("spec", kind.spec, links)
         case _:
             sections["Details"] = _VERSION_NOTE
-    sections["Spec"] = _describe_fields("spec", kind.spec, links)
+            sections["Spec"] = _describe_fields("spec", kind.spec, links)
     if kind.status is not None:
         sections["Status"] = _describe_status(kind.names["singular"], kind.status, links)
-    if shared_types := _describe_shared_types(kind.spec):
-        sections["Shared types"] = shared_types
     sections["Columns"] = f"`kubectl get` shows {describe_columns(column_rows(kind))}."
     return kind_page(banner, API_VERSION, kind, sections)
 
@@ -159,14 +178,12 @@ def _describe_value(parent: Schema, name: str, part: str) -> str:
 
 
 def _describe_shared_types(spec: Schema) -> str:
-    """Describes the types that several fields have, if this spec uses them."""
-    nodes, sections = [node.get("items", node) for _, node, _ in iter_fields(spec)], []
-    if reference := next(filter(_is_reference, nodes), None):
-        fields = "\n".join(_list_item(reference, name, "spec") for name in reference["properties"])
-        sections.append(f"### Reference\n\n{fields}")
-    if any(map(_is_duration, nodes)):
-        sections.append(f"### Duration\n\nA string such as `90s` or `1h30m` that matches `{DURATION_PATTERN}`.")
-    return "\n\n".join(sections)
+    """Describes the types that several fields have."""
+    nodes = (node.get("items", node) for _, node, _ in iter_fields(spec))
+    reference = next(filter(_is_reference, nodes))
+    fields = "\n".join(_list_item(reference, name, "spec") for name in reference["properties"])
+    duration = f"A string such as `90s` or `1h30m` that matches `{DURATION_PATTERN}`."
+    return f"### Reference\n\n{fields}\n\n### Duration\n\n{duration}"
 
 
 def _is_reference(node: Schema) -> bool:
