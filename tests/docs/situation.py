@@ -41,7 +41,7 @@ Setup = Callable[[System], Awaitable[str | Subject]]
 class Situation(NamedTuple):
     title: str
     reason: str
-    """The reason of the condition Ready."""
+    """The reason of `condition`."""
     setup: Setup
     must_name: str = ""
     """The object or field that the message must name."""
@@ -49,6 +49,7 @@ class Situation(NamedTuple):
     """A part of the message, to wait for if the reason alone does not identify the situation."""
     within: float = 60.0
     options: Mapping[str, Any] = MappingProxyType({})  # for `running_system`
+    condition: str = "Ready"
 
 
 class Report(NamedTuple):
@@ -72,18 +73,18 @@ async def run_situation(situation: Situation) -> Report:
         result = await situation.setup(system)
         subject = Subject(result, kinds.name(result)) if isinstance(result, str) else result
         await system.until(lambda: _is_reported(system, subject, situation), within=situation.within, every=0.1)
-        return report(await system.get(*subject) or {})
+        return report(await system.get(*subject) or {}, situation.condition)
 
 
 async def _is_reported(system: System, subject: Subject, situation: Situation) -> bool:
-    found = report(await system.get(*subject) or {})
+    found = report(await system.get(*subject) or {}, situation.condition)
     return found.reason == situation.reason and situation.must_contain in found.message
 
 
-def report(item: Object) -> Report:
+def report(item: Object, condition_type: str = "Ready") -> Report:
     status = item.get("status") or {}
     stalled = condition(item, "Stalled").get("status") == "True"
-    reason = str(condition(item, "Ready").get("reason"))
+    reason = str(condition(item, condition_type).get("reason"))
     return report_of(status, str(status.get("phase")), reason, status.get("message", ""), stalled=stalled)
 
 
