@@ -71,7 +71,6 @@ nav:
           - reference/annotations.md
           - reference/phases.md
           - reference/server-rules.md
-          - reference/backup-rules.md
           - reference/deletion-rules.md
           - reference/adoption-rules.md
           - reference/go-operator-differences.md

@@ -53,6 +53,11 @@ _EXAMPLES = {
         " [Aruba's sources disagree](../../background/aruba-api.md#14-reports-from-the-live-cloud) on whether the live"
         " cloud can grow a volume.",
     ),
+    "Backup": PageExample(
+        "shop-backup",
+        "Velero and other tools also have kinds named Backup or Snapshot. With kubectl, use the short names `arubkp`"
+        " and `arusnap` for the operator's kinds, and a name such as `backups.velero.io` for the others.",
+    ),
     "DBaaS": PageExample(
         "shop-dbaas",
         "This creates a MySQL server with 20 GB of storage and no public address. An application also needs"
@@ -94,18 +99,19 @@ _REFERENCES = "../manifests.md#references"
 _ZONES = "../catalog.md#regions-and-zones"
 _SCALING = "../../cloud/kubernetes.md#3-scale-and-upgrade"
 _RULE_CHANGE = "../../cloud/networks.md#2-change-the-rule"
-_VOLUME_FROM_COPY = "../../cloud/backups.md#2-restore-into-a-new-volume"
+_VOLUME_FROM_COPY = "#specsnapshotreference-and-specbackupreference"
 FIELD_LINKS = {
     "tenant": "../manifests.md#tenants",
     "tags": "../manifests.md#names-and-tags",
     "region": _ZONES,
     "zone": _ZONES,
     "connectionSecret": "../manifests.md#connection-secrets",
-    "BackupSchedule.schedule": "../backup-rules.md#when-a-schedule-runs",
-    "BackupSchedule.timeZone": "../backup-rules.md#when-a-schedule-runs",
-    "BackupSchedule.keep": "../backup-rules.md#when-a-schedule-deletes-a-copy",
-    "BackupSchedule.template": "../../cloud/backups.md#how-schedules-work",
-    "BackupSchedule.template.spec.retentionDays": "../backup-rules.md#when-a-schedule-deletes-a-copy",
+    "Backup.type": "#spectype",
+    "BackupSchedule.schedule": "#specschedule",
+    "BackupSchedule.timeZone": "#spectimezone",
+    "BackupSchedule.keep": "#speckeep",
+    "BackupSchedule.template": "#spectemplate",
+    "BackupSchedule.template.spec.retentionDays": "../../cloud/backups.md#how-schedules-work",
     "BlockStorage.sizeGB": "../catalog.md#storage",
     "BlockStorage.type": "../catalog.md#storage",
     "BlockStorage.billingPeriod": "../catalog.md#storage",

@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
 from hooks.aruba.manifests.crd import describe_kind, schedule_kind, spec_schema
 from hooks.aruba.manifests.page_guidance import example_of, link_field
+from hooks.aruba.manifests.page_notes import notes_of
 from hooks.aruba.manifests.samples import samples, shorten_references
 from hooks.aruba.manifests.schedule import schedule_page
 from hooks.aruba.manifests.text import BANNER
@@ -174,6 +175,7 @@ def _kind_page(catalog: Catalog, kind: Kind, tables: Tables, common: Tables) -> 
         "Example": _example_section(kind),
         "Details": _describe_relations(catalog, kind),
         "Spec": spec,
+        **notes_of(str(kind)),
         "Status": _status_section(kind, own),
     }
     return pages.kind_page(BANNER, API_VERSION, describe_kind(kind), sections)
@@ -235,7 +237,7 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
             f" {minutes:.0f} minutes.{exception}"
         )
     if kind.overwrites:
-        facts.append("The restore [runs at most once](../backup-rules.md#allowing-a-restore).")
+        facts.append("The restore [runs at most once](../annotations.md#allow-restore).")
     elif not kind.recreate:
         facts.append(
             "If the resource disappears from the cloud, it is [not recreated by default](../annotations.md#policies)."

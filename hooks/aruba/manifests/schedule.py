@@ -1,6 +1,7 @@
 """The CRD and the reference page of BackupSchedule, the one kind that has no cloud resource."""
 
 from hooks.aruba.manifests.page_guidance import SCHEDULE_EXPLANATION, link_field
+from hooks.aruba.manifests.page_notes import notes_of
 from hooks.aruba.manifests.text import BANNER
 from hooks.aruba.model.phases import API_VERSION
 from hooks.aruba.schedules.cron import EXPRESSION_PATTERN, EXPRESSION_RULE
@@ -72,6 +73,7 @@ def schedule_page(kind: ServedKind) -> str:
         "Details": f"- To use this kind, [enable the group](../../operate/install.md#enable-more-kinds) "
         f"`{SCHEDULE_GROUP}`.",
         "Spec": pages.markdown_table(pages.STATUS_TITLES, spec_rows),
+        **notes_of(SCHEDULE.kind),
         "Status": pages.markdown_table(pages.STATUS_TITLES, status_rows),
     }
     return pages.kind_page(BANNER, API_VERSION, kind, sections)

@@ -1,0 +1,98 @@
+"""The sections below the table of a kind's spec, for facts that are too long for the description in the CRD."""
+
+_SCHEDULE = {
+    "spec.schedule": """
+The schedule has the syntax of a Kubernetes CronJob, including the names of days and months, and `?`. If you restrict
+both the day of the month and the day of the week, the schedule runs on days that match either field. A step such as
+`*/2` counts as a restriction.
+
+The syntax differs from a CronJob in these points:
+
+- The minute must be a single number, and the only macros are `@hourly`, `@daily`, `@weekly` and `@monthly`.
+- As the day of the month, `L` is the last day, and `LW` is the last weekday.
+- As the day of the week, `7` is Sunday, `5L` is the last Friday of the month, and `5#2` is the second Friday.
+
+A new schedule first runs at its next scheduled time. A run starts even if the previous copy is unfinished. If the
+schedule has missed runs, because of an outage, a suspension or a missing source, it runs once to catch up.
+""",
+    "spec.timeZone": """
+Unlike a CronJob, a schedule neither skips nor repeats a run when daylight saving time changes. If the scheduled time is
+skipped, the schedule runs right after the skipped hour. If the time occurs twice, the schedule runs only once, unless
+its hour is `*`.
+""",
+    "spec.keep": """
+A schedule deletes a complete copy when there are `keep` newer complete copies of the same volume or database. Copies
+from [`run-at`](../annotations.md#annotations-for-one-object) count too. If a copy has failed or has not started, the
+schedule deletes it after the next run.
+
+**Protecting the source or the Namespace does not stop a schedule from deleting old copies.** To keep a copy, set
+`deletion-protection` on the copy itself, or remove its label `arubacloud.com/schedule`. The cloud still deletes a
+Backup when its `retentionDays` end.
+
+The schedule also keeps some other old copies, such as a copy that a restore needs, or the copies of a database that was
+dropped and created again. These copies are still billed, and `status.message` names them.
+""",
+    "spec.template": """
+The copies are ordinary objects in the schedule's Namespace, and its Backups are always `Full`. Anybody who may create a
+schedule can use it to create and delete copies in that Namespace.
+
+| Copy | Name |
+|---|---|
+| From a scheduled run | The schedule's name and the scheduled time in UTC, as in `nightly-20260702-0030` |
+| From `run-at` | The schedule's name, `run` and a hash, as in `nightly-run-3e7ebeb6f` |
+
+If the source's Project is in another Namespace, the copy's name in the cloud also has a prefix, which is a hash of the
+schedule's Namespace.
+
+Deleting a schedule keeps its copies, and a later schedule with the same name continues with them. To rename a schedule,
+give the new schedule the annotation [`moved-from`](../annotations.md#moved-from).
+""",
+    "Failed runs": """
+A failed run sets the condition `LastRunFailed`, with the reason [`CopyFailed`](../messages.md#copyfailed),
+[`Overdue`](../messages.md#overdue) or `KubernetesRefused`. It does not change `Ready`, so a failed backup does not
+block a deployment that waits for the schedule.
+""",
+}
+_BACKUP = {
+    "spec.type": """
+An `Incremental` backup needs all backups back to the last complete `Full` backup, so the operator deletes none of these
+while it exists. **The cloud still deletes each backup when its retention ends.**
+""",
+}
+_VOLUME = {
+    "spec.snapshotReference and spec.backupReference": """
+The new volume gets the copy's `status.sizeGB`, or its own `spec.sizeGB` if that is larger. A Backup has no
+`status.sizeGB` if its volume was already gone when the operator first saw the backup. **In that case, set `spec.sizeGB`
+yourself.**
+
+If you remove the reference from the manifest, add the volume's real size as `sizeGB`. The manifest then still matches
+the volume if you [restore the objects from Git](../../operate/restore-cloud.md).
+""",
+    "Deleting a volume that has copies": """
+The deletion waits with the reason `InUse`. **It continues as soon as the last Snapshot or Backup object of the volume
+is gone**, unless you [cancel the deletion](../../cloud/deletion.md#cancel-a-deletion). Copies that have no object stop
+the deletion with [`SnapshotsExist`](../messages.md#snapshotsexist) or [`BackupsExist`](../messages.md#backupsexist).
+""",
+}
+_DATABASE_RESTORE = {
+    "The result of a restore": """
+The cloud's API reports neither the progress nor the result of a database restore. The object becomes Ready when the
+cloud has accepted the request, and the DBaaS and the backup are ready again. **Ready does not prove that the data is
+back**, so check the data.
+
+If the cloud answers with an error, or the response is lost, the object reports
+[`MayHaveRun`](../messages.md#mayhaverun). Deleting a DBaaSRestore deletes no data, and does not stop a running restore.
+""",
+}
+
+_NOTES = {
+    "Backup": _BACKUP,
+    "BackupSchedule": _SCHEDULE,
+    "BlockStorage": _VOLUME,
+    "DBaaSRestore": _DATABASE_RESTORE,
+}
+
+
+def notes_of(kind: str) -> dict[str, str]:
+    """Returns the Markdown below each heading. A heading that names a field needs a link in `page_guidance`."""
+    return {title: text.strip() for title, text in _NOTES.get(kind, {}).items()}
