@@ -70,7 +70,6 @@ nav:
           - reference/manifests.md
           - reference/annotations.md
           - reference/phases.md
-          - reference/server-rules.md
           - reference/deletion-rules.md
           - reference/adoption-rules.md
           - reference/go-operator-differences.md

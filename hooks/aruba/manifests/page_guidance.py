@@ -98,7 +98,10 @@ SCHEDULE_EXPLANATION = (
 _REFERENCES = "../manifests.md#references"
 _ZONES = "../catalog.md#regions-and-zones"
 _SCALING = "../../cloud/kubernetes.md#3-scale-and-upgrade"
-_RULE_CHANGE = "../../cloud/networks.md#2-change-the-rule"
+_RULE_CHANGE = "#changing-a-rule"
+_REPLACEMENT = "#specresizepolicy-and-specrebuildpolicy"
+_USER_DATA = "#specuserdata-and-specuserdatafrom"
+_LAST_RUN = "#specuntil-and-specat"
 _VOLUME_FROM_COPY = "#specsnapshotreference-and-specbackupreference"
 FIELD_LINKS = {
     "tenant": "../manifests.md#tenants",
@@ -120,12 +123,13 @@ FIELD_LINKS = {
     "BlockStorage.snapshotReference": _VOLUME_FROM_COPY,
     "BlockStorage.backupReference": _VOLUME_FROM_COPY,
     "CloudServer.flavorName": "../catalog.md#flavors",
-    "CloudServer.resizePolicy": "../../cloud/servers.md#how-a-server-is-replaced",
-    "CloudServer.rebuildPolicy": "../../cloud/servers.md#how-a-server-is-replaced",
+    "CloudServer.resizePolicy": _REPLACEMENT,
+    "CloudServer.rebuildPolicy": _REPLACEMENT,
+    "CloudServer.bootVolumeReference": "#specbootvolumereference",
     "CloudServer.dataVolumeReferences": "../phases.md#a-server-with-a-missing-data-volume",
     "CloudServer.powerState": "../../cloud/how-it-works.md#changes-and-drift",
-    "CloudServer.userData": "../../cloud/servers.md#pass-user-data-from-a-secret",
-    "CloudServer.userDataFrom": "../../cloud/servers.md#pass-user-data-from-a-secret",
+    "CloudServer.userData": _USER_DATA,
+    "CloudServer.userDataFrom": _USER_DATA,
     "DBaaS.engine": "../catalog.md#databases",
     "DBaaS.flavorName": "../catalog.md#databases",
     "DBaaSUser.passwordFrom": "../../cloud/database.md#change-the-password",
@@ -135,6 +139,8 @@ FIELD_LINKS = {
     "KaaS.nodePools.flavorName": "../catalog.md#kubernetes-clusters",
     "KaaS.nodePools.zone": _ZONES,
     "KaaS.deleteLoadBalancerIPs": "../../cloud/deletion.md#what-the-cloud-leaves-behind",
+    "ScheduledJob.until": _LAST_RUN,
+    "ScheduledJob.at": _LAST_RUN,
     "SecurityRule.protocol": _RULE_CHANGE,
     "SecurityRule.port": _RULE_CHANGE,
     "SecurityRule.direction": _RULE_CHANGE,

@@ -84,12 +84,68 @@ If the cloud answers with an error, or the response is lost, the object reports
 [`MayHaveRun`](../messages.md#mayhaverun). Deleting a DBaaSRestore deletes no data, and does not stop a running restore.
 """,
 }
+_SERVER = {
+    "spec.resizePolicy and spec.rebuildPolicy": """
+These policies allow [the replacement of the server](../../cloud/servers.md#how-a-server-is-replaced). Only an edit of
+the spec starts a replacement, and reverting a commit counts as an edit. The operator does not rebuild a server when the
+contents of the Secret in `userDataFrom` change, or when a referenced object is renamed with `moved-from`.
+
+The server must have neither `deletion-protection` nor `delete-policy: orphan`, and an adopted server needs
+`delete-policy: delete`. Its spec must name everything that is attached to it. Until these and the other checks pass,
+the old server keeps running, and the object reports [`ResizeBlocked`](../messages.md#resizeblocked).
+
+| Of the old server | The new server |
+|---|---|
+| Volumes, networks and addresses | It gets all that the spec names. A replacement deletes no volume and no address. |
+| Tags | It gets the tags of the spec, and those that somebody added in Aruba's console. |
+| Power state | If the old server was off and the spec has no `powerState`, it starts and is then switched off. |
+| ScheduledJobs | They are created again. An adopted job is replaced only if its object has `delete-policy: delete`. |
+| Private address | It may get another address. |
+| A monthly or yearly billing period | It gets the default period, so prepaid time may be lost. |
+
+> [!WARNING]
+> The volumes and the address are free between the deletion of the old server and the creation of the new server. An
+> object that waits for one of them may take it, and a waiting VolumeRestore then overwrites the volume.
+
+The annotations `suspend` and `mode: observe` pause a replacement at any step, **even while no server exists**.
+""",
+    "spec.bootVolumeReference": """
+If you rename the boot volume without [`moved-from`](../../cloud/rename.md), and the server has
+`rebuildPolicy: Replace`, **the server is rebuilt on a new disk**. If both volumes have the same image or source, the
+operator first sets `deletion-protection` on the old volume, unless that volume has the annotation or the setting
+`confirm-deletion` is on. Revert the commit to return to the old volume.
+""",
+    "spec.userData and spec.userDataFrom": """
+Write plain text, which the operator encodes in base64. We have not tested this encoding against the real cloud. User
+data never appears in a status, a log, an Event or the output of `plan`. If it contains passwords,
+[pass it from a Secret](../../cloud/servers.md#pass-user-data-from-a-secret).
+""",
+}
+_RULE = {
+    "Changing a rule": """
+The operator [creates the new rule, and then deletes the old rule](../../cloud/networks.md#2-change-the-rule). But the
+cloud may refuse the new rule while the old rule has the same name, or the same direction, protocol and port. If the
+cloud keeps reporting such a conflict, the operator deletes the old rule after two minutes. It waits five minutes if
+only the text of the error suggests a duplicate.
+
+**The traffic is then blocked until the cloud accepts the new rule.** If the real cause was something else, such as an
+invalid port, correct or revert the edit.
+""",
+}
+_JOB = {
+    "spec.until and spec.at": """
+After the last run, the object stays Ready, and the operator does not create the job again.
+""",
+}
 
 _NOTES = {
     "Backup": _BACKUP,
     "BackupSchedule": _SCHEDULE,
     "BlockStorage": _VOLUME,
+    "CloudServer": _SERVER,
     "DBaaSRestore": _DATABASE_RESTORE,
+    "ScheduledJob": _JOB,
+    "SecurityRule": _RULE,
 }
 
 
