@@ -135,7 +135,6 @@ nav:
           - reference/installation.md
           - reference/upgrade-notes.md
           - reference/strict.md
-          - reference/team-rules.md
           - reference/notifications.md
           - reference/security.md
           - Aruba Cloud operator:
