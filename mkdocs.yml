@@ -71,7 +71,6 @@ nav:
           - reference/annotations.md
           - reference/phases.md
           - reference/deletion-rules.md
-          - reference/adoption-rules.md
           - reference/go-operator-differences.md
   - Applications:
       - Tutorial: apps/tutorial.md
