@@ -70,7 +70,6 @@ nav:
           - reference/manifests.md
           - reference/annotations.md
           - reference/phases.md
-          - reference/deletion-rules.md
           - reference/go-operator-differences.md
   - Applications:
       - Tutorial: apps/tutorial.md

@@ -88,6 +88,11 @@ _EXAMPLES = {
         " raise `nodes` or `kubernetesVersion`.",
         ("connectionSecret",),
     ),
+    "ContainerRegistry": PageExample(
+        "shop-registry",
+        "The [samples](../manifests.md#samples) `shop-https-in` and `shop-traffic-out` show the two rules that the"
+        " security group needs.",
+    ),
     "KeyPair": PageExample("ops-laptop"),
 }
 SCHEDULE_EXPLANATION = (
@@ -130,6 +135,7 @@ FIELD_LINKS = {
     "CloudServer.powerState": "../../cloud/how-it-works.md#changes-and-drift",
     "CloudServer.userData": _USER_DATA,
     "CloudServer.userDataFrom": _USER_DATA,
+    "ContainerRegistry.volumeReference": "#specvolumereference",
     "DBaaS.engine": "../catalog.md#databases",
     "DBaaS.flavorName": "../catalog.md#databases",
     "DBaaSUser.passwordFrom": "../../cloud/database.md#change-the-password",

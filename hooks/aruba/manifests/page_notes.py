@@ -121,6 +121,12 @@ data never appears in a status, a log, an Event or the output of `plan`. If it c
 [pass it from a Secret](../../cloud/servers.md#pass-user-data-from-a-secret).
 """,
 }
+_REGISTRY = {
+    "spec.volumeReference": """
+We do not know whether the cloud deletes the volume together with the registry. If the volume is protected, adopted or
+kept, the deletion of the registry therefore waits for a confirmation. Copy the images elsewhere first.
+""",
+}
 _RULE = {
     "Changing a rule": """
 The operator [creates the new rule, and then deletes the old rule](../../cloud/networks.md#2-change-the-rule). But the
@@ -143,6 +149,7 @@ _NOTES = {
     "BackupSchedule": _SCHEDULE,
     "BlockStorage": _VOLUME,
     "CloudServer": _SERVER,
+    "ContainerRegistry": _REGISTRY,
     "DBaaSRestore": _DATABASE_RESTORE,
     "ScheduledJob": _JOB,
     "SecurityRule": _RULE,
