@@ -21,6 +21,7 @@ from hooks.common.webhook_api.requests import Parent
 from hooks.component.engine.read.digest import digest
 from hooks.component.engine.report.outcome import (
     RETRY_DELAY,
+    NextPass,
     Outcome,
     Result,
     deletion_pending,
@@ -71,12 +72,12 @@ class BackoffTracker:
         if isinstance(result, KubeFailure) and result.permanent:
             result = request_refused(result, parent.metadata.namespace or "")
         if isinstance(result, Outcome):
-            if not result.throttled:
+            if not result.next_pass.throttled:
                 self._backoffs.pop(parent.metadata.uid, None)
                 return result
-            wait: float = self.record_failure(parent, result.throttled).retry_after
+            wait: float = self.record_failure(parent, result.next_pass.throttled).retry_after
             result = result.with_sentences(after=self._next_attempt(wait)) if wait > REPORT_AFTER else result
-            return result._replace(requeue_after=wait)
+            return result.merge(NextPass(after=wait))
         reply = self.record_failure(parent, result)
         failing_for = self._clock.monotonic() - self._backoffs[parent.metadata.uid].since
         if failing_for < REPORT_AFTER and reply.retry_after <= REPORT_AFTER:

@@ -12,7 +12,7 @@ from hooks.component.engine.act.rollout import Rollout
 from hooks.component.engine.decide.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome
+from hooks.component.engine.report.outcome import AT_ONCE, REQUEUE_NOW, RETRY_DELAY, Outcome, StatusChanges
 from hooks.component.model.helm import TEST
 from hooks.component.model.messages import join_messages
 from hooks.component.model.status import HookResult, RequestedTests, State
@@ -25,7 +25,7 @@ _MAX_MESSAGE_LENGTH = 1000
 async def handle_test_request(component: Component, desired: Desired, outcome: Outcome, rollout: Rollout) -> Outcome:
     """Continues the requested tests, or cleans up after earlier ones. `outcome` is that of a finished operation."""
     request, last = component.test_request, component.status.tests
-    component = component._replace(hooks=outcome.hooks or ())
+    component = component._replace(hooks=outcome.changes.hooks or ())
     event = HookEvent(TEST, desired.operation.revision, (), component.uid, component.timeout)
     if last is None or last.request != request:
         return await _clean_up(component, event, outcome, rollout)
@@ -40,7 +40,7 @@ async def handle_test_request(component: Component, desired: Desired, outcome: O
         if not error.failure.permanent:
             raise
         return _with_result(outcome, last, HookResult.FAILED, error.failure.text)
-    outcome = outcome._replace(hooks=plan.inventory)
+    outcome = outcome.merge(StatusChanges(hooks=plan.inventory))
     if plan.faults:
         return _with_result(outcome, last, HookResult.FAILED, join_messages(plan.faults).cause)
     return _with_result(outcome, last, HookResult.SUCCEEDED, "") if plan.done else _continue_soon(outcome, plan)
@@ -52,17 +52,18 @@ async def _clean_up(component: Component, event: HookEvent, outcome: Outcome, ro
         plan = await rollout.run_hooks(component, event._replace(timeout=timedelta()))
         if not plan.done:
             return _continue_soon(outcome, plan)
-        outcome = outcome._replace(hooks=tuple(item for item in component.hooks if not item.is_test))
+        outcome = outcome.merge(StatusChanges(hooks=tuple(item for item in component.hooks if not item.is_test)))
     if component.test_request:
-        return outcome._replace(tests=RequestedTests(request=component.test_request), requeue_after=REQUEUE_NOW)
+        return outcome.merge(StatusChanges(tests=RequestedTests(request=component.test_request)), AT_ONCE)
     return outcome
 
 
 def _with_result(outcome: Outcome, tests: RequestedTests, result: HookResult, message: str) -> Outcome:
     text = one_line(capitalize(message), _MAX_MESSAGE_LENGTH) or None
-    return outcome._replace(tests=tests.model_copy(update={"result": result, "message": text}))
+    return outcome.merge(StatusChanges(tests=tests.model_copy(update={"result": result, "message": text})))
 
 
 def _continue_soon(outcome: Outcome, plan: Plan) -> Outcome:
     delay = REQUEUE_NOW if plan.must_store else RETRY_DELAY if plan.faults else POLL_DELAY
-    return outcome._replace(requeue_after=min(delay, outcome.requeue_after or delay), throttled=plan.throttled)
+    after = min(delay, outcome.next_pass.after or delay)
+    return outcome._replace(next_pass=outcome.next_pass._replace(after=after, throttled=plan.throttled))

@@ -21,7 +21,8 @@ async def withdraw_consents(component: Component, outcome: Outcome, ports: Ports
     Only this pass sees that change, so a failure ends it before its status is stored.
     """
     dropped = {item.key for item in component.status.inventory if not item.is_needed}
-    returned = {token_subject(item.key) for item in outcome.inventory or () if item.is_needed and item.key in dropped}
+    inventory = outcome.changes.inventory or ()
+    returned = {token_subject(item.key) for item in inventory if item.is_needed and item.key in dropped}
     tokens = confirmed_tokens(component)
     remaining = [token for token in tokens if token.removeprefix("keep:").rpartition("@")[0] not in returned]
     if remaining == tokens:

@@ -88,8 +88,8 @@ def _rules_by_name(kind: ApiResource, names: Iterable[ComponentName]) -> Iterato
 
 def is_wait_watched(component: Component, outcome: Outcome, call: SyncCall) -> bool:
     """Says whether Metacontroller watches all unready objects. That saves polls, each of which reads all objects."""
-    unwatched = (item for item in outcome.unready if f"{item.kind}.{item.api_version}" not in call.related)
-    return bool(outcome.unready) and all(_is_decorated(item, component, call) for item in unwatched)
+    unwatched = (item for item in outcome.next_pass.unready if f"{item.kind}.{item.api_version}" not in call.related)
+    return bool(outcome.next_pass.unready) and all(_is_decorated(item, component, call) for item in unwatched)
 
 
 def _is_decorated(item: Item, component: Component, call: SyncCall) -> bool:
@@ -114,14 +114,14 @@ def poll_delays(component: Component, outcome: Outcome, call: SyncCall, now: dat
         elif wakes and component.status.state is None:
             yield SECOND_PASS_DELAY
     reads_values = component.spec and component.spec.valuesFrom and not component.spec.suspend
-    if outcome.follows_config or (reads_values and not component.deleting):
+    if outcome.next_pass.follows_config or (reads_values and not component.deleting):
         yield CONFIG_POLL
     components = related.get(f"{COMPONENT.kind}.{COMPONENT.api_version}", {})
-    if outcome.blockers and components.keys().isdisjoint(outcome.blockers):
+    if outcome.next_pass.blockers and components.keys().isdisjoint(outcome.next_pass.blockers):
         changed_at = max(filter(None, (component.status.lastObservedAt or now, woken_at(component.raw))))
         yield min(max(3 * (now - changed_at).total_seconds(), MIN_BLOCKED_POLL), MAX_BLOCKED_POLL)
-    for item in outcome.inventory or ():
-        if item.key not in outcome.corrects_drift:
+    for item in outcome.changes.inventory or ():
+        if item.key not in outcome.next_pass.corrects_drift:
             continue
         watched_objects = related.get(f"{item.kind}.{item.api_version}", {})
         if item.lastAppliedAt and now < item.lastAppliedAt + 2 * drift.CORRECTION_INTERVAL:  # may be postponed

@@ -28,7 +28,7 @@ from hooks.component.engine.decide.dependencies import (
 from hooks.component.engine.decide.not_waiting import advise_passing_dependency
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import Outcome, deletion_pending, failed, retrying
+from hooks.component.engine.report.outcome import NextPass, Outcome, Progress, deletion_pending, failed, retrying
 from hooks.component.model.messages import join_messages
 from hooks.component.model.names import HAS_DEPENDERS
 from hooks.component.model.resources import COMPONENT
@@ -122,7 +122,7 @@ class DependencyChecker:
         if cycle := find_cycle(name, graph.dependencies):
             text += f". {_describe_cycle(cycle)}: delete all Components in the cycle to remove them"
         message = Message(text, objects=tuple(blocker.object_name for blocker in blockers[:MAX_LISTED]))
-        return deletion_pending(message, component.retry_after)._replace(blockers=tuple(map(str, blockers)))
+        return deletion_pending(message, component.retry_after).merge(NextPass(blockers=tuple(map(str, blockers))))
 
     async def _update_last_graph(self, component: Component, deadline: Deadline) -> DependencyGraph | None:
         """Checks the dependers of a recent listing until one still exists. Returns None if a new listing is needed."""
@@ -204,7 +204,7 @@ def check_dependencies(component: Component, live: LiveDependencies, artifact: A
     if not unmet:
         return None
     all_exist = all(raw and not raw["metadata"].get("deletionTimestamp") for raw in live.values())
-    return retrying(join_messages(unmet), component.retry_after)._replace(waits_for_dependencies=all_exist)
+    return retrying(join_messages(unmet), component.retry_after).merge(Progress(waits_for_dependencies=all_exist))
 
 
 def _describe_cycle(cycle: list[ComponentName]) -> str:

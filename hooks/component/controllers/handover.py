@@ -29,7 +29,7 @@ from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.ownership import OwnerId
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.report.outcome import Outcome
+from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import DROPPED
 from hooks.component.model.policies import DeletePolicy
@@ -121,10 +121,11 @@ async def check_handed_over(
     orphan = {"deletePolicy": DeletePolicy.ORPHAN}  # so that the parent does not count them as deleted with this one
     operation = component.status.operation
     deletions = await forecast_deletion(component, target.client, ports.kube, deadline)
-    return _describe_handover(takers, deletions)._replace(
+    changes = StatusChanges(
         inventory=tuple(item.model_copy(update=orphan) if item.key in takers else item for item in inventory),
         operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
     )
+    return _describe_handover(takers, deletions).merge(changes)
 
 
 def _describe_handover(takers: Mapping[Key, str], deletions: Deletions) -> Outcome:

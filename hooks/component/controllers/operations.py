@@ -35,8 +35,10 @@ from hooks.component.engine.report.outcome import (
     RESTARTING,
     Attempt,
     Outcome,
+    StatusChanges,
     check_cluster_change,
     fault_result,
+    not_started,
 )
 from hooks.component.model.faults import Fault
 from hooks.component.model.names import ROLLBACK
@@ -72,7 +74,7 @@ async def roll_back(
         if inputs.digest != status.processingDigest:
             return RESTARTING
     elif pending_rollback(component) and (digest := component_digest(component.raw, {})) != status.processingDigest:
-        return RESTARTING._replace(attempt=Attempt(digest, status.sourceRef or SourceStatus()))
+        return RESTARTING.merge(StatusChanges(attempt=Attempt(digest, status.sourceRef or SourceStatus())))
     work = continue_rollback(component, inputs, stored, target, ports, deadline)
     return await _run_in_cluster(work, component, target, ports)
 
@@ -100,7 +102,7 @@ async def wait(
         return waiting
     announcement = _announce_change(component, waiting, inputs, stored, target, ports, deadline)
     announced = await or_failure(_run_in_cluster(announcement, component, target, ports))
-    return announced if isinstance(announced, Outcome) and announced.pending_change else waiting
+    return announced if isinstance(announced, Outcome) and announced.changes.pending_change else waiting
 
 
 async def release(
@@ -117,12 +119,7 @@ async def repair(
     """Creates the missing objects of the running version. If that fails, the outcome of the blocked release remains."""
     work = repair_running_version(component, blocked, stored, target, ports, deadline)
     repaired = await or_failure(_run_in_cluster(work, component, target, ports))
-    return repaired if isinstance(repaired, Outcome) and repaired.cannot_start else blocked
-
-
-def not_started(fault: Fault) -> Outcome:
-    """Returns the outcome of a release that has failed before its first object."""
-    return fault_result(fault)._replace(cannot_start=True)
+    return repaired if isinstance(repaired, Outcome) and repaired.progress.cannot_start else blocked
 
 
 async def _run_in_cluster(
@@ -155,10 +152,10 @@ async def _render_and_apply(
     else:
         result = not_started(desired)
     if not isinstance(desired, Fault):
-        inventory = component.status.inventory if result.inventory is None else result.inventory
-        result = result._replace(pending_change=find_pending_change(desired.objects, inventory, inputs.digest))
+        change = find_pending_change(desired.objects, result.inventory_of(component), inputs.digest)
+        result = result.merge(StatusChanges(pending_change=change))
     # Marks the rollback annotation as handled. With a pending request, this pass would have rolled back instead.
-    result = result._replace(handled_rollback=component.annotations.get(ROLLBACK, ""))
+    result = result.merge(StatusChanges(handled_rollback=component.annotations.get(ROLLBACK, "")))
     has_received = any(item.received and item.is_unwritten for item in component.status.inventory)
     if isinstance(desired, Question) and has_received:  # a rollback would prune what the question is about
         return result
@@ -180,6 +177,6 @@ async def _announce_change(
     """
     desired = await or_failure(render_or_ask(component, inputs, stored, target, ports, deadline))
     if not isinstance(desired, Desired | Question):
-        return waiting._replace(pending_change=PendingChange(processingDigest=inputs.digest))
+        return waiting.merge(StatusChanges(pending_change=PendingChange(processingDigest=inputs.digest)))
     change = find_pending_change(desired.objects, component.status.inventory, inputs.digest)
-    return waiting._replace(pending_change=change)
+    return waiting.merge(StatusChanges(pending_change=change))

@@ -7,7 +7,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.engine.decide.parents import must_wait_for_parent, parent_of
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.handover import is_dropped, ready_reason
-from hooks.component.engine.report.outcome import RETRY_DELAY, Outcome, retrying
+from hooks.component.engine.report.outcome import RETRY_DELAY, NextPass, Outcome, Progress, StatusChanges, retrying
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import OperationStage, Reason, State
 
@@ -34,7 +34,7 @@ async def wait_for_parent(component: Component, ports: Ports, deadline: Deadline
         return None
     cause = f"Waiting for Component {name}, which may change this Component from the same source"
     delay = min(max(waited.total_seconds() / 2, MIN_POLL_DELAY), RETRY_DELAY)
-    return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name.object_name,)), delay)
+    return Outcome(State.PROCESSING, Reason.PROCESSING, Message(cause, objects=(name.object_name,)), NextPass(delay))
 
 
 async def wake_parent_after_handover(component: Component, ports: Ports, deadline: Deadline) -> None:
@@ -55,12 +55,12 @@ async def wake_parent_after_handover(component: Component, ports: Ports, deadlin
 def explain_dropped(component: Component, outcome: Outcome) -> Outcome:
     """Replaces the error of a dropped child that has lost its files or its source, usually in the same commit."""
     name = parent_of(component.raw)
-    cannot_render = outcome.state in (State.ERROR, State.PENDING) and outcome.operation is None
+    cannot_render = outcome.state in (State.ERROR, State.PENDING) and outcome.changes.operation is None
     if name is None or not is_dropped(component.raw) or not cannot_render:
         return outcome
     cause = f"Component {name} no longer has this Component in its manifests, and has not deleted it yet"
     waiting = retrying(Message(cause, objects=(name.object_name,)), component.retry_after)
-    return waiting._replace(attempt=outcome.attempt, waits_for_dependencies=True)
+    return waiting.merge(StatusChanges(attempt=outcome.changes.attempt), Progress(waits_for_dependencies=True))
 
 
 def _may_have_other_files(component: Component) -> bool:

@@ -36,8 +36,11 @@ from hooks.component.engine.report.outcome import (
     SUSPENDED,
     Attempt,
     Outcome,
+    Progress,
+    StatusChanges,
     failed,
     fault_result,
+    not_started,
     request_refused,
     with_stale_source,
 )
@@ -87,8 +90,8 @@ async def apply_component(
     except RequestFailed as error:
         if not error.failure.permanent:
             raise
-        outcome = request_refused(error.failure, component.namespace)._replace(cannot_start=True)
-    if outcome.cannot_start and outcome.state is not State.PROCESSING:  # such a pass is repeated in a moment
+        outcome = request_refused(error.failure, component.namespace).merge(Progress(cannot_start=True))
+    if outcome.progress.cannot_start and outcome.state is not State.PROCESSING:  # such a pass is repeated in a moment
         outcome = await operations.repair(component, outcome, stored, target, ports, deadline)
     return explain_dropped(component, outcome)
 
@@ -112,7 +115,7 @@ async def _roll_back_or_release(
         if rolled_back is not None:
             return _with_source(rolled_back, component, inputs) if isinstance(inputs, Inputs) else rolled_back
     if not isinstance(inputs, Inputs):
-        return operations.not_started(checked(inputs))  # `checked` raises the failure of a request
+        return not_started(checked(inputs))  # `checked` raises the failure of a request
 
     outcome = await operations.wait(component, inputs, dependencies, stored, target, ports, deadline)
     if outcome is None:
@@ -131,4 +134,4 @@ def _with_source(outcome: Outcome, component: Component, inputs: Inputs) -> Outc
     if stale and stale.fetch is not Fetch.ROUTINE:
         cause = Message(stale.text, objects=source_objects(component.namespace, component.spec.sourceRef))
         outcome = with_stale_source(outcome, cause, stale.revision, stale.outdated, stale.fetch is Fetch.FAILED)
-    return outcome._replace(attempt=Attempt(inputs.digest, inputs.source.status))
+    return outcome.merge(StatusChanges(attempt=Attempt(inputs.digest, inputs.source.status)))

@@ -19,7 +19,7 @@ from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.read.helm_hooks import SplitManifests, read_objects
 from hooks.component.engine.read.validation import read_defaults
-from hooks.component.engine.report.outcome import Outcome
+from hooks.component.engine.report.outcome import Outcome, StatusChanges
 from hooks.component.model.faults import Fault
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.messages import join_messages
@@ -39,7 +39,7 @@ async def repair_running_version(
     owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
     live = await read_live_objects(records, {}, owner, resources, target.client, deadline)
     missing = [item for item in records if item.key not in live]
-    stored, problem = blocked.release or component.status.release or StoredRelease(), ""
+    stored, problem = blocked.changes.release or component.status.release or StoredRelease(), ""
     dependents = await _read_dependents(component, missing, stored, release, target, ports, deadline) if missing else {}
     if unstored := [str(item.key) for item in missing if item.key not in dependents]:
         cause = f"the Secret {release_secret_name(component.name)} has no usable manifests of that version"
@@ -52,19 +52,14 @@ async def repair_running_version(
         if plan.faults:
             problem = f"The repair of the running version fails: {join_messages(plan.faults).cause}"
         created = [] if plan.faults else sorted(map(str, dependents))
-        blocked = blocked._replace(
-            workloads=plan.workloads, location=target.location, inventory=_inventory(blocked, component)
-        )
+        changes = StatusChanges(inventory=blocked.inventory_of(component), location=target.location)
+        blocked = blocked._replace(next_pass=blocked.next_pass._replace(workloads=plan.workloads)).merge(changes)
     earlier = component.status.release.repaired if component.status.release else ()
     repaired = tuple(dict.fromkeys((*created, *earlier)))[:MAX_LISTED]
     if repaired:
         blocked = blocked.with_sentences(after=f"Meanwhile, the running version was repaired: {', '.join(repaired)}")
-        blocked = blocked._replace(release=stored.model_copy(update={"repaired": repaired}))
+        blocked = blocked.merge(StatusChanges(release=stored.model_copy(update={"repaired": repaired})))
     return blocked.with_sentences(after=problem)
-
-
-def _inventory(outcome: Outcome, component: Component) -> tuple[Item, ...]:
-    return component.status.inventory if outcome.inventory is None else outcome.inventory
 
 
 def _is_running(item: Item) -> bool:
@@ -75,8 +70,8 @@ def _is_running(item: Item) -> bool:
 
 def _is_hook_running(component: Component, outcome: Outcome) -> bool:
     """A pre hook may delete workloads on purpose."""
-    hooks = component.hooks if outcome.hooks is None else outcome.hooks
-    operation = outcome.operation or component.status.operation
+    hooks = outcome.hooks_of(component)
+    operation = outcome.changes.operation or component.status.operation
     runs = [item.hook for item in hooks if item.hook and operation and item.hook.operation == operation.revision]
     has_failed = any(run.result is HookResult.FAILED for run in runs)
     return not has_failed and any(run.id and run.result is None for run in runs)

@@ -25,7 +25,7 @@ from hooks.component.engine.observe.ownership import OwnerId, is_deleting, is_ow
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL
-from hooks.component.engine.report.outcome import RESTARTING, Outcome
+from hooks.component.engine.report.outcome import RESTARTING, Outcome, StatusChanges
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.names import ROLLBACK
 from hooks.component.model.policies import DeletePolicy
@@ -82,14 +82,15 @@ async def restore_status(
         "keyFingerprint": record.fingerprint,
         "processingDigest": None,
     }
-    return RESTARTING._replace(
-        message=Message("Continuing the stored release of an earlier Component with this name"),
+    changes = StatusChanges(
         inventory=tuple(inventory),
         operation=record.operation if continues else None,
         history=history,
         handled_rollback=component.annotations.get(ROLLBACK, ""),
         restored=fields,
     )
+    message = Message("Continuing the stored release of an earlier Component with this name")
+    return RESTARTING._replace(message=message, changes=changes)
 
 
 def _is_installed(items: Sequence[Item], live: Mapping[Key, Raw]) -> bool:

@@ -174,7 +174,7 @@ class RollbackRun(ReachedRun):
         planned.changes = [change for change in planned.changes if change.key not in unread]
         digests = {item.key: item.digest for item in self._first_inventory() if item.lastAppliedAt}
         records = (item for key, item in self._items.items() if key in unread)
-        kept = {item.key for item in self.outcome.inventory or ()} if self.outcome else set()
+        kept = {item.key for item in self.outcome.changes.inventory or ()} if self.outcome else set()
         affected = [item.key for item in records if item.key not in kept or item.digest != digests.get(item.key)]
         if affected and not planned.unknown:
             names = list_first(sorted(map(str, affected)))

@@ -124,7 +124,7 @@ class ComponentRun:
 
     @property
     def is_held_by_child(self) -> bool:
-        return self.outcome is not None and self.outcome.waits_for_objects and self._observed.awaits_child
+        return self.outcome is not None and self.outcome.progress.waits_for_objects and self._observed.awaits_child
 
     @property
     def depends_on_others(self) -> bool:
@@ -159,7 +159,7 @@ class ComponentRun:
         if outcome is not None and outcome.reason is Reason.SUSPENDED:
             self.is_resumed = self.is_outdated = True
             return True
-        if outcome is None or target is None or not outcome.is_pruning_blocked:
+        if outcome is None or target is None or not outcome.progress.is_pruning_blocked:
             return False
         kinds = await self._read_kinds(target)
         known = len(self._resumed_dependents)
@@ -205,7 +205,7 @@ class ComponentRun:
                 self.raw = _with_consent(component, self.raw, outcome.takeover_token)
             elif outcome.reason is Reason.RETRYING and dependency_names(self.raw) and not self._skipped:
                 self._skipped.append(("Would not start yet", outcome.message))
-            elif outcome.requeue_at is not None:
+            elif outcome.next_pass.at is not None:
                 context.kube.skipped += timedelta(seconds=delay)
             elif delay > REQUEUE_NOW or outcome is DELETED:
                 return outcome
@@ -229,15 +229,15 @@ class ComponentRun:
 
     def _record(self, component: Component, outcome: Outcome) -> float:
         """Stores the result of a pass. Returns the seconds until the next pass."""
-        if outcome.leaves_cluster:
+        if outcome.progress.leaves_cluster:
             remark = "is left in the previous cluster"
             self._left_behind += [_orphan_change(item, remark) for item in component.status.inventory]
-        elif outcome.inventory is not None or self.is_deleted:
+        elif outcome.changes.inventory is not None or self.is_deleted:
             records = (
                 *component.hooks,
-                *(outcome.hooks or ()),
+                *(outcome.changes.hooks or ()),
                 *component.status.inventory,
-                *(outcome.inventory or ()),
+                *(outcome.changes.inventory or ()),
             )
             self._items |= {item.key: item for item in records}
             self._context.kept.update(item.key for item in records if item.keptFor and self.is_deleted)
@@ -252,7 +252,8 @@ class ComponentRun:
             return False
         if outcome.reason is Reason.RETRYING:
             return any(map(self._context.is_unfinished, dependency_names(self.raw)))
-        return outcome.reason is Reason.AWAITING_HANDOVER or (outcome.waits_for_objects and self._observed.awaits_child)
+        awaits_child = outcome.progress.waits_for_objects and self._observed.awaits_child
+        return outcome.reason is Reason.AWAITING_HANDOVER or awaits_child
 
     async def summarize(self, is_explained: Callable[[Key], bool]) -> ComponentPlan:
         """`is_explained` says whether the plan of a child shows if it becomes ready, so that no wait is reported."""
@@ -421,7 +422,7 @@ class ComponentRun:
         self, outcome: Outcome, remaining: Mapping[Key, Raw], deletions: Mapping[Key, Deletion]
     ) -> Iterator[ObjectChange]:
         """Yields the dropped objects that a finished operation has kept for good, or until a confirmation."""
-        recorded = {item.key for item in outcome.inventory or ()}
+        recorded = {item.key for item in outcome.changes.inventory or ()}
         was_needed = {item.key for item in self._first_inventory() if item.is_needed}
         for item in (item for key, item in self._records.items() if key in remaining):
             if item.key not in recorded:
@@ -456,10 +457,10 @@ class ComponentRun:
         return component.status.inventory if isinstance(component, Component) else ()
 
     def _pruned_later(self, outcome: Outcome) -> list[Item]:
-        if outcome.is_pruning_blocked:  # the obstacle names them
+        if outcome.progress.is_pruning_blocked:  # the obstacle names them
             return []
         written = {write.key for write in self.writes}
-        return [item for item in outcome.inventory or () if item.since and item.key not in written]
+        return [item for item in outcome.changes.inventory or () if item.since and item.key not in written]
 
     def _unchanged_manifests(self, rendered: RenderResult) -> dict[Key, Raw]:
         """Returns the manifests that the plan neither changes nor writes. A paused object changes without a write."""
@@ -493,7 +494,7 @@ def _find_held_data(
     outcome: Outcome, deletions: Mapping[Key, Deletion], changes: Iterable[ObjectChange]
 ) -> dict[Key, DataLoss]:
     """Returns the data that was already waiting. It is no change, but a reviewer must not overlook it."""
-    waiting = {item.key for item in outcome.inventory or () if item.since} - {change.key for change in changes}
+    waiting = {item.key for item in outcome.changes.inventory or () if item.since} - {change.key for change in changes}
     return {key: found.loss for key, found in deletions.items() if key in waiting and found.loses_data}
 
 

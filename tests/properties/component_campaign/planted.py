@@ -6,6 +6,7 @@ from typing import Any
 
 from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.decide.protection import Deletion, Verdict
+from hooks.component.engine.report.outcome import StatusChanges
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import OperationStage
 from tests.properties.driver.planted import PlantedFault, always, wrong_result
@@ -22,7 +23,7 @@ def _propagation_from_finalizer(_result: Any, _self: Any, component: Any, *_: An
 
 
 def _with_operation_from_start(outcome: Any, *_: Any) -> Any:
-    return outcome._replace(operation=outcome.operation.with_stage(OperationStage.PRE_HOOKS))
+    return outcome.merge(StatusChanges(operation=outcome.changes.operation.with_stage(OperationStage.PRE_HOOKS)))
 
 
 FAULTS = {

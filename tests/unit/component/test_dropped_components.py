@@ -24,7 +24,7 @@ async def check(*objects, failures=None):
 async def test_a_handover_is_complete_only_if_no_data_remains(remaining, reason):
     outcome = await check(TAKEN, live(remaining))
     assert outcome.reason is reason
-    assert [item.name for item in outcome.inventory if item.deletePolicy == "Orphan"] == ["taken"]
+    assert [item.name for item in outcome.changes.inventory if item.deletePolicy == "Orphan"] == ["taken"]
 
 
 @pytest.mark.parametrize("owner", [OURS, None, owner_id("c2", "home", "other")])

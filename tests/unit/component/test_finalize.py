@@ -132,7 +132,7 @@ async def test_the_component_is_released_only_when_its_objects_are_gone():
     assert await deletion.run() is DELETED
     assert sorted(deletion.cluster.deleted) == ["config", "volume"]
     waiting = await Finalization(live("ConfigMap", deleting=True)).run_without_loss()
-    assert waiting.operation.type == "Delete"
+    assert waiting.changes.operation.type == "Delete"
 
 
 @pytest.mark.parametrize(
@@ -182,7 +182,7 @@ async def test_a_deletion_that_is_blocked_by_a_foreign_object_has_not_begun():
     deletion = Finalization(live(CRD), live("Widget"), others=[live("Widget", "foreign", owner=None)])
     result = await deletion.run_without_loss()
     assert result.reason is Reason.DELETION_BLOCKED
-    assert result.operation is None
+    assert result.changes.operation is None
 
 
 async def test_nothing_is_deleted_in_another_cluster_than_that_of_the_inventory():
@@ -236,9 +236,9 @@ async def test_cascade_orphan_is_stored_for_all_objects_and_cancels_the_delete_h
     deletion = Finalization(others=[HOME, CONFIG], **fields)
     deletion.propagation = Propagation.ORPHAN
     result = await deletion.run_without_loss()
-    records = (*result.inventory, *result.hooks)
+    records = (*result.changes.inventory, *result.changes.hooks)
     assert [item.deletePolicy for item in records] == ["Orphan"] * len(fields.get("records", ()))
-    assert result.operation is None or result.operation.deleteHooksIn == ()
+    assert result.changes.operation is None or result.changes.operation.deleteHooksIn == ()
 
 
 async def test_the_lease_is_deleted_only_after_cascade_orphan_is_stored():
@@ -295,7 +295,7 @@ async def test_cascade_orphan_finishes_in_the_pass_after_it_has_cancelled_the_de
     first = Finalization(status=with_hooks())
     first.propagation = Propagation.ORPHAN
     result = await first.run()
-    second = Finalization(status={"operation": result.operation.model_dump(mode="json")})
+    second = Finalization(status={"operation": result.changes.operation.model_dump(mode="json")})
     second.propagation = Propagation.ORPHAN
     assert await second.run() is DELETED
 
@@ -323,8 +323,8 @@ async def test_delete_hooks_run_once_and_only_if_the_objects_are_deleted(status,
 @pytest.mark.parametrize("failures", [{}, {"get Namespace": FORBIDDEN}])
 async def test_a_pre_delete_hook_comes_before_the_objects(objects, failures):
     result = await Finalization(*objects, status=with_hooks(), failures=failures).run_without_loss()
-    assert [item.name for item in result.hooks] == ["hook"]
-    assert result.operation.stage == "PreHooks"
+    assert [item.name for item in result.changes.hooks] == ["hook"]
+    assert result.changes.operation.stage == "PreHooks"
 
 
 @pytest.mark.parametrize(
@@ -334,16 +334,16 @@ async def test_a_post_delete_hook_comes_after_the_objects_and_before_the_release
     deletion = Finalization(obj, status=with_hooks())
     deletion.stored_hooks = [hook("post-delete")]
     result = await deletion.run()
-    assert result.operation.stage == stage
-    assert [item.name for item in result.hooks] == hooks
+    assert result.changes.operation.stage == stage
+    assert [item.name for item in result.changes.hooks] == hooks
 
 
 async def test_the_end_of_the_hooks_is_stored_before_their_manifests_are_removed():
     deletion = Finalization(status=with_hooks(type="Delete", stage="PostHooks"))
     result = await deletion.run_without_loss()
-    assert result.operation.stage == "Done"
-    assert result.inventory == ()
-    assert result.requeue_after != DELETED.requeue_after
+    assert result.changes.operation.stage == "Done"
+    assert result.changes.inventory == ()
+    assert result.next_pass.after != DELETED.next_pass.after
 
 
 @pytest.mark.parametrize("failures", [{}, {"list Database": UNAVAILABLE}])
@@ -355,7 +355,7 @@ async def test_no_pre_delete_hook_runs_while_an_obstacle_may_stop_the_deletion(f
 
 async def test_the_search_for_obstacles_deletes_nothing_before_the_pre_delete_hook():
     result = await Finalization(live("Server"), status=with_hooks()).run_without_loss()
-    assert result.hooks
+    assert result.changes.hooks
 
 
 @pytest.mark.parametrize("call", ["get Namespace", "read hooks", "discover"])
@@ -399,8 +399,8 @@ async def test_the_custom_object_of_a_hook_joins_the_inventory_so_that_it_keeps_
         live(CRD), others=[widget], records=[record(obj, **FINISHED_RUN) for obj in (widget, CONFIG)]
     )
     result = await deletion.run_without_loss()
-    assert [item.name for item in result.hooks] == ["config"]
-    assert "widget" in [item.name for item in result.inventory]
+    assert [item.name for item in result.changes.hooks] == ["config"]
+    assert "widget" in [item.name for item in result.changes.inventory]
 
 
 async def test_the_component_waits_for_the_cleanup_of_an_unfinished_hook():
@@ -420,35 +420,35 @@ async def test_a_post_delete_hook_does_not_run_in_a_later_pass_that_still_waits_
     deletion = Finalization(live("ConfigMap", deleting=True), status=with_hooks(type="Delete", stage="Objects"))
     deletion.stored_hooks = [hook("post-delete")]
     result = await deletion.run_without_loss()
-    assert result.hooks == ()
-    assert [item.status for item in result.inventory] == ["Terminating"]
+    assert result.changes.hooks == ()
+    assert [item.status for item in result.changes.inventory] == ["Terminating"]
 
 
 async def test_a_blocked_deletion_records_that_its_pre_delete_hooks_are_over():
     deletion = Finalization(live(CRD), others=[HOME, live("Widget", owner=None)], status=with_hooks())
     deletion.stored_hooks = [hook("post-delete")]
     result = await deletion.run_without_loss()
-    assert result.operation.stage == "Objects"
+    assert result.changes.operation.stage == "Objects"
 
 
 async def test_a_new_obstacle_does_not_interrupt_the_pre_delete_hooks():
     deletion = Finalization(live("Server", "a", PROTECTED), status=with_hooks(type="Delete", stage="PreHooks"))
     result = await deletion.run_without_loss()
-    assert [item.name for item in result.hooks] == ["hook"]
+    assert [item.name for item in result.changes.hooks] == ["hook"]
 
 
 async def test_a_new_foreign_object_does_not_block_after_the_objects_are_deleted():
     spec = {"additionalManagedTypes": [{"group": "x.io", "kind": "Widget"}]}
     status = with_hooks(type="Delete", stage="PostHooks")
     result = await Finalization(others=[HOME, live("Widget", owner=None)], spec=spec, status=status).run()
-    assert result.operation.stage == "Done"
+    assert result.changes.operation.stage == "Done"
 
 
 async def test_the_records_of_deleted_objects_are_dropped_while_a_post_delete_hook_runs():
     deletion = Finalization(CONFIG, status=with_hooks())
     deletion.stored_hooks = [hook("post-delete")]
     result = await deletion.run()
-    assert result.inventory == ()
+    assert result.changes.inventory == ()
 
 
 @pytest.mark.parametrize("calls", [["read hooks"], ["list ConfigMap", "get ConfigMap"]])
@@ -472,7 +472,7 @@ async def test_an_object_that_is_both_a_hook_and_a_dependent_gets_no_second_reco
     )
     deletion.stored_hooks = [hook("post-delete")]
     result = await deletion.run_without_loss()
-    assert [item.kind for item in result.inventory] == [CRD, "Widget"]
+    assert [item.kind for item in result.changes.inventory] == [CRD, "Widget"]
 
 
 # Lost permissions
@@ -577,14 +577,17 @@ async def test_all_records_are_kept_during_the_wait_for_a_depending_component():
     deletion = Finalization(CONFIG, VOLUME)
     deletion.dependers = HAS_DEPENDER
     result = await deletion.run_without_loss()
-    assert [item.name for item in result.inventory] == ["config", "volume"]
+    assert [item.name for item in result.changes.inventory] == ["config", "volume"]
 
 
 async def test_all_custom_objects_of_hooks_join_the_inventory():
     widgets = [live("Widget", name, {HOOK_RUN: "1"}) for name in ("first", "second")]
     records = [record(widget, **FINISHED_RUN) for widget in widgets]
     result = await Finalization(live("ConfigMap", deleting=True), live(CRD), others=widgets, records=records).run()
-    assert [item.name for item in result.inventory if item.kind == "Widget" and not item.hook] == ["first", "second"]
+    assert [item.name for item in result.changes.inventory if item.kind == "Widget" and not item.hook] == [
+        "first",
+        "second",
+    ]
 
 
 async def test_each_job_is_released_in_a_terminating_namespace():
@@ -604,7 +607,7 @@ async def test_a_hook_runs_although_the_cached_discovery_lacks_its_kind():
     deletion = Finalization(CONFIG, status=with_hooks())
     deletion.stored_hooks = [hook("pre-delete") | {"apiVersion": "x.io/v1", "kind": "Widget"}]
     result = await deletion.run_without_loss()
-    assert [(item.kind, item.namespace) for item in result.hooks] == [("Widget", "home")]
+    assert [(item.kind, item.namespace) for item in result.changes.hooks] == [("Widget", "home")]
 
 
 # Reverts and hand-overs
@@ -620,7 +623,7 @@ async def test_a_component_that_is_back_in_the_source_of_its_parent_deletes_no_d
 async def test_no_delete_hook_runs_after_another_component_has_taken_over():
     deletion = Finalization(live(PVC, owner=OTHER), status=with_hooks(), labels={DROPPED: "true"})
     result = await deletion.run_without_loss()
-    assert result.operation.deleteHooksIn == ()
+    assert result.changes.operation.deleteHooksIn == ()
     assert "read hooks" not in deletion.cluster.requests
 
 

@@ -82,7 +82,7 @@ async def test_a_restored_component_takes_its_objects_and_its_seed_before_it_ren
     parts = {OBJECTS_KEY: pack_json([record(volume, since=None).model_dump(mode="json")])}
     ports = PassPorts(volume, release_secret(parts, uid="uid-earlier", cluster="c0", fingerprint="a.b"))
     outcome = await apply_component(component(), ports, DEADLINE)
-    assert outcome.restored["keyFingerprint"] == "a.b"
+    assert outcome.changes.restored["keyFingerprint"] == "a.b"
     assert ports.writes == [f"patch {PVC}"]
 
 
@@ -90,14 +90,14 @@ async def test_a_restored_component_takes_its_objects_and_its_seed_before_it_ren
 async def test_a_conflict_with_another_owner_stores_and_runs_nothing(hooks):
     ports = PassPorts(TAKEN)
     outcome = await ports.roll_out(login(), *hooks)
-    assert outcome.cannot_start
+    assert outcome.progress.cannot_start
     assert ports.writes == []
 
 
 async def test_a_rollback_does_not_take_back_an_object_that_has_moved_to_another_component():
     owner = component(spec={"adoptionPolicy": "Always"})
     outcome = await PassPorts(TAKEN).roll_out(login(), owner=owner, during=operation("Objects", rollback={"to": 1}))
-    assert outcome.inventory == ()
+    assert outcome.changes.inventory == ()
 
 
 async def test_a_password_is_not_applied_before_its_seed_is_stored():
@@ -110,8 +110,8 @@ async def test_a_password_is_not_applied_before_its_seed_is_stored():
 async def test_a_hook_that_may_depend_on_a_lookup_is_stored_before_it_runs():
     ports = PassPorts()
     outcome = await ports.roll_out(hook("pre-upgrade"), queries=[("object", "v1", "Secret", "home", "login", "")])
-    assert read_by_digest(ports.get_secret(), outcome.operation.storedHooks)
-    assert outcome.hooks == ()
+    assert read_by_digest(ports.get_secret(), outcome.changes.operation.storedHooks)
+    assert outcome.changes.hooks == ()
     assert ports.writes == ["create Secret"]
 
 
@@ -132,4 +132,5 @@ async def test_a_waiting_component_offers_only_what_a_successful_render_lacks(mo
     owner = component(record(TAKEN, since=None), record(live(PVC, "dropped"), since=None))
     inputs = SimpleNamespace(digest="version")
     outcome = await _announce_change(owner, failed("waiting"), inputs, Release(), ports.target, ports, DEADLINE)
-    assert (outcome.pending_change.dropped, outcome.pending_change.added is not None) == (offered, can_render)
+    change = outcome.changes.pending_change
+    assert (change.dropped, change.added is not None) == (offered, can_render)

@@ -7,7 +7,7 @@ import pytest
 from hooks.common.advice import Message
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.engine.decide.history import combined_digest
-from hooks.component.engine.report.outcome import Outcome
+from hooks.component.engine.report.outcome import Outcome, Progress, StatusChanges
 from hooks.component.model.status import Reason, State
 from tests.unit.component.engine.deletions import EARLIER, NOW, component
 from tests.unit.component.stores.prepared_stores import operation, status
@@ -32,7 +32,7 @@ async def test_a_lasting_error_is_a_failure():
 
 @pytest.mark.parametrize("fields", [{"is_pruning_blocked": True}, {"has_only_older_faults": True}])
 async def test_an_error_that_a_rollback_would_not_end_is_no_failure(fields):
-    assert not await is_retried(ERROR._replace(**fields))
+    assert not await is_retried(ERROR.merge(Progress(**fields)))
 
 
 async def test_an_upgrade_that_is_still_in_progress_has_not_failed():
@@ -40,7 +40,7 @@ async def test_an_upgrade_that_is_still_in_progress_has_not_failed():
 
 
 async def test_an_upgrade_that_this_pass_has_finished_has_not_failed():
-    assert not await is_retried(ERROR._replace(operation=operation("Done", revision=2)))
+    assert not await is_retried(ERROR.merge(StatusChanges(operation=operation("Done", revision=2))))
 
 
 async def test_a_return_to_the_last_ready_revision_is_not_undone():

@@ -5,17 +5,17 @@ import pytest
 from hooks.cli.rollback.progress import RollbackProgress
 from hooks.common.advice import Advice, Message
 from hooks.component.controllers.rollback.messages import with_rollback_status
-from hooks.component.engine.report.outcome import Outcome
+from hooks.component.engine.report.outcome import Outcome, Progress, StatusChanges
 from hooks.component.model.status import Readiness, Reason, State
 from tests.unit.component.engine.deletions import EARLIER, component, live, record
 from tests.unit.component.stores.prepared_stores import operation
 
 UNREADY = record(live("Deployment", "web"), since=None, phase="Ready", status="InProgress", lastAppliedAt=EARLIER)
 PRUNED = record(live("ConfigMap", "new"), phase="Deleting")
-WAITING = Outcome(
-    State.PROCESSING, Reason.PROCESSING, Message("It is not ready"), inventory=(UNREADY,), waits_for_objects=True
+WAITING = Outcome(State.PROCESSING, Reason.PROCESSING, Message("It is not ready")).merge(
+    StatusChanges(inventory=(UNREADY,)), Progress(waits_for_objects=True)
 )
-FAILED = WAITING._replace(state=State.ERROR, reason=Reason.ERROR, waits_for_objects=False)
+FAILED = WAITING._replace(state=State.ERROR, reason=Reason.ERROR, progress=Progress())
 REMOVED = "Removed from the source, but restored or kept by the rollback: Deployment home/web"
 
 
@@ -24,11 +24,11 @@ def report(outcome, stage):
     return with_rollback_status(outcome, rollback, component())
 
 
-@pytest.mark.parametrize("outcome", [WAITING, FAILED._replace(has_only_older_faults=True)])
+@pytest.mark.parametrize("outcome", [WAITING, FAILED.merge(Progress(has_only_older_faults=True))])
 def test_a_finished_rollback_says_so_and_names_what_is_not_ready(outcome):
     result = report(outcome, "Done")
     assert (result.state, result.reason) == (outcome.state, Reason.ROLLED_BACK)
-    assert not result.resets_timeout
+    assert not result.progress.resets_timeout
     expected = f"Rolled back to revision 1, as requested. Not everything is ready: It is not ready. {REMOVED}"
     assert result.message.cause.startswith(expected)
 
@@ -37,7 +37,7 @@ def test_a_finished_rollback_says_so_and_names_what_is_not_ready(outcome):
     ("outcome", "stage", "reason"),
     [
         (WAITING, "Objects", Reason.ROLLING_BACK),
-        (WAITING._replace(inventory=(UNREADY, PRUNED)), "Done", Reason.ROLLING_BACK),
+        (WAITING.merge(StatusChanges(inventory=(UNREADY, PRUNED))), "Done", Reason.ROLLING_BACK),
         (FAILED, "Done", Reason.ERROR),
     ],
 )
@@ -50,7 +50,7 @@ def test_a_rollback_is_not_finished_while_it_applies_prunes_or_fails(outcome, st
 def test_a_rollback_is_not_finished_while_it_waits_only_for_an_object_that_it_removes():
     ready = UNREADY.model_copy(update={"status": Readiness.CURRENT})
     dropped = record(live("Deployment", "new"), status="InProgress")
-    assert report(WAITING._replace(inventory=(ready, dropped)), "Done").reason is Reason.ROLLING_BACK
+    assert report(WAITING.merge(StatusChanges(inventory=(ready, dropped))), "Done").reason is Reason.ROLLING_BACK
 
 
 def test_an_automatic_rollback_quotes_the_failure_and_is_an_error():

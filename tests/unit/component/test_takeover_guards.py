@@ -95,7 +95,7 @@ async def test_a_failed_dry_run_does_not_show_that_nothing_changes(failure):
 async def test_a_confirmation_starts_an_upgrade_only_in_the_state_for_which_it_was_given(change):
     blocked = await take_over(CHANGED)
     confirmed = component(annotations={CONFIRM: blocked.takeover_token})
-    assert (await take_over(CHANGED, owner=confirmed)).operation.stage is OperationStage.PRE_HOOKS
+    assert (await take_over(CHANGED, owner=confirmed)).changes.operation.stage is OperationStage.PRE_HOOKS
     assert (await take_over(CHANGED, owner=confirmed, **change)).takeover_token
 
 

@@ -26,10 +26,12 @@ from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.report.outcome import (
+    AT_ONCE,
     DELETED,
     REQUEUE_NOW,
     RETRY_DELAY,
     Outcome,
+    StatusChanges,
     check_cluster_change,
     delete_hook_outcome,
     deletion_blocked,
@@ -56,11 +58,13 @@ async def delete_component(component: Component, ports: Ports, deadline: Deadlin
         if isinstance(found, KubeFailure):
             return await _handle_failure(found, component, ports, deadline)
         if (propagation := found) is Propagation.ORPHAN:  # stored first: the Lease can vanish with its Namespace
-            return deletion_pending("all objects are kept, because --cascade=orphan was used", REQUEUE_NOW)._replace(
+            changes = StatusChanges(
                 inventory=_with_orphan_policy(inventory),
                 hooks=_with_orphan_policy(component.hooks),
                 operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
             )
+            cause = "all objects are kept, because --cascade=orphan was used"
+            return deletion_pending(cause, REQUEUE_NOW).merge(changes)
     result = await delete_inventory(component, propagation, ports, deadline)
     if result is not DELETED:
         return await _with_undelete_advice(result, component, ports, deadline)
@@ -82,10 +86,10 @@ async def _delete_release(component: Component, ports: Ports, deadline: Deadline
 
 async def _with_undelete_advice(result: Outcome, component: Component, ports: Ports, deadline: Deadline) -> Outcome:
     """Offers to cancel a deletion that is blocked before it has deleted an object."""
-    if not (result.reason is Reason.DELETION_BLOCKED or result.blockers):
+    if not (result.reason is Reason.DELETION_BLOCKED or result.next_pass.blockers):
         return result
-    operation = _delete_operation(result.operation or component.status.operation)
-    inventory = component.status.inventory if result.inventory is None else result.inventory
+    operation = _delete_operation(result.changes.operation or component.status.operation)
+    inventory = result.inventory_of(component)
     is_intact = operation.stage is OperationStage.PRE_HOOKS or any(item.is_needed for item in inventory)
     if not is_intact or await namespace_is_terminating(component, ports, deadline):
         return result
@@ -106,7 +110,8 @@ async def delete_inventory(component: Component, propagation: Propagation, ports
     if not started and (wait_result := await ports.dependencies.check_deletion(component, deadline)):
         # Marked now, so that `SETTLE_TIME` passes during this wait, not once for each Component of a chain.
         now = ports.kube.now()
-        return wait_result._replace(inventory=tuple(mark_unneeded(item, now) for item in component.status.inventory))
+        unneeded = tuple(mark_unneeded(item, now) for item in component.status.inventory)
+        return wait_result.merge(StatusChanges(inventory=unneeded))
     if component.foreign_finalizers:
         finalizers = list_first(component.foreign_finalizers)
         return deletion_blocked(Message(f"the Component still has the finalizers {finalizers} of other controllers"))
@@ -191,7 +196,7 @@ async def _run_stages(
         return DELETED
     # Stored first: the next pass removes the manifests of the hooks.
     done = operation.with_stage(OperationStage.DONE)
-    return DELETED._replace(requeue_after=REQUEUE_NOW, inventory=(), hooks=plan.inventory, operation=done)
+    return DELETED.merge(AT_ONCE, StatusChanges(inventory=(), hooks=plan.inventory, operation=done))
 
 
 async def _check_deletion(
@@ -206,7 +211,7 @@ async def _check_deletion(
         handed_over = await check_handed_over(component, target, ports, rollout.deadline)
         if handed_over:
             skipped = deletion_pending("no delete hook runs, because another Component has taken over", REQUEUE_NOW)
-            return skipped._replace(operation=handed_over.operation)
+            return skipped.merge(StatusChanges(operation=handed_over.changes.operation))
     if question and (blocked := await await_confirmation(question, component, rollout, ports)):
         return blocked
     return await _check_before_hooks(component, rollout)
@@ -271,6 +276,5 @@ def _with_progress(result: Outcome, operation: Operation | None, component: Comp
     if operation is None:
         return result
     if component is not None:
-        inventory = component.status.inventory if result.inventory is None else result.inventory
-        result = result._replace(inventory=inventory, hooks=component.hooks if result.hooks is None else result.hooks)
-    return result._replace(operation=operation)
+        result = result.merge(StatusChanges(inventory=result.inventory_of(component), hooks=result.hooks_of(component)))
+    return result.merge(StatusChanges(operation=operation))

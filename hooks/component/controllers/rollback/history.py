@@ -15,7 +15,7 @@ from hooks.component.engine.decide.history import (
     surplus_revisions,
 )
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome
+from hooks.component.engine.report.outcome import AT_ONCE, Outcome, StatusChanges, retry_soon
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import Operation, OperationStage, Revision, State
 from hooks.component.stored.manifests import StoredManifests
@@ -36,7 +36,7 @@ async def record_revision(
 
     A revision whose manifests cannot be stored still gets an entry, so that no rollback skips it.
     """
-    spec, operation = component.spec, outcome.operation
+    spec, operation = component.spec, outcome.changes.operation
     if not (spec and spec.rollback and operation and _is_due(operation, component.status.operation, outcome)):
         return outcome
     history, rendered = component.status.history, desired.rendered
@@ -65,10 +65,10 @@ async def record_revision(
         entry = entry.model_copy(update={"message": one_line(stored.text, _MAX_TEXT_LENGTH)})
         outcome = outcome.with_sentences(after=f"This revision cannot be stored for a rollback: {entry.message}")
         if isinstance(stored, KubeFailure):
-            outcome = outcome._replace(requeue_after=min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY))
+            outcome = retry_soon(outcome)
     else:
         entry = entry.model_copy(update={"secret": stored[0], "digest": stored[1]})
-    return outcome._replace(history=add_revision(history, entry))
+    return outcome.merge(StatusChanges(history=add_revision(history, entry)))
 
 
 def _is_due(operation: Operation, last: Operation | None, outcome: Outcome) -> bool:
@@ -100,7 +100,7 @@ async def trim_history(component: Component, result: Outcome, ports: Ports, dead
     """Deletes the surplus revisions of the stored history. If that fails, the next pass tries again."""
     if component.spec is None:
         return result
-    rollback = result.operation.rollback if result.operation else None
+    rollback = result.changes.operation.rollback if result.changes.operation else None
     rollback_target = rollback and find_revision(component.status.history, rollback.to)
     surplus = (entry for entry in surplus_revisions(component) if entry is not rollback_target)
     deleted = set()
@@ -108,10 +108,10 @@ async def trim_history(component: Component, result: Outcome, ports: Ports, dead
         failure = await or_failure(ports.history.remove(component, entry.secret, deadline)) if entry.secret else None
         if failure is None:
             deleted.add((entry.revision, entry.secret))
-    history = component.status.history if result.history is None else result.history
+    history = component.status.history if result.changes.history is None else result.changes.history
     remaining = tuple(entry for entry in history if (entry.revision, entry.secret) not in deleted)
     has_grown = any(entry.secret and entry not in component.status.history for entry in remaining)
     update = {"history": remaining}
     if has_grown and surplus_revisions(component._replace(status=component.status.model_copy(update=update))):
-        result = result._replace(requeue_after=REQUEUE_NOW)
-    return result._replace(history=remaining) if deleted else result
+        result = result.merge(AT_ONCE)
+    return result.merge(StatusChanges(history=remaining)) if deleted else result

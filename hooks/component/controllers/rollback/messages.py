@@ -4,7 +4,7 @@ from hooks.common.advice import Message
 from hooks.common.text import list_first
 from hooks.component.engine.decide.history import existing_removed
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import Outcome
+from hooks.component.engine.report.outcome import NextPass, Outcome
 from hooks.component.model import remedies
 from hooks.component.model.helm import ROLLBACK_EVENTS
 from hooks.component.model.messages import describe_rolling_back, explain, sentences
@@ -40,15 +40,16 @@ def describe_unusable_source(problem: Message) -> Message:
 
 def _is_finished_but_unready(outcome: Outcome, operation: Operation) -> bool:
     """Says whether the rollback has nothing left to do, although an object is not ready."""
-    inventory = outcome.inventory or ()
+    inventory = outcome.changes.inventory or ()
     if operation.stage is not OperationStage.DONE or any(item.phase is Phase.DELETING for item in inventory):
         return False
     has_unready = any(item.is_needed and item.status in _UNREADY for item in inventory)
-    return outcome.has_only_older_faults or (outcome.waits_for_objects and has_unready)
+    return outcome.progress.has_only_older_faults or (outcome.progress.waits_for_objects and has_unready)
 
 
 def _report_unfinished(outcome: Outcome, rollback: Rollback, component: Component) -> Outcome:
-    failed_runs = (item.hook for item in outcome.hooks or () if item.hook and item.hook.result is HookResult.FAILED)
+    hooks = outcome.changes.hooks or ()
+    failed_runs = (item.hook for item in hooks if item.hook and item.hook.result is HookResult.FAILED)
     advice = Message()
     if any(run.event in ROLLBACK_EVENTS for run in failed_runs):
         advice = component.advisor.for_component(remedies.SKIP_HOOKS, {"spec": {"skipHooks": True}}, verb="roll back")
@@ -71,7 +72,7 @@ def _report_finished(outcome: Outcome, rollback: Rollback, component: Component)
     is_ready = outcome.state is State.READY
     if is_ready:
         message = sentences(before, after, outcome.kept_data)
-        outcome = outcome._replace(message=message, requeue_after=component.requeue_interval.total_seconds())
+        outcome = outcome._replace(message=message).merge(NextPass(after=component.requeue_interval.total_seconds()))
     else:
         unready = outcome.message.with_cause(f"Not everything is ready: {outcome.message.cause}")
         outcome = outcome._replace(message=unready).with_sentences(before=before, after=after)
@@ -79,7 +80,7 @@ def _report_finished(outcome: Outcome, rollback: Rollback, component: Component)
     if not (is_ready or rollback.is_automatic):  # the timeout applies, so that a lasting outage becomes an error
         return outcome
     state = State.ERROR if rollback.is_automatic else State.PENDING
-    return outcome._replace(state=state, waits_for_objects=False, resets_timeout=True)
+    return outcome._replace(state=state).without_timeout()
 
 
 def _describe_failure(rollback: Rollback) -> str:
@@ -88,7 +89,7 @@ def _describe_failure(rollback: Rollback) -> str:
 
 def _describe_removed(outcome: Outcome, rollback: Rollback, component: Component) -> str:
     """Names what the source has removed in vain. It may be a firewall rule or a permission that must not remain."""
-    inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
+    inventory = outcome.inventory_of(component)
     names = existing_removed(rollback, inventory)
     return f"Removed from the source, but restored or kept by the rollback: {list_first(names)}" if names else ""
 

@@ -15,7 +15,7 @@ from hooks.component.engine.decide.history import (
     rollback_operation,
 )
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.report.outcome import REQUEUE_NOW, Outcome
+from hooks.component.engine.report.outcome import AT_ONCE, NextPass, Outcome, Progress, StatusChanges
 from hooks.component.engine.report.status import stored_message
 from hooks.component.model.messages import describe_rolling_back, sentences
 from hooks.component.model.status import Item, Operation, OperationType, Phase, Reason, State
@@ -31,13 +31,13 @@ _NO_HISTORY = "No rollback is possible, because no earlier revision is stored: d
 async def remediate(component: Component, outcome: Outcome, ports: Ports, deadline: Deadline) -> Outcome:
     """Turns the outcome of a failed release into a retry or a rollback. Any other outcome is returned unchanged."""
     policy, now = component.spec.rollback if component.spec else None, ports.clock.now()
-    operation, since = outcome.operation or component.status.operation, component.status.processingSince
-    if operation is None or outcome.is_pruning_blocked or outcome.has_only_older_faults:
+    operation, since = outcome.changes.operation or component.status.operation, component.status.processingSince
+    if operation is None or outcome.progress.is_pruning_blocked or outcome.progress.has_only_older_faults:
         return outcome
     if policy and policy.automatic and is_upgrading(operation):
         timed_out = since is not None and now >= since + component.timeout
         if timed_out and _has_advanced(component, outcome):  # after downtime of the operator, a wave gets its full time
-            return outcome._replace(resets_timeout=True)
+            return outcome.merge(Progress(resets_timeout=True))
         if not _has_upgrade_failed(outcome, operation, timed_out) or has_nothing_to_undo(component, operation):
             return outcome
     elif not (has_retry(component, operation) and _has_failed_run(outcome)):
@@ -52,20 +52,19 @@ async def remediate(component: Component, outcome: Outcome, ports: Ports, deadli
 
 def _has_upgrade_failed(outcome: Outcome, operation: Operation, timed_out: bool) -> bool:
     has_failed = outcome.state is State.ERROR
-    if not outcome.waits_for_objects:
+    if not outcome.progress.waits_for_objects:
         return has_failed
-    return timed_out or (has_failed and not rolls_back_only_after_timeout(operation, outcome.inventory or ()))
+    return timed_out or (has_failed and not rolls_back_only_after_timeout(operation, outcome.changes.inventory or ()))
 
 
 def _has_failed_run(outcome: Outcome) -> bool:
     """The operator tries everything else again anyway, so that needs no retry unless a rollback would follow."""
-    records = (*(outcome.inventory or ()), *(outcome.hooks or ()))
+    records = (*(outcome.changes.inventory or ()), *(outcome.changes.hooks or ()))
     return outcome.state is State.ERROR and any(item.failedIn for item in records)
 
 
 def _as_processing(outcome: Outcome) -> Outcome:
-    changes = outcome._replace(state=State.PROCESSING, requeue_after=REQUEUE_NOW)
-    return changes._replace(waits_for_objects=False, resets_timeout=True)
+    return outcome._replace(state=State.PROCESSING).without_timeout().merge(AT_ONCE)
 
 
 def _retry(component: Component, outcome: Outcome, operation: Operation) -> Outcome:
@@ -73,7 +72,9 @@ def _retry(component: Component, outcome: Outcome, operation: Operation) -> Outc
     subject = "installation" if operation.type is OperationType.INSTALL else "upgrade"
     count = f"{number} of {limit}" if limit > 0 else f"attempt {number + 1}"
     processing = _as_processing(outcome).with_sentences(before=f"Retrying the {subject} ({count})")
-    return processing._replace(reason=Reason.RETRYING, operation=operation.model_copy(update={"retries": number}))
+    return processing._replace(reason=Reason.RETRYING).merge(
+        StatusChanges(operation=operation.model_copy(update={"retries": number}))
+    )
 
 
 async def _roll_back(
@@ -90,13 +91,17 @@ async def _roll_back(
     progress = describe_rolling_back(target.revision, is_requested=False)
     message = sentences(f"The upgrade failed: {outcome.message.cause}", progress)
     rollback = rollback_operation(target, operation, component, _quote_failure(component, outcome))
-    return _as_processing(outcome)._replace(reason=Reason.ROLLING_BACK, message=message, waits=None, operation=rollback)
+    return (
+        _as_processing(outcome)
+        ._replace(reason=Reason.ROLLING_BACK, message=message, waits=None)
+        .merge(StatusChanges(operation=rollback))
+    )
 
 
 def _announce(outcome: Outcome, remaining: float, is_retry: bool) -> Outcome:
     """Says that a retry or a rollback is coming, and requeues for the time when it is due."""
-    delay = min(outcome.requeue_after or max(_GRACE_POLL_DELAY, remaining / 2), remaining)
-    return outcome.with_sentences(after=_RETRY_FOLLOWS if is_retry else _ROLLBACK_FOLLOWS)._replace(requeue_after=delay)
+    delay = min(outcome.next_pass.after or max(_GRACE_POLL_DELAY, remaining / 2), remaining)
+    return outcome.with_sentences(after=_RETRY_FOLLOWS if is_retry else _ROLLBACK_FOLLOWS).merge(NextPass(after=delay))
 
 
 def _quote_failure(component: Component, outcome: Outcome) -> str:
@@ -112,10 +117,12 @@ def _quote_failure(component: Component, outcome: Outcome) -> str:
 
 def _has_advanced(component: Component, outcome: Outcome) -> bool:
     """Says whether this pass has reached another stage, or has begun with another object or hook."""
-    if outcome.inventory is None:
+    if outcome.changes.inventory is None:
         return False
     before = _progress_marker(component.status.operation, (*component.status.inventory, *component.hooks))
-    return before != _progress_marker(outcome.operation, (*outcome.inventory, *(outcome.hooks or ())))
+    return before != _progress_marker(
+        outcome.changes.operation, (*outcome.changes.inventory, *(outcome.changes.hooks or ()))
+    )
 
 
 def _progress_marker(operation: Operation | None, records: Iterable[Item]) -> object:

@@ -31,7 +31,14 @@ from hooks.component.engine.decide.history import (
 )
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.handover import ready_reason
-from hooks.component.engine.report.outcome import REQUEUE_NOW, RETRY_DELAY, Outcome, failed, fault_result
+from hooks.component.engine.report.outcome import (
+    AT_ONCE,
+    Outcome,
+    StatusChanges,
+    failed,
+    fault_result,
+    retry_soon,
+)
 from hooks.component.model import remedies
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.messages import describe_rolling_back, explain
@@ -56,7 +63,11 @@ async def continue_rollback(
     rendered = source if isinstance(source, Desired) else None
     if request:
         started = await _start_rollback(component, operation, request, rendered, release, ports, deadline)
-        if isinstance(inputs, Inputs) and started.operation and not _compares_manifests(started.operation):
+        if (
+            isinstance(inputs, Inputs)
+            and started.changes.operation
+            and not _compares_manifests(started.changes.operation)
+        ):
             checked(source)  # after a failed request, the next render would end this rollback and apply the source
         return started
     operation = with_skipped_hooks(operation, component)
@@ -66,16 +77,15 @@ async def continue_rollback(
             return None
         operation = with_rejected(_with_inputs(operation, rendered, component), digests)
     outcome = await _apply_revision(component, operation, rendered, release, target, ports, deadline)
-    outcome = with_rollback_status(outcome, outcome.operation or operation, component)
+    outcome = with_rollback_status(outcome, outcome.changes.operation or operation, component)
     is_finished = outcome.reason is Reason.ROLLED_BACK
     if isinstance(source, Fault | KubeFailure):
         problem = source.message if isinstance(source, Fault) else Message(source.text)
         note = describe_unusable_source(problem)
-        delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if is_finished else outcome.requeue_after
-        return outcome.with_sentences(after=note)._replace(requeue_after=delay)
+        return (retry_soon(outcome) if is_finished else outcome).with_sentences(after=note)
     was_finished = ready_reason(component.raw) in (Reason.ROLLED_BACK, Reason.TIMEOUT)
     if is_finished and not was_finished and _compares_manifests(operation):
-        return outcome._replace(requeue_after=REQUEUE_NOW)  # the rollback may have changed what the templates look up
+        return outcome.merge(AT_ONCE)  # the rollback may have changed what the templates look up
     return outcome
 
 
@@ -147,15 +157,13 @@ async def _start_rollback(
         operation = without_rejected(operation)
         if not rendered:  # the last inputs that worked will be a change when they return
             operation = operation.model_copy(update={"digest": None, "processingDigest": None})
-    return Outcome(
-        State.PROCESSING,
-        Reason.ROLLING_BACK,
-        Message(describe_rolling_back(entry.revision, is_requested=True)),
-        REQUEUE_NOW,
+    changes = StatusChanges(
         operation=with_rejected(operation, rejected),
         history=(*(other for other in history if other is not entry), entry),  # where a failed upgrade goes back to
         handled_rollback=request,
     )
+    message = Message(describe_rolling_back(entry.revision, is_requested=True))
+    return Outcome(State.PROCESSING, Reason.ROLLING_BACK, message, AT_ONCE, changes)
 
 
 async def _digest_last_operation(

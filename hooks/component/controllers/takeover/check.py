@@ -29,7 +29,7 @@ from hooks.component.engine.read.confirmation import Confirmation
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.gitops_annotations import is_paused
 from hooks.component.engine.report.diff import changed_fields, comparable_content
-from hooks.component.engine.report.outcome import MUST_STORE, Outcome
+from hooks.component.engine.report.outcome import MUST_STORE, Outcome, StatusChanges
 from hooks.component.model import remedies
 from hooks.component.model.messages import explain, join_messages
 from hooks.component.model.names import OWNER_ID, PREFIX
@@ -96,7 +96,7 @@ def _restart_as_upgrade(operation: Operation) -> Outcome | None:
         return None
     takeover = Takeover(offset=operation.takeover.offset + 1, chartVersion=operation.takeover.chartVersion)
     upgrade = {"stage": OperationStage.PRE_HOOKS, "startedAt": None, "takeover": takeover}
-    return MUST_STORE._replace(operation=operation.model_copy(update=upgrade))
+    return MUST_STORE.merge(StatusChanges(operation=operation.model_copy(update=upgrade)))
 
 
 async def _diff_update(dependent: Dependent, live: Raw, existing: NewDependents, rollout: Rollout) -> str:

@@ -60,18 +60,23 @@ async def ensure_watch_leases(outcome: Outcome, leases: LeaseStore, ports: Ports
 
     The frequent passes of a rollout do that only when the objects have changed, because another pass follows soon.
     """
-    component, location = leases.component, outcome.location
-    if outcome.workloads is None or outcome.throttled or location is None or location.server != LOCAL:
+    component, location = leases.component, outcome.changes.location
+    if (
+        outcome.next_pass.workloads is None
+        or outcome.next_pass.throttled
+        or location is None
+        or location.server != LOCAL
+    ):
         return True
-    if outcome.state is State.PROCESSING and outcome.existing in (None, component.status.existingObjects):
+    if outcome.state is State.PROCESSING and outcome.changes.existing in (None, component.status.existingObjects):
         return True
     deadline = deadline.within(ports.clock.monotonic(), TIME_LIMIT)
-    needed = {item.key for item in outcome.inventory or () if item.is_needed}
+    needed = {item.key for item in outcome.changes.inventory or () if item.is_needed}
     await _delete_unneeded(leases, needed, deadline)
     by_namespace: dict[str, dict[Key, Raw]] = {}
-    for key, uid in outcome.workloads.items():
+    for key, uid in outcome.next_pass.workloads.items():
         by_namespace.setdefault(key.namespace, {})[key] = _lease_manifest(component, key, uid, location.cluster_id)
-    new = _unwritten_keys(component.status.inventory) - _unwritten_keys(outcome.inventory or ())
+    new = _unwritten_keys(component.status.inventory) - _unwritten_keys(outcome.changes.inventory or ())
     groups = by_namespace.values()
     return all(await run_concurrently(_ensure_all(group, new, leases, ports, deadline) for group in groups))
 

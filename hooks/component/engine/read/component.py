@@ -20,7 +20,15 @@ from hooks.component.model.profiles import expand_profile, prune_policy
 from hooks.component.model.redaction import Redactor
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.spec import ComponentSpec
-from hooks.component.model.status import ComponentStatus, Item, ManagedType, SourceStatus, State, selected_types
+from hooks.component.model.status import (
+    ComponentStatus,
+    Item,
+    ManagedType,
+    Operation,
+    SourceStatus,
+    State,
+    selected_types,
+)
 
 MAX_REQUEST_LENGTH = 256
 """This much of an annotation that requests something is repeated in the status."""
@@ -50,6 +58,9 @@ class Component(NamedTuple):
 
     def with_inventory(self, inventory: tuple[Item, ...]) -> Component:
         return self._replace(status=self.status.model_copy(update={"inventory": inventory}))
+
+    def with_operation(self, operation: Operation) -> Component:
+        return self._replace(status=self.status.model_copy(update={"operation": operation}))
 
     @property
     def namespace(self) -> str:

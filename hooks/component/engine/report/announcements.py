@@ -143,7 +143,7 @@ def _reportable_state(status: Raw, outcome: Outcome, unchanged_for: timedelta) -
         return _failure_signature(status, outcome)
     if outcome.state is State.PENDING and outcome.reason is Reason.RETRYING:
         # A dependency reports its own failure.
-        has_lasted = unchanged_for >= PENDING_GRACE and not outcome.waits_for_dependencies
+        has_lasted = unchanged_for >= PENDING_GRACE and not outcome.progress.waits_for_dependencies
         return _failure_signature(status, outcome) if has_lasted else ""
     return str(outcome.reason) if outcome.state is State.PENDING or outcome.reason is Reason.DELETION_BLOCKED else ""
 
@@ -155,6 +155,6 @@ def _failure_signature(status: Raw, outcome: Outcome) -> str:
     message = outcome.own_message or outcome.message
     if failed_runs := sorted({item["failedIn"] for item in status.get("inventory") or () if item.get("failedIn")}):
         return short_digest(failed_runs, message.objects[:1] or message.cause)
-    if outcome.waits_for_objects or outcome.state is State.PROCESSING:
+    if outcome.progress.waits_for_objects or outcome.state is State.PROCESSING:
         return "NotReady"
     return short_digest(message.objects or message.cause)

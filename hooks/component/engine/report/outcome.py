@@ -6,7 +6,7 @@ import re
 from collections.abc import Container, Iterable, Mapping
 from datetime import datetime
 from types import MappingProxyType
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from hooks.common.advice import Message, Remedy
 from hooks.common.kube_types.results import KubeFailure
@@ -57,80 +57,112 @@ class Attempt(NamedTuple):
     source: SourceStatus
 
 
-class Outcome(NamedTuple):
-    state: State
-    reason: Reason
-    message: Message
-    requeue_after: float | None = None
-    """Seconds until the next pass; None if they follow from the state."""
-    requeue_at: datetime | None = None
-    """Time of the next pass, if nothing can happen before."""
+class StatusChanges(NamedTuple):
+    """What a pass stores in the status. None leaves a field as it is."""
+
     inventory: tuple[Item, ...] | None = None
-    """The new inventory; None if it is unchanged."""
-    existing: ExistingObjects | None = None
-    """The new `status.existingObjects`; None if it is unchanged."""
-    left_resources: tuple[LeftResource, ...] | None = None
-    """The new `status.leftResources`; None if they are unchanged."""
-    workloads: Mapping[Key, str] | None = None
-    """The UID of each needed workload that exists; None if the pass has not read them."""
     hooks: tuple[Item, ...] | None = None
     operation: Operation | None = None
-    """The new records of hooks, and the new operation; None if they are unchanged."""
-    waits_for_objects: bool = False
-    """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
-    waits_for_dependencies: bool = False
-    """It only waits for other Components that exist."""
-    unready: tuple[Item, ...] = ()
-    """The objects that it waits for, unless it waits for something else too."""
+    existing: ExistingObjects | None = None
+    left_resources: tuple[LeftResource, ...] | None = None
+    release: StoredRelease | None = None
+    history: tuple[Revision, ...] | None = None
+    tests: RequestedTests | None = None
     attempt: Attempt | None = None
-    """The version that the pass worked with; None if the pass ended before it had read its inputs."""
     location: ClusterLocation | None = None
     """The cluster of the new inventory."""
+    fingerprint: str | None = None
+    """The fingerprint of the seed that the render used."""
+    handled_rollback: str | None = None
+    """The request for a rollback that is handled now."""
+    pending_change: PendingChange | None = None
+    """One without any difference removes the field."""
+    restored: Mapping[str, object] | None = None
+    """Fields that come from the stored release of an earlier Component."""
+
+
+class NextPass(NamedTuple):
+    """When the next pass runs, and which changes start it earlier."""
+
+    after: float | None = None
+    """Seconds until the next pass; None if they follow from the state."""
+    at: datetime | None = None
+    """Time of the next pass, if nothing can happen before."""
+    throttled: KubeFailure | None = None
+    """The 429 that has ended the writes. The status still records those before it."""
+    unready: tuple[Item, ...] = ()
+    """The objects that the Component waits for, unless it waits for something else too."""
+    workloads: Mapping[Key, str] | None = None
+    """The UID of each needed workload that exists; None if the pass has not read them."""
     blockers: tuple[str, ...] = ()
     """The Components that must be deleted before this one, as `namespace/name`."""
     corrects_drift: frozenset[Key] = frozenset()
     """The dependents with `drift: correct`."""
-    fingerprint: str | None = None
-    """The fingerprint of the seed that the render used; None to keep the stored fingerprint."""
+    follows_config: bool = False
+    """A workload is restarted when its ConfigMaps or Secrets change."""
+
+
+class Progress(NamedTuple):
+    """Where the pass has stopped. That decides about a repair, a retry, a rollback and the timeout."""
+
+    cannot_start: bool = False
+    """The operation has stopped before its first object, so `repair` creates the missing objects."""
+    waits_for_objects: bool = False
+    """Objects are applied, but not ready. This is the time that `spec.timeout` limits."""
+    waits_for_dependencies: bool = False
+    """It only waits for other Components that exist."""
+    resets_timeout: bool = False
+    leaves_cluster: bool = False
+    is_pruning_blocked: bool = False
+    """The manifests are applied, and the error is only about objects that they no longer have."""
+    has_only_older_faults: bool = False
+    """All objects that it waits for were already not ready before the upgrade, which leaves them unchanged."""
+
+
+class Outcome(NamedTuple):
+    """What a pass reports, what it stores (`changes`), and what happens next (`next_pass` and `progress`)."""
+
+    state: State
+    reason: Reason
+    message: Message
+    next_pass: NextPass = NextPass()
+    changes: StatusChanges = StatusChanges()
+    progress: Progress = Progress()
+    waits: Waits | None = None
+    own_message: Message = Message()
+    """The message without the note about the source, if it has one."""
+    has_stale_source: bool = False
     kept_data: Message = Message()
     """The part of the message about data that is kept, although the manifests no longer ask for it."""
     waiting_removals: str = ""
     """The sentence of the message that names the other objects that are still to be pruned."""
     unconfirmed: tuple[str, ...] = ()
     """The tokens that the message offers for the deletion of data."""
-    waits: Waits | None = None
-    error_code: int = 0
-    """The status code of the Kubernetes API, if its answer is the cause of an error."""
-    leaves_cluster: bool = False
     takeover_token: str = ""
     """The value of the annotation `confirm` that would end a blocked takeover."""
-    throttled: KubeFailure | None = None
-    """The 429 that has ended the writes. The status still records those before it."""
-    history: tuple[Revision, ...] | None = None
-    handled_rollback: str | None = None
-    """The new history, and the request for a rollback that is handled now; None if they are unchanged."""
-    pending_change: PendingChange | None = None
-    """The new `status.pendingChange`; None if it is unchanged. One without any difference removes the field."""
     claims: Mapping[Key, str] = MappingProxyType({})
     """The dropped objects that are kept for other Components, each with the reason."""
-    release: StoredRelease | None = None
-    """The new `status.release`; None if it is unchanged."""
-    restored: Mapping[str, object] | None = None
-    """Fields of the status that come from the stored release of an earlier Component."""
-    cannot_start: bool = False
-    """The operation has stopped before its first object, so `repair` creates the missing objects."""
-    resets_timeout: bool = False
-    tests: RequestedTests | None = None
-    """The new state of the requested tests; None if it is unchanged."""
-    follows_config: bool = False
-    """A workload is restarted when its ConfigMaps or Secrets change."""
-    has_stale_source: bool = False
-    own_message: Message = Message()
-    """The message without the note about the source, if it has one."""
-    is_pruning_blocked: bool = False
-    """The manifests are applied, and the error is only about objects that they no longer have."""
-    has_only_older_faults: bool = False
-    """All objects that it waits for were already not ready before the upgrade, which leaves them unchanged."""
+    error_code: int = 0
+    """The status code of the Kubernetes API, if its answer is the cause of an error."""
+
+    def merge(self, *parts: StatusChanges | NextPass | Progress) -> Outcome:
+        """Adds what a step knows. If a field of a part has its default, the value of an earlier step is kept."""
+        merged: dict[type, Any] = {type(part): part for part in (self.next_pass, self.changes, self.progress)}
+        for part in parts:
+            known = {name: value for name, value in part._asdict().items() if value != part._field_defaults[name]}
+            merged[type(part)] = merged[type(part)]._replace(**known)
+        return self._replace(next_pass=merged[NextPass], changes=merged[StatusChanges], progress=merged[Progress])
+
+    def inventory_of(self, component: Component) -> tuple[Item, ...]:
+        """Returns the inventory that the Component has after this pass."""
+        return component.status.inventory if self.changes.inventory is None else self.changes.inventory
+
+    def hooks_of(self, component: Component) -> tuple[Item, ...]:
+        """Returns the records of hooks that the Component has after this pass."""
+        return component.hooks if self.changes.hooks is None else self.changes.hooks
+
+    def without_timeout(self) -> Outcome:
+        return self._replace(progress=self.progress._replace(waits_for_objects=False, resets_timeout=True))
 
     def without_advice(self, *omitted: Remedy) -> Outcome:
         message, kept_data = (without_advice(part, *omitted) for part in (self.message, self.kept_data))
@@ -147,13 +179,12 @@ class Outcome(NamedTuple):
 Result = Outcome | KubeFailure
 """The end of a pass: its outcome, or the failure of the request that has interrupted it."""
 
+AT_ONCE = NextPass(REQUEUE_NOW)
 SUSPENDED = Outcome(State.PENDING, Reason.SUSPENDED, Message("Nothing is applied while spec.suspend is true"))
 _RESTARTING_MESSAGE = Message("The Component or something that it refers to has changed")
-RESTARTING = Outcome(State.PROCESSING, Reason.RESTARTING, _RESTARTING_MESSAGE, REQUEUE_NOW)
-_CLUSTER_CHANGED_MESSAGE = Message("The objects in the previous cluster are left behind")
-CLUSTER_CHANGED = RESTARTING._replace(message=_CLUSTER_CHANGED_MESSAGE, inventory=(), hooks=(), leaves_cluster=True)
+RESTARTING = Outcome(State.PROCESSING, Reason.RESTARTING, _RESTARTING_MESSAGE, AT_ONCE)
 _MUST_STORE_MESSAGE = Message("Recording the objects in the inventory before applying them")
-MUST_STORE = Outcome(State.PROCESSING, Reason.PROCESSING, _MUST_STORE_MESSAGE, REQUEUE_NOW)
+MUST_STORE = Outcome(State.PROCESSING, Reason.PROCESSING, _MUST_STORE_MESSAGE, AT_ONCE)
 DELETED = Outcome(State.DELETING, Reason.DELETION_PROCESSING, Message("The Component is deleted"))
 
 
@@ -175,7 +206,7 @@ def request_refused(failure: KubeFailure, namespace: str) -> Outcome:
 
 def retrying(message: Message | str, after: float) -> Outcome:
     """Returns the outcome of a pass for which something is missing that the Component refers to."""
-    return Outcome(State.PENDING, Reason.RETRYING, sentences(message), after)
+    return Outcome(State.PENDING, Reason.RETRYING, sentences(message), NextPass(after))
 
 
 def fault_result(fault: Fault) -> Outcome:
@@ -183,8 +214,18 @@ def fault_result(fault: Fault) -> Outcome:
     if fault.cause is FaultCause.REFUSED:
         return failed(fault.message, fault.code)
     if fault.cause is FaultCause.CLUSTER_UNAVAILABLE:
-        return failed(fault.message, fault.code)._replace(requeue_after=RETRY_DELAY)
+        return failed(fault.message, fault.code).merge(NextPass(RETRY_DELAY))
     return retrying(fault.message, fault.retry_after or RETRY_DELAY)
+
+
+def not_started(fault: Fault) -> Outcome:
+    """Returns the outcome of a release that has failed before its first object."""
+    return fault_result(fault).merge(Progress(cannot_start=True))
+
+
+def retry_soon(outcome: Outcome) -> Outcome:
+    """Brings the next pass forward to `RETRY_DELAY`, unless it is due earlier."""
+    return outcome.merge(NextPass(min(outcome.next_pass.after or RETRY_DELAY, RETRY_DELAY)))
 
 
 def with_stale_source(outcome: Outcome, cause: Message, revision: str, outdated: bool, failing: bool) -> Outcome:
@@ -193,10 +234,9 @@ def with_stale_source(outcome: Outcome, cause: Message, revision: str, outdated:
     note = cause.with_cause(f"{state}, so {short_revision(revision)} remains in use: {cause.cause}")
     if outdated and outcome.state is State.READY:
         outcome = outcome._replace(state=State.PENDING, reason=Reason.RETRYING)
-    must_poll = outdated and outcome.state is not State.PROCESSING
-    delay = min(outcome.requeue_after or RETRY_DELAY, RETRY_DELAY) if must_poll else outcome.requeue_after
-    outcome = outcome._replace(requeue_after=delay, has_stale_source=failing, own_message=outcome.message)
-    return outcome.with_sentences(before=note)
+    if outdated and outcome.state is not State.PROCESSING:
+        outcome = retry_soon(outcome)
+    return outcome._replace(has_stale_source=failing, own_message=outcome.message).with_sentences(before=note)
 
 
 def check_cluster_change(component: Component, location: ClusterLocation) -> Outcome | None:
@@ -205,12 +245,13 @@ def check_cluster_change(component: Component, location: ClusterLocation) -> Out
         return None
     if refusal := check_move(component, location):
         return failed(refusal)
-    return CLUSTER_CHANGED._replace(operation=NO_OPERATION)
+    outcome = RESTARTING._replace(message=Message("The objects in the previous cluster are left behind"))
+    return outcome.merge(StatusChanges(inventory=(), hooks=(), operation=NO_OPERATION), Progress(leaves_cluster=True))
 
 
 def deletion_pending(message: Message | str, after: float) -> Outcome:
     """Returns the outcome of a deletion that waits for something outside of its own objects."""
-    return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, sentences(message), after)
+    return Outcome(State.DELETION_PENDING, Reason.DELETION_RETRYING, sentences(message), NextPass(after))
 
 
 def undeleting(component: Component) -> Outcome:
@@ -224,19 +265,19 @@ def rollout_outcome(plan: Plan) -> Outcome:
     if plan.done:
         count = sum(item.is_needed for item in plan.inventory)
         text = "The manifests have no objects" if not count else f"All objects are ready ({count})"
-        outcome = Outcome(State.READY, Reason.READY, Message(text), CLAIM_POLL_DELAY if plan.claims else None)
+        outcome = Outcome(State.READY, Reason.READY, Message(text), NextPass(CLAIM_POLL_DELAY if plan.claims else None))
     else:
-        outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)
-        outcome = outcome._replace(
+        progress = Progress(
             is_pruning_blocked=plan.blocked and (plan.waves_ready or plan.has_succeeded),
             has_only_older_faults=plan.has_only_older_faults and not plan.faults,
         )
+        outcome = _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan).merge(progress)
         waiting = {item.key for item in plan.inventory if item.phase is Phase.SCHEDULED_FOR_DELETION}
         outcome = _with_removals(outcome, "Not removed yet", waiting.intersection(plan.removals))
     if kept := _describe_kept_data(plan):
         outcome = outcome.with_sentences(after=kept)._replace(kept_data=kept, unconfirmed=plan.unconfirmed)
-    outcome = outcome._replace(claims=plan.claims)
-    return outcome._replace(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
+    changes = StatusChanges(inventory=plan.inventory, existing=plan.existing, left_resources=plan.left_resources)
+    return outcome._replace(claims=plan.claims, changes=changes)
 
 
 def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: Container[Key], until: str) -> Outcome:
@@ -249,7 +290,7 @@ def with_waiting_removals(outcome: Outcome, inventory: Iterable[Item], wanted: C
 def _with_removals(outcome: Outcome, lead: str, keys: Iterable[Key]) -> Outcome:
     """Names those of the objects that the message does not name already. A step of a normal rollout needs no list."""
     names = sorted(str(key) for key in keys if key.object_name not in outcome.message.objects)
-    if not names or not (outcome.waits_for_objects or outcome.state is State.ERROR):
+    if not names or not (outcome.progress.waits_for_objects or outcome.state is State.ERROR):
         return outcome
     sentence = f"{lead}: {list_first(names)}"
     return outcome.with_sentences(after=sentence)._replace(waiting_removals=sentence)
@@ -263,29 +304,29 @@ def _describe_kept_data(plan: Plan) -> Message:
 def deletion_outcome(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that deleted objects."""
     if plan.blocked:
-        return deletion_blocked(join_messages(plan.faults))._replace(inventory=plan.inventory)
-    if plan.done:
-        if not plan.unconfirmed:
-            return DELETED
-        blocked = deletion_blocked(_describe_kept_data(plan))
-        return blocked._replace(inventory=plan.inventory, unconfirmed=plan.unconfirmed)
-    return _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan)._replace(inventory=plan.inventory)
+        outcome = deletion_blocked(join_messages(plan.faults))
+    elif not plan.done:
+        outcome = _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan)
+    elif plan.unconfirmed:
+        outcome = deletion_blocked(_describe_kept_data(plan))._replace(unconfirmed=plan.unconfirmed)
+    else:
+        return DELETED
+    return outcome.merge(StatusChanges(inventory=plan.inventory))
 
 
 def hook_outcome(plan: Plan) -> Outcome:
     """Returns the outcome of a pass that ended among the hooks of an event."""
-    return _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan)._replace(hooks=plan.inventory)
+    return _unfinished_outcome(State.PROCESSING, Reason.PROCESSING, plan).merge(StatusChanges(hooks=plan.inventory))
 
 
 def delete_hook_outcome(plan: Plan, way_out: Message) -> Outcome:
     """Returns the outcome of a deletion that ended among its hooks."""
     if plan.faults:
-        outcome = deletion_blocked(Message.join((join_messages(plan.faults), way_out)))._replace(
-            throttled=plan.throttled
-        )
+        outcome = deletion_blocked(Message.join((join_messages(plan.faults), way_out)))
+        outcome = outcome.merge(NextPass(throttled=plan.throttled))
     else:
         outcome = _unfinished_outcome(State.DELETING, Reason.DELETION_PROCESSING, plan._replace(held_back=way_out))
-    return outcome._replace(hooks=plan.inventory)
+    return outcome.merge(StatusChanges(hooks=plan.inventory))
 
 
 def deletion_blocked(obstacle: Message) -> Outcome:
@@ -295,20 +336,23 @@ def deletion_blocked(obstacle: Message) -> Outcome:
 
 def _unfinished_outcome(state: State, reason: Reason, plan: Plan) -> Outcome:
     if plan.faults:
-        return failed(join_messages(plan.faults), plan.error_code)._replace(throttled=plan.throttled)
+        return failed(join_messages(plan.faults), plan.error_code).merge(NextPass(throttled=plan.throttled))
     if plan.must_store and not plan.throttled:
         return MUST_STORE._replace(state=state, reason=reason)
     if plan.retry_at and not plan.throttled:
-        return Outcome(state, Reason.AWAITING_HANDOVER, sentences(join_messages(plan.waits)), requeue_at=plan.retry_at)
+        return Outcome(
+            state, Reason.AWAITING_HANDOVER, sentences(join_messages(plan.waits)), NextPass(at=plan.retry_at)
+        )
     if not plan.waits:
         message = Message("Waiting to confirm that the deleted objects do not reappear")
-        return Outcome(state, reason, message, requeue_at=plan.settled_at)
+        return Outcome(state, reason, message, NextPass(at=plan.settled_at))
     if plan.has_failure:
         state, reason = State.ERROR, Reason.ERROR
     outcome = Outcome(state, reason, sentences(join_messages(plan.waits)), waits=_divide_waits(plan.waits))
     if plan.throttled:
-        return outcome._replace(throttled=plan.throttled)
-    return outcome.with_sentences(after=plan.held_back)._replace(waits_for_objects=True, unready=plan.unready)
+        return outcome.merge(NextPass(throttled=plan.throttled))
+    outcome = outcome.with_sentences(after=plan.held_back)
+    return outcome.merge(Progress(waits_for_objects=True), NextPass(unready=plan.unready))
 
 
 def _divide_waits(waits: tuple[Message, ...]) -> Waits | None:

@@ -25,7 +25,7 @@ from hooks.component.engine.decide.reapply import mark_for_reapply
 from hooks.component.engine.read.before_deletion import pack_records
 from hooks.component.engine.read.component import MAX_REQUEST_LENGTH, Component, UnreadableComponent
 from hooks.component.engine.report.announcements import since_ready
-from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome
+from hooks.component.engine.report.outcome import REQUEUE_NOW, Attempt, Outcome, StatusChanges
 from hooks.component.model.health_checks import HEALTH_CHECK_INTERVAL, kinds_that_can_fail
 from hooks.component.model.names import RECONCILE_AT
 from hooks.component.model.source_revisions import source_revisions
@@ -45,9 +45,8 @@ def build_reply(
     stored: Raw = component.raw.get("status") or {}
     reconcile_at = _reconcile_at(component.raw)
     if reconcile_at not in (None, stored.get("lastHandledReconcileAt")) and isinstance(component, Component):
-        inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
-        outcome = outcome._replace(inventory=mark_for_reapply(inventory))
-    changes = attempt_fields(stored, outcome.attempt, now) | _record_fields(component, outcome)
+        outcome = outcome.merge(StatusChanges(inventory=mark_for_reapply(outcome.inventory_of(component))))
+    changes = attempt_fields(stored, outcome.changes.attempt, now) | _record_fields(component, outcome)
     changes["lastHandledReconcileAt"] = reconcile_at
     deleting = component.raw["metadata"].get("deletionTimestamp")
     since = None if deleting else _processing_since(component, {**stored, **changes}, outcome, now)
@@ -58,18 +57,18 @@ def build_reply(
         changes["beforeDeletion"] = (component.status.beforeDeletion or pack_records(component)) if deleting else None
     changes["observedGeneration"] = component.raw["metadata"].get("generation", 0)
     changes |= {"state": str(outcome.state)} | _report_fields(component.raw, outcome, now)
-    if outcome.fingerprint is not None:
-        changes["keyFingerprint"] = outcome.fingerprint
-    if outcome.location is not None:
-        changes |= {"cluster": outcome.location.server, "clusterID": outcome.location.cluster_id or None}
-        changes["clusterSecret"] = outcome.location.secret or None
+    if outcome.changes.fingerprint is not None:
+        changes["keyFingerprint"] = outcome.changes.fingerprint
+    if (location := outcome.changes.location) is not None:
+        changes |= {"cluster": location.server, "clusterID": location.cluster_id or None}
+        changes["clusterSecret"] = location.secret or None
     if outcome.state is State.READY:
         changes |= _applied_fields(component.raw, {**stored, **changes})
     status = {name: value for name, value in {**stored, **changes}.items() if value is not None}
     if _without_report(status) != _without_report(stored):
         status["lastObservedAt"] = format_precise(now)
-        if outcome.existing:  # not worth a write of its own: without it, a deletion only takes longer
-            status["existingObjects"] = _dump(outcome.existing)
+        if outcome.changes.existing:  # not worth a write of its own: without it, a deletion only takes longer
+            status["existingObjects"] = _dump(outcome.changes.existing)
         if outcome.state is State.READY:
             status["lastAppliedAt"] = format_time(now)
     status = _with_summaries(stored, status, without_timeout, now)
@@ -104,27 +103,27 @@ def _record_fields(component: Component | UnreadableComponent, outcome: Outcome)
     """Returns inventory, history and operation if they have changed. Otherwise they stay as they are stored."""
     if not isinstance(component, Component):
         return {}
-    changes: Raw = dict(outcome.restored or {})
-    if outcome.release is not None:
-        changes["release"] = _dump(outcome.release) or None
-    if outcome.history is not None:
-        changes["history"] = [_dump(entry) for entry in outcome.history] or None
-    if outcome.left_resources is not None:
-        changes["leftResources"] = [_dump(record) for record in outcome.left_resources] or None
-    if (change := outcome.pending_change) is not None:
+    changes = outcome.changes
+    fields: Raw = dict(changes.restored or {})
+    if changes.release is not None:
+        fields["release"] = _dump(changes.release) or None
+    if changes.history is not None:
+        fields["history"] = [_dump(entry) for entry in changes.history] or None
+    if changes.left_resources is not None:
+        fields["leftResources"] = [_dump(record) for record in changes.left_resources] or None
+    if (change := changes.pending_change) is not None:
         is_settled = change.added == change.dropped == () and outcome.reason is not Reason.RETRYING
-        changes["pendingChange"] = None if is_settled else _dump(change)
-    if outcome.tests is not None:
-        changes["tests"] = _dump(outcome.tests)
-    if outcome.handled_rollback is not None:
-        changes["rollbackRequest"] = outcome.handled_rollback or None
-    if (operation := outcome.operation) is not None and operation != component.status.operation:
-        changes["operation"] = _dump(operation) | {"stage": str(operation.stage)}
-    inventory = component.status.inventory if outcome.inventory is None else outcome.inventory
-    hooks = component.hooks if outcome.hooks is None else outcome.hooks
+        fields["pendingChange"] = None if is_settled else _dump(change)
+    if changes.tests is not None:
+        fields["tests"] = _dump(changes.tests)
+    if changes.handled_rollback is not None:
+        fields["rollbackRequest"] = changes.handled_rollback or None
+    if (operation := changes.operation) is not None and operation != component.status.operation:
+        fields["operation"] = _dump(operation) | {"stage": str(operation.stage)}
+    inventory, hooks = outcome.inventory_of(component), outcome.hooks_of(component)
     if (inventory, hooks) != (component.status.inventory, component.hooks):
-        changes["inventory"] = [_dump(item) for item in (*inventory, *hooks)] or None
-    return changes
+        fields["inventory"] = [_dump(item) for item in (*inventory, *hooks)] or None
+    return fields
 
 
 def _dump(part: ApiModel) -> Raw:
@@ -133,13 +132,13 @@ def _dump(part: ApiModel) -> Raw:
 
 def _has_next_step(component: Component | UnreadableComponent, outcome: Outcome) -> bool:
     """Says whether the pass has reached another stage or Helm hook. As with Helm, each gets the whole timeout."""
-    if not isinstance(component, Component) or component.status.operation is None or outcome.operation is None:
+    if not isinstance(component, Component) or component.status.operation is None or outcome.changes.operation is None:
         return False
-    before, after = component.status.operation, outcome.operation
+    before, after = component.status.operation, outcome.changes.operation
     has_next_stage = before.stage is not after.stage and after.stage is not OperationStage.DONE
-    if component.spec and component.spec.argoOrder and outcome.inventory:  # Argo CD's hooks are waves here
-        has_next_stage |= _last_written_wave(outcome.inventory) > _last_written_wave(component.status.inventory)
-    return has_next_stage or bool(_reached_runs(outcome.hooks or ()) - _reached_runs(component.hooks))
+    if component.spec and component.spec.argoOrder and outcome.changes.inventory:  # Argo CD's hooks are waves here
+        has_next_stage |= _last_written_wave(outcome.changes.inventory) > _last_written_wave(component.status.inventory)
+    return has_next_stage or bool(_reached_runs(outcome.changes.hooks or ()) - _reached_runs(component.hooks))
 
 
 def _last_written_wave(inventory: Iterable[Item]) -> float:
@@ -158,16 +157,16 @@ def _processing_since(component: Component | UnreadableComponent, status: Raw, o
     if outcome.state is State.READY or outcome.reason is Reason.SUSPENDED:
         return None
     last_revision = dig(component.raw, "status", "operation", "revision")
-    continues = outcome.operation is not None and outcome.operation.revision == last_revision
+    continues = outcome.changes.operation is not None and outcome.changes.operation.revision == last_revision
     earlier = status.get("processingSince") or (status.get("interruptedSince") if continues else None)
-    earlier = None if outcome.resets_timeout or _has_next_step(component, outcome) else earlier
-    return earlier or (format_time(now) if outcome.waits_for_objects else None)
+    earlier = None if outcome.progress.resets_timeout or _has_next_step(component, outcome) else earlier
+    return earlier or (format_time(now) if outcome.progress.waits_for_objects else None)
 
 
 def _interrupted_since(raw: Raw, changes: Raw, outcome: Outcome) -> Any:
     """Keeps the start of the timeout from a change of the source alone until the files have been rendered."""
     stored = raw.get("status") or {}
-    if outcome.operation or stored.get("observedGeneration") != raw["metadata"].get("generation"):
+    if outcome.changes.operation or stored.get("observedGeneration") != raw["metadata"].get("generation"):
         return None
     if "revision" not in changes:
         return stored.get("interruptedSince")
@@ -242,17 +241,17 @@ def _requeue_delay(
     component: Component | UnreadableComponent, status: Raw, outcome: Outcome, now: datetime, watched: bool
 ) -> float:
     """Returns the seconds until the next pass: short ones after a change, then longer ones."""
-    if outcome.requeue_after is not None:
-        return outcome.requeue_after
-    if outcome.requeue_at is not None:
-        return max((outcome.requeue_at - now).total_seconds(), REQUEUE_NOW)
+    if outcome.next_pass.after is not None:
+        return outcome.next_pass.after
+    if outcome.next_pass.at is not None:
+        return max((outcome.next_pass.at - now).total_seconds(), REQUEUE_NOW)
     if outcome.state is State.READY and isinstance(component, Component):
         if component.sticky_source(now):  # a newer version may be waiting, and its event is over
             return REQUEUE_NOW
         delay = _interval_at_rest(component, status).total_seconds()
     else:
         in_state_for = _seconds_since(status["conditions"][0].get("lastTransitionTime"), now)
-        if outcome.state is State.ERROR and not outcome.waits_for_objects:
+        if outcome.state is State.ERROR and not outcome.progress.waits_for_objects:
             delay = error_backoff(in_state_for)
         elif watched:
             delay = MAX_POLL_DELAY

@@ -91,19 +91,20 @@ async def test_a_listed_object_is_taken_only_if_it_has_the_former_label_and_is_n
     ]
     outcome, patches = await restore(list(map(listed, objects)), *objects, failures=failures)
     assert patches == {"volume": {"metadata": OURS.metadata}}
-    assert [item.name for item in outcome.inventory] == ["volume", "taken"]
+    assert [item.name for item in outcome.changes.inventory] == ["volume", "taken"]
 
 
 async def test_restored_data_is_pruned_only_after_a_confirmation():
     outcome, _ = await restore([listed(VOLUME)], VOLUME)
     assert (
-        decide_deletion(DeleteReason.PRUNE, outcome.inventory[0], VOLUME, policies()).verdict is Verdict.AFTER_CONSENT
+        decide_deletion(DeleteReason.PRUNE, outcome.changes.inventory[0], VOLUME, policies()).verdict
+        is Verdict.AFTER_CONSENT
     )
 
 
 async def test_objects_that_were_left_behind_in_the_same_cluster_are_not_recorded_for_pruning():
     outcome, _ = await restore([listed(VOLUME)], live(PVC, "volume"), cluster=OURS.cluster)
-    assert outcome.inventory == ()
+    assert outcome.changes.inventory == ()
 
 
 @pytest.mark.parametrize("call", ["list Deployment", "patch Deployment"])
@@ -115,9 +116,9 @@ async def test_a_failed_request_ends_the_restore(call):
 async def test_a_restore_keeps_the_inputs_of_the_render_and_repeats_no_rollback():
     outcome, _ = await restore([listed(WEB)], WEB, created=EARLIER, revision=4, service="Helm", fingerprint="a.b")
     inputs = {"createdAt": format_time(EARLIER), "revision": 4, "releaseService": "Helm", "keyFingerprint": "a.b"}
-    assert outcome.restored.items() >= inputs.items()
-    assert outcome.inventory[0].digest == "applied"
-    assert outcome.handled_rollback == "1"
+    assert outcome.changes.restored.items() >= inputs.items()
+    assert outcome.changes.inventory[0].digest == "applied"
+    assert outcome.changes.handled_rollback == "1"
 
 
 @pytest.mark.parametrize(
@@ -134,8 +135,8 @@ async def test_a_restore_keeps_the_inputs_of_the_render_and_repeats_no_rollback(
 )
 async def test_the_operation_continues_only_if_the_application_exists(items, existing, is_installed):
     outcome, _ = await restore(items, existing)
-    assert bool(outcome.operation) == is_installed
-    assert bool(outcome.restored["revision"]) == is_installed
+    assert bool(outcome.changes.operation) == is_installed
+    assert bool(outcome.changes.restored["revision"]) == is_installed
 
 
 @pytest.mark.parametrize(
@@ -150,4 +151,4 @@ async def test_the_operation_continues_only_if_the_application_exists(items, exi
 async def test_a_job_that_has_run_for_the_restored_application_does_not_run_again(existing, stage, phases):
     items = [listed(JOB, "Completed"), listed(WEB), listed(CONFIG)]
     outcome, _ = await restore(items, *existing, operation=operation(stage))
-    assert [(item.name, item.phase) for item in outcome.inventory] == phases
+    assert [(item.name, item.phase) for item in outcome.changes.inventory] == phases
