@@ -24,7 +24,7 @@ from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
-from hooks.component.engine.decide.takers import peer_summary
+from hooks.component.engine.decide.handover.takers import peer_summary
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME, VERSION
 from hooks.component.monitoring.collectors import RemoteMonitor, RenderMonitor, StateCollector, sandbox_warning
 from hooks.component.monitoring.counters import Counters

@@ -7,7 +7,7 @@ import json
 
 import pytest
 
-from hooks.component.engine.decide import operation
+from hooks.component.engine.decide.release import operation
 from hooks.component.model.names import APPLY_ORDER, RESULT_FINALIZER  # the latter holds Jobs with unsaved results
 from hooks.component.names import KEY_SECRET
 from tests.support.component.app import WIDGET_GROUP, deployment, job, manifest, widget

@@ -10,8 +10,8 @@ from typing import NamedTuple
 import pytest
 
 from hooks.cli.deploy.bundle import PackedFiles
-from hooks.component.engine.decide.data_loss import DataLoss
-from hooks.component.engine.decide.protection import Deletion, Verdict
+from hooks.component.engine.decide.pruning.data_loss import DataLoss
+from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict
 from hooks.component.model.names import CONFIRM, DROPPED, SHARED_WITH_PREFIX
 from tests.properties.driver.planted import plant, wrong_result
 from tests.support.component.app import WIDGET_GROUP, AppUser, advised_confirmation, widget
@@ -213,7 +213,7 @@ def plant_rule(change):
     def apply_rule(deletion, _reason, item, *_):
         return change(deletion, item) if item.name == "subject" else deletion
 
-    return plant("component.engine.decide.protection:decide_deletion", wrong_result(apply_rule))
+    return plant("component.engine.decide.pruning.keep_or_delete:decide_deletion", wrong_result(apply_rule))
 
 
 @pytest.mark.core

@@ -16,7 +16,7 @@ import yaml
 from starlette.responses import JSONResponse, RedirectResponse
 
 from hooks.component.controllers.search import depends_on_label
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, SOURCE_USERS, WOKEN

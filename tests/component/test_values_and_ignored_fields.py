@@ -10,7 +10,7 @@ import pytest
 
 from hooks.common.deadline import Deadline
 from hooks.component.controllers.health_checks import TOO_COSTLY, HealthChecker
-from hooks.component.engine.decide.ignored_fields import with_live_values
+from hooks.component.engine.decide.fields.ignored_fields import with_live_values
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import DRIFT, SAP_OPERATOR_NAME  # the latter is also our field manager

@@ -12,7 +12,7 @@ from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import Stale
 from hooks.component.engine.act.apply import DependentWriter
-from hooks.component.engine.decide.records import build_record
+from hooks.component.engine.decide.applying.records import build_record
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.advisor import Advisor

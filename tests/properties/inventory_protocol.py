@@ -19,9 +19,9 @@ from datetime import timedelta
 from functools import cache
 from typing import NamedTuple
 
-from hooks.component.engine.decide import settling
-from hooks.component.engine.decide import waves as engine
-from hooks.component.engine.decide.records import mark_unneeded
+from hooks.component.engine.decide.applying import waves as engine
+from hooks.component.engine.decide.applying.records import mark_unneeded
+from hooks.component.engine.decide.pruning import late_creates
 from hooks.component.engine.decide.steps import Snapshot, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.report.outcome import DELETED as DELETED_OUTCOME
@@ -192,13 +192,13 @@ def _uids(names: Iterable[str], suffix: str = "") -> dict[Key, str]:
 def _stored(existing: Existing) -> ExistingObjects:
     """Returns the real form of `status.existingObjects`."""
     uids = _uids(existing.names, suffix="-earlier" if existing.replaced else "")
-    return settling.note_existing(None, uids, EPOCH - timedelta(seconds=existing.age))
+    return late_creates.note_existing(None, uids, EPOCH - timedelta(seconds=existing.age))
 
 
 @cache
 def find_settled(existing: Existing, owned: tuple[str, ...]) -> frozenset[Key]:
     """Asks the engine. Call `cache_clear` after a change of the engine."""
-    return settling.find_settled(_stored(existing), _uids(owned), EPOCH)
+    return late_creates.find_settled(_stored(existing), _uids(owned), EPOCH)
 
 
 def _owned(seen: Iterable[ReadObject]) -> tuple[str, ...]:

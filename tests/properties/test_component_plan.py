@@ -13,9 +13,11 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.settling import SETTLE_TIME  # how long an abandoned pass's write can take
+from hooks.component.engine.decide.applying.waves import plan_waves
+from hooks.component.engine.decide.pruning.late_creates import (
+    SETTLE_TIME,  # how long an abandoned pass's write can take
+)
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step, WriteAction
-from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import has_owner, is_owned_by, owner_id
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import SAP_OPERATOR_NAME

@@ -13,8 +13,8 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide import pruning, settling
-from hooks.component.engine.decide import waves as engine
+from hooks.component.engine.decide.applying import waves as engine
+from hooks.component.engine.decide.pruning import late_creates, planner
 from tests.properties.exploration import format_path, only_exhaustive
 from tests.properties.inventory_protocol import DELETED, MAX_WRITE_DELAY, Existing, Rules, decide, find_settled, search
 
@@ -69,11 +69,11 @@ def plan_without_storing(plan_waves):
 
 FAULTS = {
     "an object is created before its record is stored": (engine, "plan_waves", plan_without_storing(engine.plan_waves)),
-    "a record is removed at once": (pruning, "SETTLE_TIME", timedelta()),
-    "a record does not outlive the last write": (pruning, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
-    "an object is settled before the last write": (settling, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
+    "a record is removed at once": (planner, "SETTLE_TIME", timedelta()),
+    "a record does not outlive the last write": (planner, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
+    "an object is settled before the last write": (late_creates, "SETTLE_TIME", timedelta(seconds=MAX_WRITE_DELAY)),
     # This digest sees only the first letter of each UID, the object's name.
-    "an object with another UID is settled": (settling, "digest", lambda uids: str([uid[0] for uid in uids])),
+    "an object with another UID is settled": (late_creates, "digest", lambda uids: str([uid[0] for uid in uids])),
 }
 
 
@@ -81,6 +81,6 @@ FAULTS = {
     "name", [only_exhaustive(name) if "UID" in name else pytest.param(name, marks=pytest.mark.core) for name in FAULTS]
 )
 def test_with_a_fault_in_the_engine_the_search_finds_a_violation(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    assert timedelta(seconds=MAX_WRITE_DELAY + 1) == pruning.SETTLE_TIME  # so the faults shorten it by one second
+    assert timedelta(seconds=MAX_WRITE_DELAY + 1) == planner.SETTLE_TIME  # so the faults shorten it by one second
     monkeypatch.setattr(*FAULTS[name])
     assert search(Rules()).violation is not None

@@ -27,7 +27,7 @@ def remember_from_message(status):
     return Remembered(may_have_run=False, awaits_source="deleted" in str(status.get("message")))
 
 
-def end_of_grace_from_message(component, now):
+def end_of_grace_from_message(component, now, _is_retry):
     """Replaces `end_of_grace`, which says when a Component will have shown an error for long enough."""
     has_timed_out = any("Not finished" in condition.message for condition in component.status.conditions)
     return now if has_timed_out else now + timedelta(seconds=30)

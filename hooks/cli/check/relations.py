@@ -31,7 +31,7 @@ from hooks.common.advice.responses import split_response
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.common.kube_types.objects import Raw, dict_at, dig
-from hooks.component.engine.decide.dependencies import (
+from hooks.component.engine.decide.other_components.dependencies import (
     ComponentName,
     check_dependency_names,
     dependency_names,

@@ -12,9 +12,9 @@ from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.confirmed_data import Identity
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.data_loss import RESOURCE_IS_KEPT, DataLoss
-from hooks.component.engine.decide.deletions import find_mounting
-from hooks.component.engine.decide.protection import Wait, delete_policies, token_subject
+from hooks.component.engine.decide.pruning.data_loss import RESOURCE_IS_KEPT, DataLoss
+from hooks.component.engine.decide.pruning.inventory_verdicts import find_mounting
+from hooks.component.engine.decide.pruning.keep_or_delete import Wait, delete_policies, token_subject
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.component import Component, read_component

@@ -16,7 +16,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deletion_preview import describe_loss
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.descriptions import may_hold_data
 from hooks.component.model.status import Key

@@ -14,8 +14,8 @@ from hooks.cli.shared.live_edits import LiveEdits
 from hooks.cli.shared.views import parse_component
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.data_loss import DataLoss
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.decide.pruning.data_loss import DataLoss
 from hooks.component.engine.report.diff import diff_lines
 from hooks.component.model.kinds import RUN_KINDS
 from hooks.component.model.redaction import Redactor

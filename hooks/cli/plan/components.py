@@ -28,7 +28,7 @@ from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.settings import SettingsWatcher
 from hooks.common.text import list_first
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.planning.changes import ChangeVerb
 from hooks.component.planning.deletions import PreviewAccess

@@ -13,8 +13,8 @@ from hooks.common.advice import Message, Subject, Tool
 from hooks.common.advice.subject import Applier
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, or_failure
-from hooks.component.engine.decide.data_loss import DataLoss, find_loss
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.decide.pruning.data_loss import DataLoss, find_loss
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.owned_pvcs import PvcFinder
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, is_deleting

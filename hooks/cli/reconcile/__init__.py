@@ -23,7 +23,7 @@ from hooks.cli.why import describe_causes
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import dig
 from hooks.common.times import parse_duration
-from hooks.component.engine.decide.edits import FieldEdit, describe_edits
+from hooks.component.engine.decide.fields.edits import FieldEdit, describe_edits
 
 
 def run(args: Namespace) -> int:

@@ -9,8 +9,8 @@ from hooks.cli.shared.object_client import is_request_handled
 from hooks.cli.shared.views import ObjectKey, ObjectView
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import dig
-from hooks.component.engine.decide.history import FAILURE_GRACE
-from hooks.component.engine.decide.parents import is_pinned
+from hooks.component.engine.decide.other_components.parents import is_pinned
+from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.model.status import State
 

@@ -20,8 +20,14 @@ from hooks.cli.shared.views import ObjectKey, ObjectView, component_key, parse_c
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.dependencies import ComponentName
-from hooks.component.engine.decide.parents import follows_same_source, has_rendered, has_written, is_pinned, parent_of
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.parents import (
+    follows_same_source,
+    has_rendered,
+    has_written,
+    is_pinned,
+    parent_of,
+)
 from hooks.component.model.source_revisions import matches_revision, short_revision
 from hooks.component.model.status import State
 from hooks.component.sources import flux

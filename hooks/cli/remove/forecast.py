@@ -7,7 +7,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.deletion_preview import UNDESCRIBED, find_obstacles, find_undescribed, preview_deletions
 from hooks.common.advice import Advice, Message
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.protection import Deletion, delete_policies
+from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, delete_policies
 from hooks.component.engine.read.component import Component
 from hooks.component.model.kinds import NAMESPACE, PVC, STATEFUL_SET
 from hooks.component.model.status import Item, Key

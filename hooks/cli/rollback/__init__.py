@@ -20,7 +20,7 @@ from hooks.cli.shared.revisions import current_revision, list_revisions, require
 from hooks.cli.shared.views import component_key, message_of, parse_component
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_precise
-from hooks.component.engine.decide.history import find_revision, have_same_objects, valid_entries
+from hooks.component.engine.decide.rollback.history import find_revision, have_same_objects, valid_entries
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.messages import describe_rolling_back
 from hooks.component.model.names import ROLLBACK

@@ -6,10 +6,10 @@ from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
 from hooks.common.times import format_duration, format_time
-from hooks.component.engine.decide.edits import FieldChange, FieldEdit
-from hooks.component.engine.decide.managed_fields import reclaims_from_kubectl
-from hooks.component.engine.decide.reapply import is_exempt_from_reapply, reapply_time
-from hooks.component.engine.decide.stateful_sets import find_protected_fields
+from hooks.component.engine.decide.applying.reapply import is_exempt_from_reapply, reapply_time
+from hooks.component.engine.decide.fields.edits import FieldChange, FieldEdit
+from hooks.component.engine.decide.fields.managed_fields import reclaims_from_kubectl
+from hooks.component.engine.decide.volumes.stateful_sets import find_protected_fields
 from hooks.component.engine.read.annotations import AnnotationReader, applied_digest
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.gitops_annotations import is_create_only, is_paused

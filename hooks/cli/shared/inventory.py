@@ -5,7 +5,7 @@ from typing import NamedTuple
 from hooks.cli.shared.views import ObjectKey, ObjectView, component_key
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
-from hooks.component.engine.decide.dependencies import dependency_names
+from hooks.component.engine.decide.other_components.dependencies import dependency_names
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.model.status import HookResult, Phase, Readiness
 from hooks.component.sources.registry import SOURCE_TYPES

@@ -23,9 +23,9 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import list_first
 from hooks.common.times import format_time
-from hooks.component.engine.decide.autoscaling import scale_targets
-from hooks.component.engine.decide.edits import FieldEdit, describe_edits, find_edits, may_differ
-from hooks.component.engine.decide.protection import delete_policies
+from hooks.component.engine.decide.fields.autoscaling import scale_targets
+from hooks.component.engine.decide.fields.edits import FieldEdit, describe_edits, find_edits, may_differ
+from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.observe.ownership import owner_of
 from hooks.component.engine.read.component import Component, read_component

@@ -4,7 +4,7 @@ from hooks.cli.shared.cluster import ApiClient
 from hooks.cli.shared.object_client import CommandError
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.history import find_revision, valid_entries
+from hooks.component.engine.decide.rollback.history import find_revision, valid_entries
 from hooks.component.engine.read.component import Component, keeps_history, read_component
 from hooks.component.model.faults import Fault, refused
 from hooks.component.model.status import Revision

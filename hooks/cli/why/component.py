@@ -21,9 +21,9 @@ from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
-from hooks.component.engine.decide.dependencies import unmet_reason
-from hooks.component.engine.decide.history import has_nothing_to_undo, is_upgrading
-from hooks.component.engine.decide.parents import has_rendered, parent_of
+from hooks.component.engine.decide.other_components.dependencies import unmet_reason
+from hooks.component.engine.decide.other_components.parents import has_rendered, parent_of
+from hooks.component.engine.decide.rollback.history import has_nothing_to_undo, is_upgrading
 from hooks.component.engine.read.component import Component, keeps_history, read_component
 from hooks.component.model.health_checks import rules_of
 from hooks.component.model.kinds import JOB

@@ -22,7 +22,7 @@ from hooks.common.webhook_api.requests import CustomizeCall, Parent, SyncCall
 from hooks.component.controllers.search import ComponentSearch, SourceName
 from hooks.component.controllers.wake_labels import LabelWriter, retry_delay
 from hooks.component.controllers.wakeups.sources import outdated_users
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION

@@ -9,7 +9,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.text import capitalize, one_line
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.hook_steps import HookEvent
+from hooks.component.engine.decide.release.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import AT_ONCE, REQUEUE_NOW, RETRY_DELAY, Outcome, StatusChanges

@@ -16,8 +16,8 @@ from hooks.common.webhook_api.replies import CustomizeReply, RelatedRule
 from hooks.common.webhook_api.requests import CustomizeCall, SyncCall
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wake_labels import woken_at
-from hooks.component.engine.decide import drift
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.fields import drift
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.report.outcome import Outcome

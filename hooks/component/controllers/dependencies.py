@@ -13,7 +13,8 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, checked, or_failure
 from hooks.common.text import MAX_LISTED, list_first
 from hooks.component.controllers.search import ComponentSearch
-from hooks.component.engine.decide.dependencies import (
+from hooks.component.engine.decide.applying.not_waiting import advise_passing_dependency
+from hooks.component.engine.decide.other_components.dependencies import (
     MAX_DEPENDENCIES,
     NOT_READY,
     ComponentName,
@@ -25,7 +26,6 @@ from hooks.component.engine.decide.dependencies import (
     is_ready,
     unmet_reason,
 )
-from hooks.component.engine.decide.not_waiting import advise_passing_dependency
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import NextPass, Outcome, Progress, deletion_pending, failed, retrying

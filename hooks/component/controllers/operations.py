@@ -16,7 +16,8 @@ from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.desired.state import render_or_ask
-from hooks.component.controllers.handover import check_handed_over
+from hooks.component.controllers.handover.offers import check_handed_over
+from hooks.component.controllers.handover.takers import TakerReader
 from hooks.component.controllers.parents import wait_for_parent, wake_parent_after_handover
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import ask_about_values, roll_out
@@ -26,9 +27,8 @@ from hooks.component.controllers.rollback.history import record_revision
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.controllers.rollback.roll_back import FetchResult, continue_rollback
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.controllers.takers import TakerReader
-from hooks.component.engine.decide.handover import find_pending_change
-from hooks.component.engine.decide.history import pending_rollback
+from hooks.component.engine.decide.handover.offers import find_pending_change
+from hooks.component.engine.decide.rollback.history import pending_rollback
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import component_digest
 from hooks.component.engine.report.outcome import (

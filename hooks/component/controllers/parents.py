@@ -4,9 +4,9 @@ from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.parents import must_wait_for_parent, parent_of
+from hooks.component.engine.decide.handover.progress import is_dropped, ready_reason
+from hooks.component.engine.decide.other_components.parents import must_wait_for_parent, parent_of
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.handover import is_dropped, ready_reason
 from hooks.component.engine.report.outcome import RETRY_DELAY, NextPass, Outcome, Progress, StatusChanges, retrying
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import OperationStage, Reason, State

@@ -30,8 +30,8 @@ from hooks.component.controllers.restore import needs_restore, with_former_clust
 from hooks.component.controllers.rollback.history import trim_history
 from hooks.component.controllers.rollback.roll_back import wants_rollback
 from hooks.component.controllers.stores.releases import Release
+from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.report.outcome import (
     SUSPENDED,
     Attempt,

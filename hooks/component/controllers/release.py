@@ -19,7 +19,7 @@ from hooks.component.controllers.chart_tests import handle_test_request
 from hooks.component.controllers.config_users import wake_config_users
 from hooks.component.controllers.desired.passwords import Question
 from hooks.component.controllers.desired.rendering import Desired
-from hooks.component.controllers.handover import OfferReader
+from hooks.component.controllers.handover.offers import OfferReader
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release_stages import StageRunner
 from hooks.component.controllers.stores.releases import Release
@@ -27,8 +27,8 @@ from hooks.component.controllers.storing import ReleaseWriter
 from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.replaced import ReplacedReader
 from hooks.component.engine.act.rollout import ReadTakers, Rollout
-from hooks.component.engine.decide.hook_steps import is_settled
-from hooks.component.engine.decide.reapply import mark_for_reapply
+from hooks.component.engine.decide.applying.reapply import mark_for_reapply
+from hooks.component.engine.decide.release.hook_steps import is_settled
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.read.component import Component

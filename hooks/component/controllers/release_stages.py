@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from hooks.common.text import list_first
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.hook_steps import HookEvent, is_unfinished_post_hook
-from hooks.component.engine.decide.operation import began_under_older_rules, hook_attempts
-from hooks.component.engine.decide.records import has_applied_changes
+from hooks.component.engine.decide.applying.records import has_applied_changes
+from hooks.component.engine.decide.release.hook_steps import HookEvent, is_unfinished_post_hook
+from hooks.component.engine.decide.release.operation import began_under_older_rules, hook_attempts
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.helm_hooks import HOOK_WAVE

@@ -12,11 +12,11 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.act.rollout import Rollout
+from hooks.component.engine.decide.handover.progress import is_dropped
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.read.helm_hooks import SplitManifests, read_objects
 from hooks.component.engine.read.validation import read_defaults
 from hooks.component.engine.report.outcome import Outcome, StatusChanges

@@ -16,8 +16,8 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.restored_history import restore_history
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.history import find_revision
-from hooks.component.engine.decide.operation import last_operation
+from hooks.component.engine.decide.release.operation import last_operation
+from hooks.component.engine.decide.rollback.history import find_revision
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects

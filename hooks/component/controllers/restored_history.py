@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.history import add_revision, kept_revisions, valid_entries
+from hooks.component.engine.decide.rollback.history import add_revision, kept_revisions, valid_entries
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.component import Component
 from hooks.component.model.resources import COMPONENT

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import checked
-from hooks.component.engine.decide.dependencies import ComponentName, DependencyGraph, dependency_names
+from hooks.component.engine.decide.other_components.dependencies import ComponentName, DependencyGraph, dependency_names
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component, read_component

@@ -14,10 +14,10 @@ from hooks.component.controllers.desired.own_objects import looks_up_own_secret
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import SEALED_PREFIX, Release
-from hooks.component.engine.decide.history import valid_entries
-from hooks.component.engine.decide.operation import began_under_older_rules
-from hooks.component.engine.decide.reapply import reapply_time
-from hooks.component.engine.decide.records import build_record
+from hooks.component.engine.decide.applying.reapply import reapply_time
+from hooks.component.engine.decide.applying.records import build_record
+from hooks.component.engine.decide.release.operation import began_under_older_rules
+from hooks.component.engine.decide.rollback.history import valid_entries
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import digest, short_digest

@@ -10,7 +10,7 @@ from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.reconcile.ports import PassClock
 from hooks.common.reconcile.requeue import MAX_RETRY_AFTER
 from hooks.common.telemetry.log import Log
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.read.digest import short_digest
 from hooks.component.model.names import WOKEN

@@ -22,7 +22,7 @@ from hooks.component.controllers.wakeups.watch_leases import (
     delete_watch_leases,
     ensure_watch_leases,
 )
-from hooks.component.engine.decide.protection import has_hooks_to_run
+from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
 from hooks.component.engine.read.component import Component, UnreadableComponent, read_component
 from hooks.component.engine.report.outcome import (
     DELETED,

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from pydantic import ValidationError
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.managed_fields import KUBECTL_PREFIX
+from hooks.component.engine.decide.fields.managed_fields import KUBECTL_PREFIX
 from hooks.component.engine.read.ignore_rules import pointer_faults
 from hooks.component.importing.flux_setup import FluxSetup, dependencies_of, source_key
 from hooks.component.importing.result import ImportNote

@@ -13,7 +13,7 @@ from contextlib import suppress
 from graphlib import CycleError, TopologicalSorter
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.dependencies import qualified_source
+from hooks.component.engine.decide.other_components.dependencies import qualified_source
 from hooks.component.importing.conversions import Translated
 from hooks.component.importing.flux_setup import FluxSetup, dependencies_of
 from hooks.component.importing.result import ImportedComponent, ImportNote

@@ -11,7 +11,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.reconcile.ports import PassClock
 from hooks.component.clusters.target import TargetCluster
-from hooks.component.engine.decide.edits import describe_edits, find_overwritten
+from hooks.component.engine.decide.fields.edits import describe_edits, find_overwritten
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.read.annotations import applied_digest
 from hooks.component.engine.read.component import Component

@@ -8,9 +8,9 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.data_loss import NO_LOSS, DataLoss
-from hooks.component.engine.decide.managed_fields import is_managed_by_other_tool
-from hooks.component.engine.decide.protection import Deletion
+from hooks.component.engine.decide.fields.managed_fields import is_managed_by_other_tool
+from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
+from hooks.component.engine.decide.pruning.keep_or_delete import Deletion
 from hooks.component.engine.read.described import field_values
 from hooks.component.engine.report.diff import changed_fields, comparable_content
 from hooks.component.model.descriptions import Kinds, default_kinds

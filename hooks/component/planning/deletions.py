@@ -13,9 +13,15 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.act.forecast import RemovalForecast, forecast_removal, forecast_without_reading, read_pvcs
-from hooks.component.engine.decide.data_loss import CHILD_DECIDES, NO_LOSS, RESOURCE_IS_KEPT, DataLoss, find_loss
-from hooks.component.engine.decide.protection import DeletePolicies, Deletion, delete_policies
-from hooks.component.engine.decide.removal import Removal
+from hooks.component.engine.decide.pruning.data_loss import (
+    CHILD_DECIDES,
+    NO_LOSS,
+    RESOURCE_IS_KEPT,
+    DataLoss,
+    find_loss,
+)
+from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies, Deletion, delete_policies
+from hooks.component.engine.decide.pruning.related_objects import Removal
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import read_kinds

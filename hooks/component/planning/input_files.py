@@ -15,7 +15,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw, dict_at, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.times import format_time
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.manifest import Manifest
 from hooks.component.engine.report.diff import LAST_APPLIED, comparable_content

@@ -17,8 +17,8 @@ from hooks.common.kube_types.results import or_failure
 from hooks.common.times import format_time
 from hooks.component.clusters.target import check_service_account
 from hooks.component.controllers.desired.rendering import build_job, wants_tests
-from hooks.component.engine.decide.operation import next_operation
 from hooks.component.engine.decide.order import is_within_waves
+from hooks.component.engine.decide.release.operation import next_operation
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.digest import component_digest

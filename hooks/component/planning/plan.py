@@ -4,8 +4,8 @@ from dataclasses import dataclass, field
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
-from hooks.component.engine.decide.data_loss import DataLoss
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.decide.pruning.data_loss import DataLoss
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ObjectChange
 

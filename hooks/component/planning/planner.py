@@ -29,7 +29,7 @@ from hooks.component.controllers.stores.random_key import RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.wake_labels import LabelWriter
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.kinds import read_kinds
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import LOCAL

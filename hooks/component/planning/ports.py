@@ -14,7 +14,7 @@ from hooks.component.clusters.target import ClusterResolver, TargetCluster
 from hooks.component.controllers.dependencies import ListGraph
 from hooks.component.controllers.stores.random_key import KEY_BYTES
 from hooks.component.controllers.stores.revisions import next_secret_name
-from hooks.component.engine.decide.dependencies import ComponentName, DependencyGraph
+from hooks.component.engine.decide.other_components.dependencies import ComponentName, DependencyGraph
 from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
 from hooks.component.engine.observe.readiness import ReadinessCheck
 from hooks.component.engine.read.component import Component

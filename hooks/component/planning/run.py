@@ -16,17 +16,17 @@ from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.reconcile import apply_component
 from hooks.component.controllers.stores.cascade import Propagation
-from hooks.component.engine.decide.data_loss import NO_LOSS, DataLoss
-from hooks.component.engine.decide.deletions import find_verdicts
-from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
-from hooks.component.engine.decide.protection import Deletion, Verdict, consent_token, delete_policies
+from hooks.component.engine.decide.handover.progress import is_dropped
+from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
+from hooks.component.engine.decide.pruning.data_loss import NO_LOSS, DataLoss
+from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
+from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict, consent_token, delete_policies
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.kinds import read_kinds, read_owner
 from hooks.component.engine.observe.ownership import is_foreign
 from hooks.component.engine.read.component import Component, read_component, waits_for_readiness
 from hooks.component.engine.read.confirmation import confirmed_tokens
 from hooks.component.engine.read.dependent import Dependent
-from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.read.location import LOCAL
 from hooks.component.engine.report.outcome import DELETED, REQUEUE_NOW, Outcome, failed
 from hooks.component.engine.report.status import build_reply

@@ -13,10 +13,10 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.dependencies import ComponentName, dependency_names
+from hooks.component.engine.decide.handover.progress import is_dropped
+from hooks.component.engine.decide.other_components.dependencies import ComponentName, dependency_names
 from hooks.component.engine.observe.ownership import has_owner, is_deleting, owner_of
 from hooks.component.engine.read.component import Component, read_component
-from hooks.component.engine.read.handover import is_dropped
 from hooks.component.model.kinds import COMPONENT_KIND
 from hooks.component.model.resources import COMPONENT
 from hooks.component.model.status import Key

@@ -15,8 +15,8 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, Stale
 from hooks.component.engine.act.dry_run import try_removing_reclaimed
 from hooks.component.engine.act.stored_versions import is_kind_empty, is_refused_for_stored_version
-from hooks.component.engine.decide.exclusive_fields import find_displaced
-from hooks.component.engine.decide.managed_fields import REMOVED_VERSION_ERROR
+from hooks.component.engine.decide.fields.exclusive_fields import find_displaced
+from hooks.component.engine.decide.fields.managed_fields import REMOVED_VERSION_ERROR
 from hooks.component.model.kinds import CRD
 from hooks.component.model.names import OWNER_ID
 from hooks.component.model.redaction import Redactor

@@ -6,8 +6,8 @@ the true state of those objects.
 
 from collections.abc import Collection, Iterable, Mapping
 
-from hooks.component.engine.decide.past_readiness import has_been_ready
-from hooks.component.engine.decide.removal_waits import find_awaited
+from hooks.component.engine.decide.applying.past_readiness import has_been_ready
+from hooks.component.engine.decide.pruning.removal_waits import find_awaited
 from hooks.component.engine.decide.steps import Plan, Snapshot
 from hooks.component.engine.observe.kstatus import in_progress
 from hooks.component.model.kinds import COMPONENT_KIND

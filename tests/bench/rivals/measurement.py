@@ -10,7 +10,7 @@ from contextlib import asynccontextmanager, nullcontext
 
 import yaml
 
-from hooks.component.engine.decide.settling import SETTLE_TIME
+from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME
 from tests.bench.figures import Figure
 from tests.bench.rivals.cluster import BenchCluster
 from tests.bench.rivals.loads import FIRST, SECOND, Chart, Load, warm_up

@@ -11,7 +11,7 @@ from enum import Enum, auto
 from typing import ClassVar, NamedTuple
 
 from hooks.common.times import parse_time
-from hooks.component.engine.decide.history import FAILURE_GRACE
+from hooks.component.engine.decide.rollback.history import FAILURE_GRACE
 from hooks.component.model.names import API_VERSION, RECONCILE_AT, WOKEN
 from tests.e2e.controlplane.processes import run_plugin
 from tests.e2e.incidents.environment import Environment

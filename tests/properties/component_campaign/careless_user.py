@@ -6,7 +6,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from hooks.component.engine.decide.handover import OFFER_TIME
+from hooks.component.engine.decide.handover.offers import OFFER_TIME
 from hooks.component.model.names import API_VERSION, MOVED, OWNER_ID, UPDATE_POLICY
 from hooks.component.model.resources import BLUEPRINT
 from hooks.component.model.status import Key

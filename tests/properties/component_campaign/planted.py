@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from hooks.component.controllers.stores.cascade import Propagation
-from hooks.component.engine.decide.protection import Deletion, Verdict
+from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict
 from hooks.component.engine.report.outcome import StatusChanges
 from hooks.component.model.faults import Fault
 from hooks.component.model.status import OperationStage
@@ -28,13 +28,13 @@ def _with_operation_from_start(outcome: Any, *_: Any) -> Any:
 
 FAULTS = {
     "every object may be deleted": PlantedFault(
-        "component.engine.decide.protection:decide_deletion",
+        "component.engine.decide.pruning.keep_or_delete:decide_deletion",
         always(Deletion(Verdict.YES)),
         seed=4,
         finding="deleted .*, which .*(is kept|keeps)",
     ),
     "only the stored policy counts, not the live spec": PlantedFault(
-        "component.engine.decide.protection:delete_policies",
+        "component.engine.decide.pruning.keep_or_delete:delete_policies",
         wrong_result(lambda policies, *_: policies._replace(orphan=False)),
         seed=16,
         finding="spec.deletePolicy keeps",
@@ -81,7 +81,7 @@ FAULTS = {
 }
 TRANSITION_FAULTS = {
     "the data rule allows every deletion": PlantedFault(  # the rule for objects that hold data
-        "component.engine.decide.protection:_needs_confirmation",
+        "component.engine.decide.pruning.keep_or_delete:_needs_confirmation",
         always(False),
         seed=27,
         finding="still in the source|only asked for a rollback",
@@ -105,7 +105,7 @@ TRANSITION_FAULTS = {
         finding="--cascade=orphan keeps it",
     ),
     "every manifest may scale a StatefulSet down": PlantedFault(
-        "component.engine.decide.stateful_sets:find_protected_fields",
+        "component.engine.decide.volumes.stateful_sets:find_protected_fields",
         always(()),
         seed=48,
         finding="PVC data-.*(has not scaled it down|only asked for a rollback)",
@@ -117,7 +117,7 @@ TRANSITION_FAULTS = {
         finding="PVC data-.*has not scaled it down",
     ),
     "data is pruned before the upgrade has succeeded": PlantedFault(
-        "component.engine.decide.protection:decide_deletion",
+        "component.engine.decide.pruning.keep_or_delete:decide_deletion",
         wrong_result(lambda found, *_: Deletion(Verdict.YES) if found.verdict is Verdict.AFTER_UPGRADE else found),
         seed=21,
         finding="the upgrade has not succeeded",
@@ -157,25 +157,25 @@ RELEASE_FAULTS = {
 }
 INCIDENT_FAULTS = {
     "every unready workload holds back the pruning": PlantedFault(
-        "component.engine.decide.past_readiness:has_been_ready",
+        "component.engine.decide.applying.past_readiness:has_been_ready",
         always(False),
         seed=20,
         finding="(Service|Deployment|NetworkPolicy) [^ ]+ remains",
     ),
     "no unready workload holds back the pruning": PlantedFault(
-        "component.engine.decide.past_readiness:has_been_ready",
+        "component.engine.decide.applying.past_readiness:has_been_ready",
         always(True),
         seed=1,
         finding="deleted before its successor has been ready",
     ),
     "a dropped admission rule waits for the Pods that it refuses": PlantedFault(
-        "component.engine.decide.admission_rules:prune_admission_rules",
+        "component.engine.decide.pruning.admission_rules:prune_admission_rules",
         always(()),
         seed=22,
         finding="policy-[0-9]+ remains|is rolled back, although its commit works",
     ),
     "a dropped quota does not wait for its replacement": PlantedFault(
-        "component.engine.decide.admission_rules:_may_replace",
+        "component.engine.decide.pruning.admission_rules:_may_replace",
         always(False),
         seed=1,
         finding="deleted before its successor exists",
@@ -187,16 +187,16 @@ INCIDENT_FAULTS = {
         finding="an invalid object stops its wave",
     ),
     "an upgrade is blamed for an older fault": PlantedFault(
-        "component.engine.decide.past_readiness:has_older_fault",
+        "component.engine.decide.applying.past_readiness:has_older_fault",
         always(False),
         seed=9,
         finding="is rolled back, although its commit works",
     ),
     "spec.wait passes no object": PlantedFault(
-        "component.engine.decide.not_waiting:can_be_passed", always(False), seed=9, finding="lacks version"
+        "component.engine.decide.applying.not_waiting:can_be_passed", always(False), seed=9, finding="lacks version"
     ),
     "a failed hook is never retried": PlantedFault(
-        "component.engine.decide.history:has_retry", always(False), seed=11, finding="the hook has run"
+        "component.engine.decide.rollback.history:has_retry", always(False), seed=11, finding="the hook has run"
     ),
     "a commit without effect is a release": PlantedFault(
         "component.controllers.desired.state:_Renders._continue_if_same",

@@ -57,8 +57,8 @@ SCHEDULE_FAULTS = {
         finding="^forgotten: .* has no object",
     ),
 }
-_PLANNER = "component.engine.decide.removal:_RemovalPlanner"
-_ROLLBACK, _UNCHANGED = "component.engine.decide.irreversible", stub(lambda dependent, *_, **__: dependent)
+_PLANNER = "component.engine.decide.pruning.related_objects:_RemovalPlanner"
+_ROLLBACK, _UNCHANGED = "component.engine.decide.rollback.irreversible", stub(lambda dependent, *_, **__: dependent)
 COMPONENT_FAULTS = {
     "no annotation is an instruction": PlantedFault(  # an annotation that the Component keeps if it was set by hand
         "component.model.descriptions:Kinds.instructions",

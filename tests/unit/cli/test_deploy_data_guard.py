@@ -8,7 +8,7 @@ import pytest
 
 from hooks.cli.deploy import data_guard
 from hooks.cli.deploy.writes import DeployError
-from hooks.component.engine.decide.data_loss import DataLoss
+from hooks.component.engine.decide.pruning.data_loss import DataLoss
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange
 from hooks.component.planning.plan import ComponentPlan

@@ -7,7 +7,7 @@ from hooks.cli.rollback.returning_data import warn_of_returning_data
 from hooks.cli.rollback.unapplied_change import has_unapplied_change
 from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.read.component import Component, read_component
 from hooks.component.model.descriptions import default_kinds
 from hooks.component.model.status import Key

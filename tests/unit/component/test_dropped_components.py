@@ -3,7 +3,7 @@
 import pytest
 
 from hooks.common.kube_types.results import RequestFailed
-from hooks.component.controllers.handover import OfferReader, check_handed_over, read_predecessor
+from hooks.component.controllers.handover.offers import OfferReader, check_handed_over, read_predecessor
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED
 from hooks.component.model.status import Key, Reason

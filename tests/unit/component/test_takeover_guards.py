@@ -13,7 +13,7 @@ from hooks.component.controllers.takeover.check import check_takeover
 from hooks.component.controllers.takeover.helm_release import find_release, is_installed, read_release_objects
 from hooks.component.controllers.takeover.replaced import Loss
 from hooks.component.engine.act.rollout import NewDependents
-from hooks.component.engine.decide.managed_fields import RELEASE_NAME
+from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import CONFIRM, HOOK
 from hooks.component.model.status import Key, OperationStage

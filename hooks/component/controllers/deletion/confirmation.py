@@ -8,7 +8,7 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import can_lose_data
 from hooks.component.engine.act.deletion_checks import find_data
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.protection import has_hooks_to_run
+from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.confirmation import deletion_confirmation, is_deletion_confirmed
 from hooks.component.engine.report.outcome import Outcome, deletion_blocked

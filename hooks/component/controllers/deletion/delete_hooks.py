@@ -9,8 +9,8 @@ from hooks.component.controllers.deletion.terminating_namespace import namespace
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.hook_steps import HookEvent
-from hooks.component.engine.decide.protection import has_hooks_to_run
+from hooks.component.engine.decide.pruning.keep_or_delete import has_hooks_to_run
+from hooks.component.engine.decide.release.hook_steps import HookEvent
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.dependent import Dependent

@@ -11,20 +11,20 @@ from hooks.component.clusters.target import TargetCluster
 from hooks.component.controllers.deletion.confirmation import Question, await_confirmation
 from hooks.component.controllers.deletion.delete_hooks import run_delete_hooks
 from hooks.component.controllers.deletion.terminating_namespace import namespace_is_terminating, release_finalizers
-from hooks.component.controllers.handover import check_handed_over
+from hooks.component.controllers.handover.offers import check_handed_over
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.cascade import Propagation
 from hooks.component.engine.act.deletion_checks import find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.hook_steps import is_settled
-from hooks.component.engine.decide.operation import NO_OPERATION
-from hooks.component.engine.decide.protection import delete_policies, has_hooks_to_run
-from hooks.component.engine.decide.records import mark_unneeded
-from hooks.component.engine.decide.reverts import is_paused
+from hooks.component.engine.decide.applying.records import mark_unneeded
+from hooks.component.engine.decide.handover.progress import is_dropped
+from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies, has_hooks_to_run
+from hooks.component.engine.decide.release.hook_steps import is_settled
+from hooks.component.engine.decide.release.operation import NO_OPERATION
+from hooks.component.engine.decide.rollback.reverts import is_paused
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import component_digest
-from hooks.component.engine.read.handover import is_dropped
 from hooks.component.engine.report.outcome import (
     AT_ONCE,
     DELETED,

@@ -12,8 +12,8 @@ from hooks.component.controllers.desired.own_writes import DATA_KINDS
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.ignored_fields import with_live_values
-from hooks.component.engine.decide.managed_fields import HELM_MANAGERS
+from hooks.component.engine.decide.fields.ignored_fields import with_live_values
+from hooks.component.engine.decide.fields.managed_fields import HELM_MANAGERS
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.observe.ownership import is_foreign, is_of_other_cluster

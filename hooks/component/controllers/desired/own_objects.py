@@ -11,7 +11,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.text import list_first
 from hooks.common.times import parse_time
 from hooks.component.controllers.desired.lookups import IsHidden
-from hooks.component.engine.decide.operation import current_operation
+from hooks.component.engine.decide.release.operation import current_operation
 from hooks.component.engine.observe.ownership import OwnerId, is_owned_by
 from hooks.component.engine.read.component import Component, creation_time
 from hooks.component.engine.read.dependent import Dependent

@@ -24,8 +24,8 @@ from hooks.component.controllers.desired.own_objects import mark_irreplaceable, 
 from hooks.component.controllers.desired.own_writes import OwnView
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.jobs import PURGE_PHASES
-from hooks.component.engine.decide.operation import (
+from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
+from hooks.component.engine.decide.release.operation import (
     began_under_older_rules,
     current_operation,
     expected_inputs,

@@ -15,13 +15,13 @@ from hooks.component.controllers.desired.own_objects import lookups_of
 from hooks.component.controllers.desired.passwords import Question, ValueKeeper
 from hooks.component.controllers.desired.random_seed import RandomSeed
 from hooks.component.controllers.desired.rendering import Desired, RenderRequest, render_and_validate
-from hooks.component.controllers.handover import read_predecessor
+from hooks.component.controllers.handover.offers import read_predecessor
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.releases import Release
 from hooks.component.controllers.takeover.helm_release import is_installed, takeover_operation
 from hooks.component.controllers.takeover.replaced import ReplacedReader
-from hooks.component.engine.decide.history import digest_manifests
-from hooks.component.engine.decide.operation import continue_release, last_operation
+from hooks.component.engine.decide.release.operation import continue_release, last_operation
+from hooks.component.engine.decide.rollback.history import digest_manifests
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest

@@ -7,7 +7,7 @@ from hooks.component.controllers.desired.inputs import Inputs
 from hooks.component.controllers.desired.rendering import Desired
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.rollback.summary import describe_changes, describe_chart, digest_values
-from hooks.component.engine.decide.history import (
+from hooks.component.engine.decide.rollback.history import (
     add_revision,
     combined_digest,
     digest_manifests,

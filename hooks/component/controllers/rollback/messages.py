@@ -2,7 +2,7 @@
 
 from hooks.common.advice import Message
 from hooks.common.text import list_first
-from hooks.component.engine.decide.history import existing_removed
+from hooks.component.engine.decide.rollback.history import existing_removed
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.report.outcome import NextPass, Outcome
 from hooks.component.model import remedies

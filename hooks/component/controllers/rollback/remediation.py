@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import or_failure
 from hooks.component.controllers.ports import Ports
-from hooks.component.engine.decide.failed_objects import rolls_back_only_after_timeout
-from hooks.component.engine.decide.history import (
+from hooks.component.engine.decide.applying.failed_objects import rolls_back_only_after_timeout
+from hooks.component.engine.decide.rollback.history import (
     end_of_grace,
     has_nothing_to_undo,
     has_retry,

@@ -15,7 +15,8 @@ from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.release import roll_out
 from hooks.component.controllers.rollback.messages import describe_unusable_source, with_rollback_status
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.history import (
+from hooks.component.engine.decide.handover.progress import ready_reason
+from hooks.component.engine.decide.rollback.history import (
     ManifestDigests,
     comparison_operation,
     digest_manifests,
@@ -30,7 +31,6 @@ from hooks.component.engine.decide.history import (
     without_rejected,
 )
 from hooks.component.engine.read.component import Component
-from hooks.component.engine.read.handover import ready_reason
 from hooks.component.engine.report.outcome import (
     AT_ONCE,
     Outcome,

@@ -26,7 +26,7 @@ from hooks.common.kube_types.results import (
     or_failure,
 )
 from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
-from hooks.component.engine.decide.operation import NO_OPERATION
+from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.read.component import Component
 from hooks.component.model.status import OperationStage
 from hooks.component.sources.secrets import SECRET

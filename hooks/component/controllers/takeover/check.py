@@ -15,11 +15,11 @@ from hooks.common.text import list_first, one_line
 from hooks.component.controllers.takeover.replaced import Loss
 from hooks.component.engine.act.dry_run import try_update
 from hooks.component.engine.act.rollout import NewDependents, Rollout
-from hooks.component.engine.decide.drift import without_fields_of_controllers
-from hooks.component.engine.decide.ignored_fields import with_live_values
-from hooks.component.engine.decide.managed_fields import is_managed_by_argo, is_managed_by_other_tool
-from hooks.component.engine.decide.records import build_record
-from hooks.component.engine.decide.shared_crds import uses_shared_crd
+from hooks.component.engine.decide.applying.records import build_record
+from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
+from hooks.component.engine.decide.fields.drift import without_fields_of_controllers
+from hooks.component.engine.decide.fields.ignored_fields import with_live_values
+from hooks.component.engine.decide.fields.managed_fields import is_managed_by_argo, is_managed_by_other_tool
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.kinds import find_kinds
 from hooks.component.engine.observe.ownership import is_deleting, refuses_adoption

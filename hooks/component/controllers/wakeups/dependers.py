@@ -18,7 +18,12 @@ from hooks.component.controllers.dependencies import LiveDependencies
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.search import depends_on_label
 from hooks.component.controllers.wake_labels import labels_of
-from hooks.component.engine.decide.dependencies import ComponentName, has_applied_version, has_failed, is_ready
+from hooks.component.engine.decide.other_components.dependencies import (
+    ComponentName,
+    has_applied_version,
+    has_failed,
+    is_ready,
+)
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import is_deleting
 from hooks.component.engine.read.component import Component, waits_for_readiness

@@ -17,7 +17,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.stores.leases import LeaseStore, describe_refusal
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.digest import short_digest

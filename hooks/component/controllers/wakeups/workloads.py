@@ -10,7 +10,7 @@ from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import checked, none_if_refused
 from hooks.component.controllers.ports import Ports
 from hooks.component.controllers.wakeups.watch_leases import has_both_owners, read_watched
-from hooks.component.engine.decide.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.decide.wakeups import Reaction, react_to_workload
 from hooks.component.engine.observe.ownership import is_owned_by, owner_id, owner_of
 from hooks.component.engine.report.status import MAX_POLL_DELAY

@@ -16,9 +16,9 @@ from hooks.component.engine.act.deletion_guards import Blocked, Kept, check_crd,
 from hooks.component.engine.act.dry_run import apply_with_null_retry, build_replacement, has_removed_version, try_update
 from hooks.component.engine.act.resizing import VolumeResizer
 from hooks.component.engine.act.stored_versions import forget_stored_versions, is_refused_for_stored_version
-from hooks.component.engine.decide.admitted_values import is_reapply, with_admitted_values
-from hooks.component.engine.decide.exclusive_fields import without_displaced
-from hooks.component.engine.decide.managed_fields import prepare_managed_fields
+from hooks.component.engine.decide.fields.admitted_values import is_reapply, with_admitted_values
+from hooks.component.engine.decide.fields.exclusive_fields import without_displaced
+from hooks.component.engine.decide.fields.managed_fields import prepare_managed_fields
 from hooks.component.engine.decide.steps import Step, WriteAction
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.ownership import OwnerId

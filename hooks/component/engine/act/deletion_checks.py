@@ -8,7 +8,7 @@ from hooks.common.advice import Message
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.component.engine.act.forecast import forecast_deletion
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, decide_deletion, delete_policies
+from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion, delete_policies
 from hooks.component.engine.observe.kinds import read_owner_and_kinds
 from hooks.component.engine.observe.live import find_instance, read_live_objects
 from hooks.component.engine.observe.ownership import (

@@ -8,7 +8,7 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.parsing.documents import merge_values
-from hooks.component.engine.decide.managed_fields import (
+from hooks.component.engine.decide.fields.managed_fields import (
     REMOVED_VERSION_ERROR,
     foreign_metadata,
     is_own_entry,

@@ -8,19 +8,19 @@ from hooks.common.deadline import Deadline
 from hooks.common.kube_types.api_resources import ApiResources
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import RequestFailed, checked, or_failure
-from hooks.component.engine.decide.deletions import Deletions, decide_deletions, find_verdicts
-from hooks.component.engine.decide.jobs import PURGE_PHASES
-from hooks.component.engine.decide.object_steps import may_recreate
-from hooks.component.engine.decide.obstacles import describe_obstacles
-from hooks.component.engine.decide.protection import (
+from hooks.component.engine.decide.applying.jobs import PURGE_PHASES
+from hooks.component.engine.decide.applying.object_steps import may_recreate
+from hooks.component.engine.decide.applying.records import mark_unneeded
+from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd
+from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions, decide_deletions, find_verdicts
+from hooks.component.engine.decide.pruning.keep_or_delete import (
     DeletePolicies,
     DeleteReason,
     Verdict,
     decide_deletion,
     delete_policies,
 )
-from hooks.component.engine.decide.records import mark_unneeded
-from hooks.component.engine.decide.shared_crds import uses_shared_crd
+from hooks.component.engine.decide.pruning.obstacle_messages import describe_obstacles
 from hooks.component.engine.decide.steps import Snapshot
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds

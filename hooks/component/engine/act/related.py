@@ -10,14 +10,14 @@ from hooks.common.kube_types.results import KubeFailure, checked, none_if_refuse
 from hooks.common.text import MAX_LISTED
 from hooks.component.engine.act.pod_causes import PodCauseReader
 from hooks.component.engine.act.resizing import VolumeResizer
-from hooks.component.engine.decide.autoscaling import changes_replicas, scale_targets
-from hooks.component.engine.decide.deletions import find_verdicts
-from hooks.component.engine.decide.early_pruning import find_successors
-from hooks.component.engine.decide.irreversible import RollbackManifests, adapt_to_rollback, find_missing
-from hooks.component.engine.decide.kept_fields import with_kept_fields
-from hooks.component.engine.decide.protection import Verdict
+from hooks.component.engine.decide.fields.autoscaling import changes_replicas, scale_targets
+from hooks.component.engine.decide.fields.kept_fields import with_kept_fields
+from hooks.component.engine.decide.pruning.early_pruning import find_successors
+from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
+from hooks.component.engine.decide.pruning.keep_or_delete import Verdict
+from hooks.component.engine.decide.rollback.irreversible import RollbackManifests, adapt_to_rollback, find_missing
 from hooks.component.engine.decide.steps import Plan, RelatedState, Snapshot, WriteAction
-from hooks.component.engine.decide.volume_growth import VolumeGrowth, needs_growth_check
+from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth, needs_growth_check
 from hooks.component.engine.observe.concurrency import gather_or_fail
 from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
 from hooks.component.engine.observe.relations import Relatives

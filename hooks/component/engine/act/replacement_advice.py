@@ -8,8 +8,8 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, or_failure
 from hooks.common.text import list_first
 from hooks.component.engine.act.resizing import VolumeResizer, size_patch
-from hooks.component.engine.decide.immutable_fields import find_immutable_changes
-from hooks.component.engine.decide.volume_growth import VolumeGrowth, size_changes
+from hooks.component.engine.decide.volumes.immutable_fields import find_immutable_changes
+from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth, size_changes
 from hooks.component.engine.observe.ownership import has_owner
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.engine.read.workloads import ordinals_of

@@ -1,4 +1,4 @@
-"""Expands the PVCs of a StatefulSet, and deletes the StatefulSet without its Pods. See `decide.volume_growth`."""
+"""Expands the PVCs of a StatefulSet, and deletes the StatefulSet without its Pods. See `decide.volumes`."""
 
 from collections.abc import Callable, Container
 from typing import Any
@@ -9,8 +9,8 @@ from hooks.common.kube_types.objects import Raw, dig
 from hooks.common.kube_types.results import KubeFailure, RequestFailed, Stale, checked
 from hooks.component.engine.act.deletion_guards import Blocked
 from hooks.component.engine.act.dry_run import try_update
-from hooks.component.engine.decide.ignored_fields import with_live_values
-from hooks.component.engine.decide.volume_growth import (
+from hooks.component.engine.decide.fields.ignored_fields import with_live_values
+from hooks.component.engine.decide.volumes.volume_growth import (
     VolumeGrowth,
     carried_fields,
     claims_to_expand,

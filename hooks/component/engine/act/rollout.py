@@ -15,18 +15,18 @@ from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.apply import ApplyListener, ApplyResult, DependentWriter
 from hooks.component.engine.act.related import RelatedReader, prepare_rollback
 from hooks.component.engine.act.wave_check import WaveChecker
-from hooks.component.engine.decide.deletions import find_dropped
-from hooks.component.engine.decide.handover import NO_OFFERS, Offers
-from hooks.component.engine.decide.hook_steps import HookEvent, is_settled, plan_hooks
-from hooks.component.engine.decide.irreversible import READ_WHOLE, RollbackManifests
-from hooks.component.engine.decide.protection import delete_policies, find_limit
-from hooks.component.engine.decide.repair import plan_repair
-from hooks.component.engine.decide.reverts import plan_paused_deletion, with_reverted_renames
-from hooks.component.engine.decide.settling import find_owned, find_settled, note_existing
-from hooks.component.engine.decide.shared_crds import is_shared_with
+from hooks.component.engine.decide.applying.repair import plan_repair
+from hooks.component.engine.decide.applying.shared_crds import is_shared_with
+from hooks.component.engine.decide.applying.waves import plan_taking_offers, plan_waves
+from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
+from hooks.component.engine.decide.handover.takers import Takers, find_movable
+from hooks.component.engine.decide.pruning.inventory_verdicts import find_dropped
+from hooks.component.engine.decide.pruning.keep_or_delete import delete_policies, find_limit
+from hooks.component.engine.decide.pruning.late_creates import find_owned, find_settled, note_existing
+from hooks.component.engine.decide.release.hook_steps import HookEvent, is_settled, plan_hooks
+from hooks.component.engine.decide.rollback.irreversible import READ_WHOLE, RollbackManifests
+from hooks.component.engine.decide.rollback.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.decide.steps import Plan, Snapshot, WriteAction
-from hooks.component.engine.decide.takers import Takers, find_movable
-from hooks.component.engine.decide.waves import plan_taking_offers, plan_waves
 from hooks.component.engine.observe.kinds import find_kinds, read_owner_and_kinds
 from hooks.component.engine.observe.live import read_live_objects
 from hooks.component.engine.observe.owned_pvcs import PvcFinder, needs_pvc_check

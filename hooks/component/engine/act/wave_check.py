@@ -15,8 +15,8 @@ from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first
 from hooks.component.engine.act.advice import is_denied_by_admission
 from hooks.component.engine.act.apply import DependentWriter
-from hooks.component.engine.decide.admission_rules import find_corrections
-from hooks.component.engine.decide.schemas import find_ready_crds, has_final_schema, may_change_schemas
+from hooks.component.engine.decide.applying.new_schemas import find_ready_crds, has_final_schema, may_change_schemas
+from hooks.component.engine.decide.pruning.admission_rules import find_corrections
 from hooks.component.engine.decide.steps import Plan, Snapshot, Step
 from hooks.component.engine.observe.concurrency import run_concurrently
 from hooks.component.model.status import Key

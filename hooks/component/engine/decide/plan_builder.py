@@ -1,4 +1,4 @@
-"""The base class of the planners in `waves` and `pruning`."""
+"""The base class of the planners in `applying.waves` and `pruning.planner`."""
 
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw

@@ -9,11 +9,11 @@ from typing import NamedTuple
 from hooks.common.advice import Message
 from hooks.common.kube_types.objects import Raw
 from hooks.common.kube_types.results import KubeFailure
-from hooks.component.engine.decide.data_loss import counts_as_data
-from hooks.component.engine.decide.handover import NO_OFFERS, Offers
-from hooks.component.engine.decide.protection import DeletePolicies
-from hooks.component.engine.decide.takers import NO_TAKERS, Takers
-from hooks.component.engine.decide.volume_growth import VolumeGrowth
+from hooks.component.engine.decide.handover.offers import NO_OFFERS, Offers
+from hooks.component.engine.decide.handover.takers import NO_TAKERS, Takers
+from hooks.component.engine.decide.pruning.data_loss import counts_as_data
+from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies
+from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId
 from hooks.component.engine.observe.readiness import ReadinessCheck, assess_readiness
 from hooks.component.engine.observe.relations import Relatives

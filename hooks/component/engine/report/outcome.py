@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from hooks.common.advice import Message, Remedy
 from hooks.common.kube_types.results import KubeFailure
 from hooks.common.text import list_first, one_line
-from hooks.component.engine.decide.operation import NO_OPERATION
+from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.read.component import Component
 from hooks.component.engine.read.location import ClusterLocation, check_move, has_moved

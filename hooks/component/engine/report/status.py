@@ -21,7 +21,7 @@ from hooks.common.reconcile.requeue import jitter
 from hooks.common.text import one_line
 from hooks.common.times import format_duration, format_precise, format_time, parse_time
 from hooks.common.webhook_api.replies import SyncReply
-from hooks.component.engine.decide.reapply import mark_for_reapply
+from hooks.component.engine.decide.applying.reapply import mark_for_reapply
 from hooks.component.engine.read.before_deletion import pack_records
 from hooks.component.engine.read.component import MAX_REQUEST_LENGTH, Component, UnreadableComponent
 from hooks.component.engine.report.announcements import since_ready

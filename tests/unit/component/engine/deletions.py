@@ -8,7 +8,7 @@ import json
 from datetime import timedelta
 
 from hooks.common.times import format_time
-from hooks.component.engine.decide.protection import DeletePolicies
+from hooks.component.engine.decide.pruning.keep_or_delete import DeletePolicies
 from hooks.component.engine.decide.steps import Snapshot, WriteAction
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.read.component import read_component

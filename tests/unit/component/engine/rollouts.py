@@ -3,8 +3,8 @@
 from datetime import timedelta
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.component.engine.decide.applying.waves import plan_waves
 from hooks.component.engine.decide.steps import RelatedState, Snapshot, WriteAction
-from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.kstatus import CURRENT, in_progress
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import DIGEST, OWNER_ID

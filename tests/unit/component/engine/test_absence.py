@@ -14,7 +14,7 @@ from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import Raw
 from hooks.component.engine.act.deletion_checks import find_foreign_instance
 from hooks.component.engine.act.rollout import Rollout
-from hooks.component.engine.decide.settling import SETTLE_TIME  # how long an earlier write may still arrive
+from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME  # how long an earlier write may still arrive
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.engine.observe.ownership import OwnerId, owner_id
 from hooks.component.engine.read.component import Component, read_component

@@ -4,8 +4,8 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide.admission_rules import find_corrections
-from hooks.component.engine.decide.handover import OFFER_TIME
+from hooks.component.engine.decide.handover.offers import OFFER_TIME
+from hooks.component.engine.decide.pruning.admission_rules import find_corrections
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, web

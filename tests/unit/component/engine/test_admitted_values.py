@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide.admitted_values import is_reapply, with_admitted_values
+from hooks.component.engine.decide.fields.admitted_values import is_reapply, with_admitted_values
 from hooks.component.engine.read.dependent import Dependent
 from hooks.component.model.names import CONFIG_DIGESTS, DIGEST, SAP_OPERATOR_NAME
 from hooks.component.model.policies import AdoptionPolicy, DeletePolicy, ReconcilePolicy, UpdatePolicy

@@ -4,9 +4,9 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide.deletions import decide_deletions
-from hooks.component.engine.decide.protection import Wait
-from hooks.component.engine.decide.pruning import PrunePlanner
+from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions
+from hooks.component.engine.decide.pruning.keep_or_delete import Wait
+from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.model.names import API_VERSION
 from tests.unit.component.engine.deletions import (
     EARLIER,

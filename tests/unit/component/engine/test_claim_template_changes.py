@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.component.engine.decide.immutable_fields import find_immutable_changes
+from hooks.component.engine.decide.volumes.immutable_fields import find_immutable_changes
 
 
 def stateful_set(**claim_spec):

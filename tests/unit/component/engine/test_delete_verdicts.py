@@ -3,8 +3,7 @@
 import pytest
 
 from hooks.common.times import format_time
-from hooks.component.engine.decide.operation import RULES_VERSION
-from hooks.component.engine.decide.protection import (
+from hooks.component.engine.decide.pruning.keep_or_delete import (
     DeleteReason,
     Verdict,
     consent_token,
@@ -12,6 +11,7 @@ from hooks.component.engine.decide.protection import (
     delete_policies,
     may_delete_hook,
 )
+from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
 from hooks.component.model import names
 from hooks.component.model.status import Key

@@ -2,9 +2,9 @@
 
 import pytest
 
-from hooks.component.engine.decide.deletions import decide_deletions
-from hooks.component.engine.decide.operation import NO_OPERATION
-from hooks.component.engine.decide.protection import Verdict, Wait, has_hooks_to_run
+from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions
+from hooks.component.engine.decide.pruning.keep_or_delete import Verdict, Wait, has_hooks_to_run
+from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives

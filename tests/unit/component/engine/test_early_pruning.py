@@ -6,8 +6,8 @@ from datetime import timedelta
 import pytest
 
 from hooks.common.times import format_time
-from hooks.component.engine.decide.protection import consent_token
-from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
+from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
+from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
 from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives

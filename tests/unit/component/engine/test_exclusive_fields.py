@@ -7,8 +7,8 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
-from hooks.component.engine.decide.exclusive_fields import find_displaced, without_displaced
-from hooks.component.engine.decide.managed_fields import prepare_managed_fields
+from hooks.component.engine.decide.fields.exclusive_fields import find_displaced, without_displaced
+from hooks.component.engine.decide.fields.managed_fields import prepare_managed_fields
 from hooks.component.model.names import SAP_OPERATOR_NAME  # also our operator's field manager
 from hooks.component.model.policies import UpdatePolicy
 

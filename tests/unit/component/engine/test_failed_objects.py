@@ -8,8 +8,8 @@ import pytest
 from hooks.cli.deploy.verdict import has_failed
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.rollback.remediation import remediate
-from hooks.component.engine.decide.history import FAILURE_GRACE, _intent_digest
-from hooks.component.engine.decide.operation import RULES_VERSION
+from hooks.component.engine.decide.release.operation import RULES_VERSION
+from hooks.component.engine.decide.rollback.history import FAILURE_GRACE, _intent_digest
 from hooks.component.engine.observe.kstatus import ReadinessResult
 from hooks.component.engine.observe.readiness import assess_readiness
 from hooks.component.engine.read.component import read_component

@@ -6,7 +6,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.component.engine.act.apply import DependentWriter
 from hooks.component.engine.act.resizing import VolumeResizer, size_patch
 from hooks.component.engine.decide.steps import Step, WriteAction
-from hooks.component.engine.decide.volume_growth import VolumeGrowth
+from hooks.component.engine.decide.volumes.volume_growth import VolumeGrowth
 from hooks.component.model.advisor import Advisor
 from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.status import Key

@@ -6,8 +6,8 @@ import pytest
 
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.common.times import format_time
-from hooks.component.engine.decide.children import label_children
-from hooks.component.engine.decide.handover import (
+from hooks.component.engine.decide.applying.waves import plan_waves
+from hooks.component.engine.decide.handover.offers import (
     OFFER_TIME,
     PATIENCE,
     Giver,
@@ -16,15 +16,15 @@ from hooks.component.engine.decide.handover import (
     find_offers,
     find_predecessor,
 )
-from hooks.component.engine.decide.protection import (
+from hooks.component.engine.decide.other_components.children import label_children
+from hooks.component.engine.decide.pruning.keep_or_delete import (
     DeleteReason,
     Verdict,
     consent_token,
     decide_deletion,
     keeping_token,
 )
-from hooks.component.engine.decide.reverts import plan_paused_deletion, with_reverted_renames
-from hooks.component.engine.decide.waves import plan_waves
+from hooks.component.engine.decide.rollback.reverts import plan_paused_deletion, with_reverted_renames
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import DROPPED, PRUNE
 from hooks.component.model.policies import AdoptionPolicy

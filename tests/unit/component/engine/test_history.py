@@ -6,7 +6,7 @@ import pytest
 
 from hooks.cli.rollback import _select_revision
 from hooks.cli.shared.object_client import CommandError
-from hooks.component.engine.decide.history import (
+from hooks.component.engine.decide.rollback.history import (
     MAX_SHARED_REVISIONS,
     ManifestDigests,
     add_revision,

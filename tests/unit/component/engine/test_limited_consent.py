@@ -4,10 +4,14 @@ import pytest
 
 from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
-from hooks.component.engine.decide.consent import annotate_after_deletion, annotate_before_deletion, unlisted_tokens
-from hooks.component.engine.decide.deletions import decide_deletions, find_mounting
-from hooks.component.engine.decide.operation import RULES_VERSION
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, decide_deletion
+from hooks.component.engine.decide.pruning.consent import (
+    annotate_after_deletion,
+    annotate_before_deletion,
+    unlisted_tokens,
+)
+from hooks.component.engine.decide.pruning.inventory_verdicts import decide_deletions, find_mounting
+from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, consent_token, decide_deletion
+from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.ownership import OwnedPvcs
 from hooks.component.engine.observe.relations import Relatives

@@ -2,9 +2,9 @@
 
 import pytest
 
-from hooks.component.engine.decide.dependencies import unmet_reason
-from hooks.component.engine.decide.handover import OFFER_TIME
-from hooks.component.engine.decide.not_waiting import advise_passing_dependency
+from hooks.component.engine.decide.applying.not_waiting import advise_passing_dependency
+from hooks.component.engine.decide.handover.offers import OFFER_TIME
+from hooks.component.engine.decide.other_components.dependencies import unmet_reason
 from tests.unit.component.engine.deletions import PVC, component
 from tests.unit.component.engine.manifests import crd
 from tests.unit.component.engine.rollouts import TIMEOUT, Rollouts, obj, web

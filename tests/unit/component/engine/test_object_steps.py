@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide.managed_fields import RELEASE_NAME
-from hooks.component.engine.decide.object_steps import may_recreate
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, consent_token, decide_deletion
-from hooks.component.engine.decide.shared_crds import user_annotations
+from hooks.component.engine.decide.applying.object_steps import may_recreate
+from hooks.component.engine.decide.applying.shared_crds import user_annotations
+from hooks.component.engine.decide.applying.waves import plan_waves
+from hooks.component.engine.decide.fields.managed_fields import RELEASE_NAME
+from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, consent_token, decide_deletion
 from hooks.component.engine.decide.steps import RelatedState, WriteAction
-from hooks.component.engine.decide.waves import plan_waves
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.engine.read.gitops_annotations import FLUX_RECONCILE

@@ -6,8 +6,8 @@ import pytest
 
 from hooks.common.times import format_time
 from hooks.component.controllers.parents import wait_for_parent
-from hooks.component.engine.decide.parents import MAX_PARENT_WAIT, must_wait_for_parent
-from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
+from hooks.component.engine.decide.other_components.parents import MAX_PARENT_WAIT, must_wait_for_parent
+from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
 from hooks.component.engine.decide.steps import Plan
 from hooks.component.model.names import DIGEST, DROPPED
 from tests.unit.component.engine.deletions import NOW, component, deleted_names, live, record, snapshot

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.component.engine.decide.handover import OFFER_TIME
+from hooks.component.engine.decide.handover.offers import OFFER_TIME
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import PVC
 from tests.unit.component.engine.rollouts import Rollouts, obj, restarting_web, web

@@ -4,10 +4,10 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide.protection import consent_token
-from hooks.component.engine.decide.pruning import PrunePlanner
-from hooks.component.engine.decide.settling import SETTLE_TIME
-from hooks.component.engine.decide.shared_crds import uses_shared_crd, with_users
+from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd, with_users
+from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
+from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME
+from hooks.component.engine.decide.pruning.planner import PrunePlanner
 from hooks.component.engine.decide.steps import RelatedState, WriteAction
 from hooks.component.engine.observe.ownership import OwnedPvcs, is_of_other_cluster, owner_id
 from hooks.component.engine.observe.relations import Relatives

@@ -2,9 +2,9 @@
 
 import pytest
 
-from hooks.component.engine.decide.deletions import find_verdicts
-from hooks.component.engine.decide.protection import consent_token
-from hooks.component.engine.decide.removal import Problem, Removal, plan_removal
+from hooks.component.engine.decide.pruning.inventory_verdicts import find_verdicts
+from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
+from hooks.component.engine.decide.pruning.related_objects import Problem, Removal, plan_removal
 from hooks.component.engine.decide.steps import RelatedState
 from hooks.component.engine.observe.relations import Relatives
 from hooks.component.model.names import DELETE_POLICY, OWNER_ID

@@ -5,8 +5,8 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide.pruning_while_waiting import prune_while_waiting
-from hooks.component.engine.decide.removal_waits import find_awaited
+from hooks.component.engine.decide.pruning.removal_waits import find_awaited
+from hooks.component.engine.decide.pruning.while_waiting import prune_while_waiting
 from hooks.component.engine.decide.steps import Plan, RelatedState
 from hooks.component.engine.observe.kstatus import in_progress
 from hooks.component.engine.observe.relations import Relatives

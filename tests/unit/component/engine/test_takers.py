@@ -4,11 +4,11 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.component.engine.decide.dependencies import ComponentName
-from hooks.component.engine.decide.handover import OFFER_TIME, PATIENCE
-from hooks.component.engine.decide.takers import Takers, find_claims, find_movable, find_peers, peer_summary
+from hooks.component.engine.decide.handover.offers import OFFER_TIME, PATIENCE
+from hooks.component.engine.decide.handover.progress import entry_of
+from hooks.component.engine.decide.handover.takers import Takers, find_claims, find_movable, find_peers, peer_summary
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.engine.observe.ownership import owner_id
-from hooks.component.engine.read.handover import entry_of
 from hooks.component.model.names import DROPPED
 from hooks.component.model.status import Key
 from hooks.component.render.manifest_search import find_manifests, read_documents

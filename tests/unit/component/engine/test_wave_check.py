@@ -5,7 +5,7 @@ import pytest
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.act.wave_check import WaveChecker
-from hooks.component.engine.decide.records import has_applied_changes
+from hooks.component.engine.decide.applying.records import has_applied_changes
 from tests.unit.component.engine.manifests import crd, widget
 from tests.unit.component.engine.prepared_cluster import PreparedCluster
 from tests.unit.component.engine.rollouts import Rollouts, obj, restarting_web, web

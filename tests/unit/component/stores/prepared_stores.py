@@ -9,7 +9,7 @@ from hooks.component.controllers.stores.random_key import KEY_BYTES, RandomKey
 from hooks.component.controllers.stores.releases import ReleaseStore
 from hooks.component.controllers.stores.revisions import HistoryStore
 from hooks.component.controllers.storing import ReleaseWriter
-from hooks.component.engine.decide.operation import RULES_VERSION
+from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.engine.read.location import LOCAL, ClusterLocation
 from hooks.component.model.status import Key, Operation
 from hooks.component.names import KEY_SECRET

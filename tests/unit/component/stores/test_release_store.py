@@ -4,7 +4,7 @@ import pytest
 
 from hooks.common.kube_types.results import RequestFailed
 from hooks.component.controllers.stores.releases import LEGACY_HOOKS_TYPE, Release
-from hooks.component.engine.decide.operation import NO_OPERATION
+from hooks.component.engine.decide.release.operation import NO_OPERATION
 from hooks.component.model.status import Key
 from hooks.component.stored.own_writes import OwnWrite, OwnWrites
 from hooks.component.stored.release import (

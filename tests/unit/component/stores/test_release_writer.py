@@ -8,7 +8,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.controllers import storing
 from hooks.component.controllers.stores.releases import LEGACY_HOOKS_TYPE, SEALED_PREFIX
-from hooks.component.engine.decide.operation import RULES_VERSION
+from hooks.component.engine.decide.release.operation import RULES_VERSION
 from hooks.component.model.names import HOOK, MOVED
 from hooks.component.render.generated.calls import GeneratedValues
 from hooks.component.stored.release import (

@@ -4,8 +4,8 @@ import pytest
 
 from hooks.component.controllers.restored_history import restore_history
 from hooks.component.controllers.stores.revisions import SECRET_TYPE
-from hooks.component.engine.decide.history import add_revision
-from hooks.component.engine.decide.operation import NO_OPERATION
+from hooks.component.engine.decide.release.operation import NO_OPERATION
+from hooks.component.engine.decide.rollback.history import add_revision
 from hooks.component.model.status import Revision
 from hooks.component.stored.manifests import StoredManifests
 from tests.unit.component.engine.deletions import component

@@ -6,7 +6,7 @@ from hooks.common.kube_types.results import RequestFailed
 from hooks.common.times import format_time
 from hooks.component.controllers.restore import needs_restore, restore_status, with_former_cluster
 from hooks.component.controllers.stores.releases import Release
-from hooks.component.engine.decide.protection import DeleteReason, Verdict, decide_deletion
+from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion
 from hooks.component.engine.observe.kinds import read_owner
 from hooks.component.engine.observe.ownership import owner_id, refuses_adoption
 from hooks.component.engine.read.location import LOCAL, ClusterLocation

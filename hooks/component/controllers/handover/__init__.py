@@ -1,0 +1,1 @@
+"""Reads and wakes the other Components of a hand-over. `engine.decide.handover` has the steps and the rules."""

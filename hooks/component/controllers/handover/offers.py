@@ -1,0 +1,150 @@
+"""Reads the Components that offer objects to this one, and wakes them after it has taken the objects."""
+
+from collections.abc import Iterable, Mapping
+
+from hooks.common.advice import Message
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import checked, none_if_refused
+from hooks.common.text import list_first
+from hooks.component.clusters.target import TargetCluster
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.act.forecast import forecast_deletion
+from hooks.component.engine.decide.handover.offers import (
+    NO_OFFERS,
+    Giver,
+    Offers,
+    find_contested,
+    find_offers,
+    find_predecessor,
+    other_owner,
+)
+from hooks.component.engine.decide.handover.takers import can_hand_over
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.decide.other_components.parents import parent_of
+from hooks.component.engine.decide.pruning.inventory_verdicts import Deletions
+from hooks.component.engine.observe.concurrency import gather_or_fail
+from hooks.component.engine.observe.kinds import read_owner_and_kinds
+from hooks.component.engine.observe.live import read_live_objects
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.report.outcome import Outcome, StatusChanges
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.names import DROPPED
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key, Reason, State
+
+
+def allows_other_namespaces(ports: Ports) -> bool:
+    """Says whether objects may pass between Namespaces. Each Component then learns of the other, and can delay it."""
+    return ports.options().cross_namespace_dependencies and ports.options().cross_namespace_sources
+
+
+class OfferReader:
+    """Reads the offers for one pass of a taker."""
+
+    def __init__(self, taker: Component, ports: Ports, deadline: Deadline) -> None:
+        self._taker = taker
+        self._ports = ports
+        self._deadline = deadline
+        self._givers: dict[ComponentName, Raw] = {}
+        self._keys: set[Key] = set()
+
+    async def read(self, dependents: Mapping[Key, Dependent], live: Mapping[Key, Raw], owner: OwnerId) -> Offers:
+        contested = find_contested(dependents, live, owner)
+        if not contested:
+            return NO_OFFERS
+        names = sorted(set(contested.values()))
+        givers = dict(zip(names, await gather_or_fail(map(self._read_giver, names)), strict=True))
+        owners = {key: giver for key, name in contested.items() if (giver := givers[name])}
+        offers = find_offers(self._taker, owners, live, self._ports.kube.now())
+        for key in (*offers.givers, *offers.expected):
+            self._keys.add(key)
+            self._givers[contested[key]] = owners[key].component.raw
+        return offers
+
+    async def _read_giver(self, name: ComponentName) -> Giver | None:
+        chain: dict[ComponentName, Component] = {}
+        following: ComponentName | None = name
+        while following and following not in chain and (component := await self._read_component(following)):
+            chain[following] = component
+            following = parent_of(component.raw)
+        if name not in chain or not can_hand_over(chain[name].raw, self._taker.raw):
+            return None
+        giver, *ancestors = chain.values()
+        return Giver(giver, ancestors)
+
+    async def _read_component(self, name: ComponentName) -> Component | None:
+        if name.namespace != self._taker.namespace and not allows_other_namespaces(self._ports):
+            return None
+        found = checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+        return next(iter(_readable([found])), None)
+
+    async def wake_givers(self) -> None:
+        """Lets the givers see what this pass has taken or waits for. If that fails, they see it in their next pass."""
+        if self._givers:
+            status = self._taker.status
+            recorded = sorted(item.key for item in status.inventory if item.is_needed)
+            cause = self._taker.uid, status.revision, recorded, sorted(self._keys)
+            await self._ports.labels.wake(self._givers.values(), cause, self._deadline)
+
+
+async def read_predecessor(
+    component: Component, rendered: Iterable[Key], ports: Ports, deadline: Deadline
+) -> Component | None:
+    """Returns the Component whose new name this one is."""
+    listed = await ports.client.list(COMPONENT, deadline, namespace=component.namespace, selector=DROPPED)
+    dropped = none_if_refused(listed) or []
+    return find_predecessor(rendered, (other for other in _readable(dropped) if other.name != component.name))
+
+
+async def check_handed_over(
+    component: Component, target: TargetCluster, ports: Ports, deadline: Deadline
+) -> Outcome | None:
+    """Returns the outcome of a dropped Component that has lost objects to another one, and so applies nothing.
+
+    The outcome removes the delete hooks, which would harm the application that the other Component continues.
+    """
+    owner, resources = await read_owner_and_kinds(component, target.client, ports.kube, deadline)
+    inventory = component.status.inventory
+    owned = await read_live_objects(inventory, {}, owner, resources, target.client, deadline)
+    missing = ((item, resources.find(item.group, item.kind)) for item in inventory if item.key not in owned)
+    others = await gather_or_fail(
+        target.client.get(resource, item.namespace, item.name, deadline) for item, resource in missing if resource
+    )
+    found = {Key.of(live): name for live in others if live and (name := other_owner(live, owner))}
+    takers = {key: name.name if name.namespace == component.namespace else str(name) for key, name in found.items()}
+    if not takers:
+        return None
+    orphan = {"deletePolicy": DeletePolicy.ORPHAN}  # so that the parent does not count them as deleted with this one
+    operation = component.status.operation
+    deletions = await forecast_deletion(component, target.client, ports.kube, deadline)
+    changes = StatusChanges(
+        inventory=tuple(item.model_copy(update=orphan) if item.key in takers else item for item in inventory),
+        operation=operation and operation.model_copy(update={"deleteHooksIn": ()}),
+    )
+    return _describe_handover(takers, deletions).merge(changes)
+
+
+def _describe_handover(takers: Mapping[Key, str], deletions: Deletions) -> Outcome:
+    """The reason `HandedOver` lets a parent prune the Component without a confirmation.
+
+    So it also requires that no custom object or StatefulSet is deleted, whose effects are not fully known.
+    """
+    deleted = (key for key, deletion in deletions.objects.items() if not deletion.is_kept)
+    remaining_data = {*deletions.with_loss, *filter(may_hold_data, deleted)}
+    names = list_first([f"Component {name}" for name in sorted(set(takers.values()))])
+    text = f"Nothing is applied, because objects have passed to {names} ({len(takers)})"
+    if not remaining_data:
+        return Outcome(State.PENDING, Reason.HANDED_OVER, Message(f"{text}. Deleting this Component destroys no data"))
+    owned_pvcs = (key for found in deletions.objects.values() if found.loses_data for key in found.loss.objects)
+    remaining = list_first(list(map(str, sorted({*remaining_data, *owned_pvcs}))))
+    message = Message(f"{text}. Deleting this Component also deletes {remaining}")
+    return Outcome(State.PENDING, Reason.PARTLY_HANDED_OVER, message)
+
+
+def _readable(components: Iterable[Raw | None]) -> list[Component]:
+    parsed = (read_component(raw) for raw in components if raw)
+    return [component for component in parsed if isinstance(component, Component)]

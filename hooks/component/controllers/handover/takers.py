@@ -1,0 +1,106 @@
+"""Reads the Components that may take over dropped objects."""
+
+from collections.abc import Collection, Mapping
+
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import checked
+from hooks.component.controllers.handover.offers import allows_other_namespaces
+from hooks.component.controllers.ports import Ports
+from hooks.component.engine.decide.handover.progress import needed_objects, unwritten_entries
+from hooks.component.engine.decide.handover.takers import (
+    Takers,
+    find_claims,
+    find_peers,
+    has_unwritten_child,
+)
+from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
+from hooks.component.engine.read.component import Component
+from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key
+from hooks.component.render.manifest_search import find_manifests, normal_folder, read_documents
+from hooks.component.sources.source import FetchedSource
+
+
+class TakerReader:
+    """Reads the takers for one pass of a giver. `source` is the version that the pass applies."""
+
+    def __init__(self, giver: Component, source: FetchedSource, ports: Ports, deadline: Deadline) -> None:
+        self._giver = giver
+        self._source = source
+        self._ports = ports
+        self._deadline = deadline
+        self._found: Takers | None = None
+        self._claimants: dict[ComponentName, Raw] = {}
+
+    async def read(self, dropped: Mapping[Key, Raw]) -> Takers:
+        """Lists the Components once in a pass. The first call has all dropped objects, because passes only delete."""
+        if self._found is None:
+            self._found = await self._read(dropped)
+        return self._found
+
+    async def wake_claimants(self) -> None:
+        """Tells them that the stored status offers the objects. They may have reported a conflict before."""
+        if self._found and self._claimants:
+            offered = sorted(item.key for item in self._giver.status.inventory if not item.is_needed)
+            await self._ports.labels.wake(self._claimants.values(), (self._giver.uid, offered), self._deadline)
+
+    async def _read(self, dropped: Mapping[Key, Raw]) -> Takers:
+        artifact = self._source.status.artifact
+        components = await self._list_components()
+        peers = find_peers(self._giver.raw, components, artifact.digest if artifact else None)
+        takers = Takers({}, tuple(map(ComponentName.of, peers.reading)), peers.has_other_sources)
+        if not (peers.undecided or any(map(unwritten_entries, peers.all))):
+            return takers
+        contents = {key: await self._read_contents(key, live) for key, live in dropped.items()}
+        source = qualified_source(self._giver.raw)
+        used_folders = {_folder_of(raw) for raw in components if qualified_source(raw) == source}
+        claims: dict[Key, str] = {}
+        for peer in peers.undecided:
+            reason = f"until Component {ComponentName.of(peer)} has applied this source, which may move it there"
+            claims |= dict.fromkeys(await self._search_files(contents, peer, used_folders), reason)
+        for key, part, peer in find_claims(contents, peers.all):
+            self._claimants[ComponentName.of(peer)] = peer
+            claims[key] = f"until Component {ComponentName.of(peer)} has taken {'it' if part == key else part} over"
+        return takers._replace(claims=claims)
+
+    async def _list_components(self) -> list[Raw]:
+        kube, plural = self._ports.kube, COMPONENT.plural
+        if allows_other_namespaces(self._ports):
+            return list(checked(await kube.list_objects(plural, "", self._deadline)))
+        return list(checked(await kube.list_in_namespace(plural, self._giver.namespace, "", self._deadline)))
+
+    async def _read_contents(self, key: Key, live: Raw) -> set[Key]:
+        """Returns the key, and for a child Component those of all objects below it."""
+        contents, pending = {key}, [live] if key[:2] == COMPONENT_KIND else []
+        while pending:
+            for part in needed_objects(pending.pop()) - contents:
+                contents.add(part)
+                if part[:2] == COMPONENT_KIND and (child := await self._get(ComponentName(part.namespace, part.name))):
+                    pending.append(child)
+        return contents
+
+    async def _search_files(
+        self, contents: Mapping[Key, Collection[Key]], peer: Raw, used_folders: Collection[str]
+    ) -> list[Key]:
+        """Returns the dropped objects that an undecided peer may take, as far as its files show that.
+
+        A manifest does not count if the peer has an object of that kind and name itself, in any Namespace.
+        """
+        files, folder = self._source.files, _folder_of(peer)
+        documents = read_documents(files, folder, used_folders, adds_unused=has_unwritten_child(peer))
+        found = find_manifests((part for parts in contents.values() for part in parts), documents)
+        if found:
+            own = {(key.kind, key.name) for key in needed_objects(await self._get(ComponentName.of(peer)) or {})}
+            found = {key for key in found if (key.kind, key.name) not in own}
+        return [key for key, parts in contents.items() if not found.isdisjoint(parts)]
+
+    async def _get(self, name: ComponentName) -> Raw | None:
+        if name.namespace != self._giver.namespace and not allows_other_namespaces(self._ports):
+            return None
+        return checked(await self._ports.kube.get_shared(COMPONENT.plural, *name, self._deadline))
+
+
+def _folder_of(component: Raw) -> str:
+    return normal_folder(dig(component, "spec", "path"))

@@ -1,0 +1,42 @@
+"""Finds the manual edits that an upgrade has left in place, because the manifests of their objects are unchanged."""
+
+from collections.abc import Iterable
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.applying.reapply import is_exempt_from_reapply
+from hooks.component.engine.decide.fields.edits import FieldChange, FieldEdit, find_edits
+from hooks.component.engine.decide.fields.kept_fields import with_kept_fields
+from hooks.component.engine.decide.steps import Snapshot
+from hooks.component.engine.observe.ownership import is_owned_by
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.engine.read.gitops_annotations import is_paused
+from hooks.component.model.policies import UpdatePolicy
+from hooks.component.model.status import Item, Key, Phase
+
+
+def find_remaining_edits(records: Iterable[Item], snapshot: Snapshot) -> tuple[Key, ...]:
+    """Returns the objects that the last upgrade has not written, and that a reapply would change."""
+    if snapshot.upgraded_at is None:
+        return ()
+    written = (item for item in records if item.phase is Phase.READY and item.key in snapshot.live)
+    older = (item for item in written if item.lastAppliedAt and item.lastAppliedAt < snapshot.upgraded_at)
+    return tuple(sorted(item.key for item in older if _is_edited(item, snapshot)))
+
+
+def _is_edited(item: Item, snapshot: Snapshot) -> bool:
+    dependent, live = snapshot.dependents[item.key], snapshot.live[item.key]
+    is_left_alone = dependent.create_only or dependent.tracks_result or is_paused(live)
+    if is_left_alone or is_exempt_from_reapply(dependent.reconcile, live) or not is_owned_by(live, snapshot.owner):
+        return False
+    dependent = with_kept_fields(dependent, item, snapshot).dependent
+    edits = find_edits(live, dependent.body, item.lastAppliedAt, dependent.instructions)
+    return any(_is_reverted(edit, dependent, live) for edit in edits)
+
+
+def _is_reverted(edit: FieldEdit, dependent: Dependent, live: Raw) -> bool:
+    """A removed field shows only in a part that has been read. For the keys of `data`, the managers suffice."""
+    if any(edit.is_within(pointer, live) for pointer in dependent.ignored):
+        return False
+    if edit.change is FieldChange.ADDED:
+        return edit.reclaimed and dependent.update is not UpdatePolicy.SSA_MERGE
+    return bool(edit.manager) or edit.path[0][2:] in live or (edit.path[0] == "f:data" and len(edit.path) == 2)

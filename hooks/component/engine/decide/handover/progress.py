@@ -1,0 +1,71 @@
+"""Reads from a live Component how far it is with handing its objects over."""
+
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.read.component import confirms_pruning
+from hooks.component.engine.read.digest import short_digest
+from hooks.component.engine.read.workloads import values_at
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.kinds import SECRET
+from hooks.component.model.names import DROPPED
+from hooks.component.model.status import Key, PendingChange, Phase, Reason
+
+
+def is_dropped(component: Raw) -> bool:
+    """Says whether the Component offers all its objects, because its parent or its user no longer wants it."""
+    return dig(component, "metadata", "labels", DROPPED) is not None
+
+
+def guards_data(component: Raw, default_prune: str) -> bool:
+    """Says whether the Component has data that it would prune only after a confirmation."""
+    return confirms_pruning(component, default_prune) or _has_received_data(component)
+
+
+def has_handed_over_data(component: Raw) -> bool:
+    """Says whether other Components have taken over, so that deleting this one destroys nothing."""
+    return is_dropped(component) and ready_reason(component) == Reason.HANDED_OVER
+
+
+def keeps_data_of_handover(component: Raw) -> bool:
+    """Says whether the Component has data that another one has given it, or that its successor has not taken."""
+    return _has_received_data(component) or ready_reason(component) == Reason.PARTLY_HANDED_OVER
+
+
+def ready_reason(component: Raw) -> str:
+    conditions = conditions_by_type(dig(component, "status", "conditions"))
+    return str(conditions.get("Ready", {}).get("reason") or "")
+
+
+def pending_change(component: Raw) -> PendingChange | None:
+    """Returns `status.pendingChange` if it is about the current version of the Component."""
+    change = dig(component, "status", "pendingChange")
+    if not change or change.get("processingDigest") != dig(component, "status", "processingDigest"):
+        return None
+    return PendingChange.model_validate(change)
+
+
+def entry_of(key: Key) -> str:
+    """Returns the object's entry in `status.pendingChange`. It hides the name, which may come from a secret value."""
+    return f"{key.kind}/{short_digest(*key)}"
+
+
+def unwritten_entries(component: Raw) -> set[str]:
+    """Returns the entries of the objects whose manifests the Component has not written yet, as of its last render."""
+    records = values_at(component, "status", "inventory", "*")
+    scheduled = (_key_of(record) for record in records if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION)
+    return {*map(entry_of, scheduled), *values_at(component, "status", "pendingChange", "added", "*")}
+
+
+def needed_objects(component: Raw) -> set[Key]:
+    return {_key_of(record) for record in values_at(component, "status", "inventory", "*") if not record.get("since")}
+
+
+def _key_of(record: Raw) -> Key:
+    return Key(*(record.get(name, "") for name in Key._fields))
+
+
+def _has_received_data(component: Raw) -> bool:
+    """A Secret counts too, because the revert of a move must bring its password back."""
+    records = values_at(component, "status", "inventory", "*")
+    received = (_key_of(record) for record in records if record.get("received"))
+    return any(may_hold_data(key) or key[:2] == SECRET for key in received)

@@ -1,0 +1,160 @@
+"""Finds the Components that may take over what this one has dropped, so that a move deletes nothing.
+
+A Component cannot render the manifests of another one, so it learns of a move in one of three ways:
+
+- The other Component *claims* the object: its status names it as not yet written. The object is kept for it.
+- The other Component has the same source, and is still reading the commit. The pruning waits for that, for `PATIENCE`.
+- The other Component has the same source, but cannot render it, or is suspended. The object is kept if its files have
+  a manifest of that kind and name. To keep everything would let one broken Component stop all pruning.
+
+If the sources differ, nothing shows that the other Component has a new version to read. `inventory_verdicts` then only
+delays the pruning by `OFFER_TIME`.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from types import MappingProxyType
+from typing import NamedTuple
+
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.decide.handover.progress import entry_of, is_dropped, pending_change, unwritten_entries
+from hooks.component.engine.decide.other_components.dependencies import (
+    ComponentName,
+    dependency_summary,
+    qualified_source,
+)
+from hooks.component.engine.decide.other_components.parents import (
+    are_related,
+    has_read,
+    has_rendered,
+    is_pinned,
+    parent_of,
+)
+from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.model.kinds import COMPONENT_KIND, CONFIG_MAP, SECRET
+from hooks.component.model.names import DROPPED, OWNER_ID
+from hooks.component.model.status import Key, Phase, State
+
+_GENERATED_NAME = re.compile(r"(.+)-[2456789bcdfghkmt]{10}")
+"""The name of a ConfigMap or Secret with the hash that kustomize appends."""
+_SPEC_FIELDS = ("sourceRef", "path", "suspend", "revision", "digest", "kubeConfig")
+_STATUS_FIELDS = ("observedGeneration", "state", "processingDigest", "lastAttemptedDigest", "pendingChange")
+
+
+class Takers(NamedTuple):
+    """What is known about the Components that may take over the dropped objects."""
+
+    claims: Mapping[Key, str] = MappingProxyType({})
+    """The objects that are kept for another Component, each with the reason."""
+    reading: tuple[ComponentName, ...] = ()
+    """The Components that will soon know whether they take something."""
+    has_other_sources: bool = False
+    """A parent, child or sibling has another source, which the same commit may have changed."""
+
+
+NO_TAKERS = Takers()
+
+
+class Peers(NamedTuple):
+    """The Components to which an object of this one can pass. Each has at least the fields of `peer_summary`."""
+
+    all: list[Raw]
+    undecided: list[Raw]
+    """Those with the same source of which it is not known what they, or their new children, take from the commit."""
+    reading: list[Raw]
+    """Those of them that are working on it."""
+    has_other_sources: bool
+
+
+def peer_summary(plural: str, component: Raw) -> Raw:
+    """Returns what this module and `DependencyGraph` read of a listed Component."""
+    summary, meta = dependency_summary(plural, component), component["metadata"]
+    summary["metadata"] |= {
+        "generation": meta.get("generation"),
+        "labels": {DROPPED: dig(meta, "labels", DROPPED)},
+        "annotations": {OWNER_ID: dig(meta, "annotations", OWNER_ID)},
+    }
+    summary["spec"] |= {name: dig(component, "spec", name) for name in _SPEC_FIELDS}
+    status = {name: dig(component, "status", name) for name in _STATUS_FIELDS}
+    status["operation"] = {"processingDigest": dig(component, "status", "operation", "processingDigest")}
+    status["conditions"] = [
+        {name: condition.get(name) for name in ("type", "reason")}
+        for condition in dig(component, "status", "conditions") or ()
+    ]
+    status["inventory"] = [
+        {name: record.get(name, "") for name in (*Key._fields, "phase")}
+        for record in dig(component, "status", "inventory") or ()
+        if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION
+    ]
+    return summary | {"status": status}
+
+
+def find_movable(dropped: Iterable[Key], needed: Collection[Key]) -> list[Key]:
+    """Leaves out the generated objects that a new hash replaces, so that such a release needs no list of Components."""
+    replaced = set(map(_without_hash, needed)) - {None}
+    return [key for key in dropped if _without_hash(key) not in replaced]
+
+
+def _without_hash(key: Key) -> Key | None:
+    found = _GENERATED_NAME.fullmatch(key.name) if key[:2] in (CONFIG_MAP, SECRET) else None
+    return key._replace(name=found[1]) if found else None
+
+
+def find_peers(giver: Raw, components: Iterable[Raw], digest: str | None) -> Peers:
+    """`digest` is that of the files in which the giver has dropped the objects."""
+    by_name = {ComponentName.of(raw): raw for raw in components}
+    others = [raw for name, raw in by_name.items() if name != ComponentName.of(giver) and can_hand_over(giver, raw)]
+    source = qualified_source(giver)
+    has_other_sources = any(are_related(giver, raw) and qualified_source(raw) != source for raw in others)
+    peers = [raw for raw in others if not _is_leaving(raw, by_name)]
+    following = (raw for raw in peers if qualified_source(raw) == source and not (is_pinned(raw) or is_pinned(giver)))
+    undecided = [raw for raw in following if not _has_decided(raw, digest)]
+    return Peers(peers, undecided, [raw for raw in undecided if _is_reading(raw, digest)], has_other_sources)
+
+
+def can_hand_over(giver: Raw, taker: Raw) -> bool:
+    """Says whether the Components apply to the same cluster, and belong to the same team or repository."""
+    is_same_namespace = ComponentName.of(giver).namespace == ComponentName.of(taker).namespace
+    giver_cluster, taker_cluster = (dig(raw, "spec", "kubeConfig") for raw in (giver, taker))
+    if giver_cluster != taker_cluster or (giver_cluster and not is_same_namespace):
+        return False
+    return is_same_namespace or are_related(giver, taker) or qualified_source(giver) == qualified_source(taker)
+
+
+def _is_leaving(component: Raw | None, components: Mapping[ComponentName, Raw]) -> bool:
+    """Says whether the Component, or one above it, is dropped or being deleted."""
+    visited = set()
+    while component is not None and ComponentName.of(component) not in visited:
+        if is_dropped(component) or is_deleting(component):
+            return True
+        visited.add(ComponentName.of(component))
+        parent = parent_of(component)
+        component = components.get(parent) if parent else None
+    return False
+
+
+def _has_decided(peer: Raw, digest: str | None) -> bool:
+    change = pending_change(peer)
+    is_known = has_rendered(peer) or (change is not None and change.added is not None)
+    return has_read(peer, digest) and is_known and not has_unwritten_child(peer)
+
+
+def _is_reading(peer: Raw, digest: str | None) -> bool:
+    if dig(peer, "spec", "suspend"):
+        return False
+    return not (has_read(peer, digest) and dig(peer, "status", "state") in (State.ERROR, State.PENDING))
+
+
+def has_unwritten_child(component: Raw) -> bool:
+    return any(entry.startswith(f"{COMPONENT_KIND[1]}/") for entry in unwritten_entries(component))
+
+
+def find_claims(contents: Mapping[Key, Collection[Key]], peers: Iterable[Raw]) -> Iterator[tuple[Key, Key, Raw]]:
+    """Yields each dropped object of which a peer claims a part, with that part and the peer.
+
+    `contents` has each dropped object with itself and, for a child Component, with the objects below it.
+    """
+    parts = {entry_of(part): (key, part) for key, found in contents.items() for part in found}
+    for peer in peers:
+        for entry in sorted(parts.keys() & unwritten_entries(peer)):
+            yield (*parts[entry], peer)

@@ -1,0 +1,65 @@
+"""Tells child Components with labels that their parent is rolled back, or has dropped them.
+
+A child of a parent that is rolled back applies the guards of a rollback too. A dropped child offers its objects to
+other Components (`handover`).
+
+A rollback can reach a child through its spec, its Blueprint, its Flux source or a Secret with values. So all children
+get a label before any other object is written, and lose it before the next upgrade writes anything. A child stores each
+change in its status before it applies that change, so the pass that applies it has read the label.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from hooks.common.kube_types.objects import Raw
+from hooks.component.engine.decide.handover.progress import is_dropped
+from hooks.component.engine.decide.pruning.keep_or_delete import DeleteReason, Verdict, decide_deletion
+from hooks.component.engine.decide.steps import Snapshot, Step, WriteAction
+from hooks.component.engine.observe.ownership import is_deleting, is_owned_by
+from hooks.component.engine.read.dependent import Dependent
+from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.names import DROPPED, PARENT_ROLLBACK
+from hooks.component.model.status import Item
+
+
+def label_children(records: Iterable[Item], snapshot: Snapshot) -> Iterator[Step]:
+    """Yields the steps that add or remove the labels."""
+    for item in records:
+        live = snapshot.live.get(item.key) if item.key[:2] == COMPONENT_KIND else None
+        if live and is_owned_by(live, snapshot.owner) and not is_deleting(live):
+            wanted = {
+                PARENT_ROLLBACK: _needs_rollback_label(item, live, snapshot),
+                DROPPED: _needs_dropped_label(item, live, snapshot),
+            }
+            present = live["metadata"]["labels"]
+            changes = {
+                name: "true" if is_set else None for name, is_set in wanted.items() if is_set != (name in present)
+            }
+            if changes:
+                yield Step(WriteAction.PATCH_METADATA, item, live=live, metadata_patch={"labels": changes})
+
+
+def _needs_dropped_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
+    """A label that a user has set is kept until the manifests have the child again, or the child is orphaned."""
+    if item.is_needed or _is_orphaned(item, live, snapshot):
+        return False
+    return is_dropped(live) or not (snapshot.deleting or snapshot.policies.is_cautious)
+
+
+def _needs_rollback_label(item: Item, live: Raw, snapshot: Snapshot) -> bool:
+    """A child that is about to be orphaned gets none, because nothing would remove it."""
+    if snapshot.deleting or not snapshot.policies.guards_children:
+        return False
+    return item.is_needed or not _is_orphaned(item, live, snapshot)
+
+
+def _is_orphaned(item: Item, live: Raw, snapshot: Snapshot) -> bool:
+    return decide_deletion(DeleteReason.PRUNE, item, live, snapshot.policies).verdict is Verdict.NO
+
+
+def with_rollback_label(dependent: Dependent, snapshot: Snapshot) -> Dependent:
+    """Adds the label to the manifest of a child, so that a new child has it and an update does not remove it."""
+    if dependent.key[:2] != COMPONENT_KIND or not snapshot.policies.guards_children:
+        return dependent
+    meta = dependent.body["metadata"]
+    labels = (meta.get("labels") or {}) | {PARENT_ROLLBACK: "true"}
+    return dependent._replace(body=dependent.body | {"metadata": meta | {"labels": labels}})

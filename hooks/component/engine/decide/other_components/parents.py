@@ -1,0 +1,86 @@
+"""Decides whether a child Component must wait for its parent before it applies a new revision of their common source.
+
+One commit can change both the files of a child and its spec, which the parent applies. The child and the parent read
+that commit at the same time, so the child would otherwise apply the new files with its old values, path or Namespace.
+"""
+
+from datetime import timedelta
+
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.decide.handover.progress import ready_reason
+from hooks.component.engine.decide.other_components.dependencies import ComponentName, qualified_source
+from hooks.component.engine.observe.ownership import is_deleting, owner_of
+from hooks.component.engine.read.annotations import applied_digest
+from hooks.component.model.kinds import COMPONENT_KIND
+from hooks.component.model.status import Phase, Reason, State
+
+MAX_PARENT_WAIT = timedelta(seconds=30)
+"""A parent that has not rendered the revision after this time must not hold up its children any longer."""
+
+
+def parent_of(component: Raw) -> ComponentName | None:
+    """Returns the Component that applies this one."""
+    parts = owner_of(component).split("/")
+    parent = ComponentName(*parts[1:]) if len(parts) == 3 else None
+    return parent if parent and parent.valid and parent != ComponentName.of(component) else None
+
+
+def are_related(component: Raw, other: Raw) -> bool:
+    """Says whether the Components are parent and child, or siblings."""
+    parent, other_parent = parent_of(component), parent_of(other)
+    are_siblings = parent is not None and parent == other_parent
+    return are_siblings or parent == ComponentName.of(other) or other_parent == ComponentName.of(component)
+
+
+def is_pinned(component: Raw) -> bool:
+    """Says whether the Component stays at one version, whatever its source has."""
+    return bool(dig(component, "spec", "revision") or dig(component, "spec", "digest"))
+
+
+def follows_same_source(parent: Raw, child: Raw) -> bool:
+    """Says whether the parent applies each revision that the child gets."""
+    is_active = not (is_deleting(parent) or is_pinned(parent) or dig(parent, "spec", "suspend"))
+    return is_active and qualified_source(parent) == qualified_source(child)
+
+
+def has_read(component: Raw, digest: str | None) -> bool:
+    """Says whether the status is about the Component's current spec, and about the files with this digest."""
+    is_current = dig(component, "status", "observedGeneration") == component["metadata"].get("generation")
+    is_restarting = ready_reason(component) == Reason.RESTARTING
+    return is_current and not is_restarting and dig(component, "status", "lastAttemptedDigest") == digest
+
+
+def has_rendered(component: Raw) -> bool:
+    """Says whether the inventory is that of the inputs which the Component has read last."""
+    is_current = dig(component, "status", "operation", "processingDigest") == dig(
+        component, "status", "processingDigest"
+    )
+    return is_current and ready_reason(component) != Reason.RESTARTING
+
+
+def has_written(parent: Raw, child: ComponentName) -> bool:
+    """Says whether a child has the spec of its parent's current revision."""
+    return has_rendered(parent) and _record_of(child, parent).get("phase") != Phase.SCHEDULED_FOR_APPLICATION
+
+
+def must_wait_for_parent(child: Raw, parent: Raw, digest: str | None, waited: timedelta, timeout: timedelta) -> bool:
+    """Says whether the parent may still change or delete the child. `digest` is that of the child's new files."""
+    if not follows_same_source(parent, child):
+        return False
+    has_attempted = dig(parent, "status", "lastAttemptedDigest") == digest
+    if not (has_attempted and has_rendered(parent)):
+        has_failed = has_attempted and dig(parent, "status", "state") == State.ERROR
+        return not has_failed and waited < MAX_PARENT_WAIT
+    record = _record_of(ComponentName.of(child), parent)
+    if not record or record.get("digest") == applied_digest(child):
+        return False
+    # The parent has dropped the child, holds its new spec back in a wave, or has written it since the child was read.
+    return waited < (timeout if record.get("phase") == Phase.SCHEDULED_FOR_APPLICATION else MAX_PARENT_WAIT)
+
+
+def _record_of(child: ComponentName, parent: Raw) -> Raw:
+    """Returns the child's entry in the inventory, or an empty one."""
+    for item in dig(parent, "status", "inventory") or ():
+        if tuple(item.get(part) for part in ("group", "kind", "namespace", "name")) == (*COMPONENT_KIND, *child):
+            return dict(item)
+    return {}

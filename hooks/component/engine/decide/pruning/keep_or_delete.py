@@ -1,0 +1,378 @@
+"""Decides what the deletion of an object does. Pruning, deletion, purging, re-creation and all previews ask
+`decide_deletion`.
+
+Two kinds of rules apply. The delete policies can keep any object: the live spec, the record of the last manifest, the
+current manifest and the live object each count, and the most careful one wins. The data rule then protects what no
+manifest can bring back: data is deleted only if the user has removed it from the source, has deleted the Component, or
+has confirmed the deletion. An object counts as data if Kubernetes would delete PVCs with it.
+
+`inventory_verdicts` adds what follows from the relations between objects. What a Namespace or a CRD contains is checked
+just before the write (`act.deletion_guards`).
+
+The decision needs no render, because people set `Orphan` exactly when a Component is broken.
+"""
+
+from collections.abc import Iterable
+from datetime import datetime
+from enum import Enum, auto
+from typing import NamedTuple
+
+from hooks.common.kube_types.confirmed_data import ConfirmedData, Identity
+from hooks.common.kube_types.objects import Raw
+from hooks.common.times import parse_time
+from hooks.component.engine.decide.applying.shared_crds import is_replaced_by_other_installer, user_annotations
+from hooks.component.engine.decide.fields.managed_fields import has_manual_instructions
+from hooks.component.engine.decide.handover.progress import has_handed_over_data, keeps_data_of_handover
+from hooks.component.engine.decide.pruning.data_loss import (
+    NO_LOSS,
+    RESOURCE_IS_RENAMED,
+    DataLoss,
+    counts_as_data,
+    find_loss,
+    identify_lost,
+    takes_pvcs_along,
+)
+from hooks.component.engine.decide.release.operation import began_under_older_rules
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs
+from hooks.component.engine.read.annotations import own_delete_policy
+from hooks.component.engine.read.component import Component
+from hooks.component.engine.read.confirmation import confirmed_tokens, find_deletion_limit, is_deletion_confirmed
+from hooks.component.engine.read.described import lacks_resource
+from hooks.component.engine.read.gitops_annotations import requires_confirmation
+from hooks.component.engine.read.legacy_hooks import is_legacy_hook
+from hooks.component.model.descriptions import Kinds, default_kinds
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, NAMESPACE, RUN_KINDS, STATEFUL_SET
+from hooks.component.model.names import HOOK, HOOK_RUN, UPDATE_POLICY
+from hooks.component.model.policies import DeletePolicy, UpdatePolicy, read_policy
+from hooks.component.model.status import Item, Key, LeftResource, OperationStage, OperationType
+
+_BY_POLICY = "by its delete policy"
+
+
+class DeleteReason(Enum):
+    PRUNE = auto()
+    """The manifests no longer have the object."""
+    DELETE = auto()
+    """The Component is being deleted."""
+    PURGE = auto()
+    RECREATE = auto()
+
+
+class Verdict(Enum):
+    YES = auto()
+    NO = auto()
+    AFTER_CONSENT = auto()
+    AFTER_UPGRADE = auto()
+    """The upgrade can still be rolled back or reverted, and the old revision would need the data."""
+    LATER = auto()
+    """The object may still be needed: by an object that is not ready, or by another Component. Nobody is asked yet."""
+    SHARED = auto()
+    """Another Component still needs the object."""
+
+
+class Wait(Enum):
+    """What a deletion waits for."""
+
+    CONFIRMATION = auto()
+    UPGRADE = auto()
+    READINESS = auto()
+    """A needed object must become ready first."""
+    TAKER = auto()
+    """Another Component has the object in its manifests, or may have it."""
+    HELD = auto()
+    """An object that waits needs this one, or may be in it."""
+    PASSWORD = auto()
+    """The Secret was dropped together with data that waits."""
+    OFFER = auto()
+    """Another Component gets a moment to take the object over."""
+    CHILD = auto()
+    """A child Component that is deleted now needs the object. The child may be in a later delete wave."""
+    OTHER_OBJECT = auto()
+    """Another object must first be deleted, or stop using this one."""
+
+
+class Deletion(NamedTuple):
+    """What happens to one object."""
+
+    verdict: Verdict
+    loss: DataLoss = NO_LOSS
+    """What is lost if the object is deleted, whatever the verdict is."""
+    wait: Wait | None = None
+    remark: str = ""
+    """Says why the object is kept, or what its deletion waits for."""
+    unlisted: tuple[Identity, ...] = ()
+    """The data that the deletion would destroy, and that the list of its confirmation lacks."""
+
+    @property
+    def is_kept(self) -> bool:
+        return self.verdict in (Verdict.NO, Verdict.SHARED)
+
+    @property
+    def is_postponed(self) -> bool:
+        """The deletion waits for a person, or for an event that may never come."""
+        return self.wait not in (None, Wait.OFFER, Wait.CHILD, Wait.OTHER_OBJECT)
+
+    @property
+    def loses_data(self) -> bool:
+        """Data is or may be lost, now or after the wait."""
+        return bool(self.loss) and not self.is_kept
+
+    def describe(self) -> str:
+        """Returns the remark of a preview about the object. It omits the waits that end by themselves."""
+        if self.is_kept:
+            return self.remark
+        is_brief_wait = self.wait is not None and not self.is_postponed
+        return "; ".join(filter(None, (self.loss.describe(), "" if is_brief_wait else self.remark)))
+
+
+class DeletePolicies(NamedTuple):
+    """The Component's own rules for deletions. They take effect at once, even if nothing can be rendered."""
+
+    kinds: Kinds
+    orphan: bool = False
+    created: datetime | None = None
+    confirms_pruning: bool = False
+    default_prune: str = ""
+    """The installation's setting, which also applies to child Components."""
+    tokens: frozenset[str] = frozenset()
+    keeps_history: bool = False
+    rolls_back: bool = False
+    """The operation is a rollback, or the rollback of a parent has caused it."""
+    follows_parent: bool = False
+    """The latter is the case."""
+    guards_children: bool = False
+    """A change that reaches a child Component now belongs to a rollback."""
+    finished: bool = False
+    """The stored status shows that the current operation has succeeded."""
+    is_cautious: bool = False
+    """An earlier release has begun the operation (`began_under_older_rules`)."""
+    renamed: frozenset[Key] = frozenset()
+    """The objects that have handed over to a successor, so that their deletion destroys nothing."""
+    left_resources: tuple[LeftResource, ...] = ()
+    skips_crds: bool = False
+    is_deletion_confirmed: bool = False
+    """A person has confirmed the deletion of the Component."""
+    deletion_limit: ConfirmedData | None = None
+    """The only data that the deletion of the Component may destroy. None if there is no such list."""
+    token_limit: ConfirmedData | None = None
+    """The same for the deletions that `tokens` confirm."""
+    harmless: frozenset[Key] = frozenset()
+    """The objects whose external resources are kept or absent, so that no rule for data asks about them."""
+
+
+def delete_policies(component: Component, kinds: Kinds | None = None) -> DeletePolicies:
+    """Reads the policies from the raw Component, so that a fault elsewhere in the spec does not hide them."""
+    operation = component.status.operation
+    own_rollback, follows_parent = bool(operation and operation.rollback), bool(operation and operation.parentRollback)
+    finished = bool(operation and operation.stage is OperationStage.DONE)
+    rolls_back = bool(operation and operation.rolls_back)
+    spec = component.raw.get("spec") or {}
+    return DeletePolicies(
+        kinds or default_kinds(),
+        skips_crds=bool(spec.get("skipCrds")),
+        orphan=spec.get("deletePolicy") not in (None, "", DeletePolicy.DELETE),
+        created=component.created,
+        confirms_pruning=component.confirms_pruning,
+        default_prune=component.default_prune,
+        tokens=frozenset(confirmed_tokens(component)),
+        keeps_history=bool(component.spec and component.spec.rollback),
+        rolls_back=rolls_back,
+        follows_parent=follows_parent,
+        guards_children=own_rollback or (follows_parent and (component.parent_is_rolled_back or not finished)),
+        finished=finished,
+        is_deletion_confirmed=is_deletion_confirmed(component),
+        deletion_limit=find_deletion_limit(component),
+        token_limit=ConfirmedData.find(confirmed_tokens(component)),
+        left_resources=component.status.leftResources,
+        is_cautious=began_under_older_rules(operation),
+    )
+
+
+def has_hooks_to_run(component: Component) -> bool:
+    """Says whether delete hooks must still run. They can destroy data, so none runs if the objects are orphaned."""
+    operation, spec = component.status.operation, component.raw.get("spec") or {}
+    if operation is None or (operation.type, operation.stage) == (OperationType.DELETE, OperationStage.DONE):
+        return False
+    return bool(operation.deleteHooksIn) and not spec.get("skipHooks") and not delete_policies(component).orphan
+
+
+def decide_deletion(
+    reason: DeleteReason,
+    item: Item,
+    live: Raw,
+    policies: DeletePolicies,
+    manifest: Raw | None = None,
+    pvcs: OwnedPvcs = NO_PVCS,
+) -> Deletion:
+    """Decides about the deletion of an owned object. `manifest` is None if the manifests no longer have the object."""
+    is_renamed = item.key in policies.renamed
+    loss = RESOURCE_IS_RENAMED if is_renamed and not pvcs.items else find_loss(live, policies.kinds, pvcs)
+    if cause := _find_cause_to_keep(reason, item, live, policies, manifest, pvcs):
+        return Deletion(Verdict.NO, loss, remark=cause)
+    if user_annotations(live):
+        return Deletion(Verdict.SHARED, loss, remark="another Component uses it")
+    if is_renamed:
+        return Deletion(Verdict.YES, loss)
+    if _needs_confirmation(reason, item, live, policies, manifest, pvcs) and consent_token(live) not in policies.tokens:
+        return await_consent(loss)
+    is_single = reason in (
+        DeleteReason.RECREATE,
+        DeleteReason.PURGE,
+    )  # for the others, `inventory_verdicts` knows the loss
+    if is_single and (unlisted := find_unlisted(live, identify_lost(live, loss, pvcs), policies)):
+        return await_consent(loss, unlisted)
+    may_go_back = policies.keeps_history and not (policies.finished or policies.rolls_back)
+    has_data = counts_as_data(live, policies.kinds, pvcs) and not lacks_resource(item.key, live, policies.kinds)
+    if reason is DeleteReason.PRUNE and may_go_back and has_data:
+        return Deletion(Verdict.AFTER_UPGRADE, loss, Wait.UPGRADE, "it is deleted after the upgrade has succeeded")
+    return Deletion(Verdict.YES, loss)
+
+
+def await_consent(loss: DataLoss, unlisted: tuple[Identity, ...] = ()) -> Deletion:
+    remark = "it is deleted only after your confirmation"
+    return Deletion(Verdict.AFTER_CONSENT, loss, Wait.CONFIRMATION, remark, unlisted)
+
+
+def find_limit(live: Raw, policies: DeletePolicies) -> ConfirmedData | None:
+    """Returns the only data that the deletion of this object may destroy, or None if there is no such list."""
+    if consent_token(live) in policies.tokens:
+        return policies.token_limit and policies.token_limit.union(policies.deletion_limit)
+    return policies.deletion_limit
+
+
+def find_unlisted(live: Raw, lost: Iterable[Identity], policies: DeletePolicies) -> tuple[Identity, ...]:
+    """Returns the data that would be lost with the object, and that the consent to its deletion does not cover."""
+    limit = find_limit(live, policies)
+    return tuple(identity for identity in lost if limit and not limit.covers(identity))
+
+
+def _find_cause_to_keep(
+    reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, manifest: Raw | None, pvcs: OwnedPvcs
+) -> str:
+    """Says why the object is kept. Returns an empty text if it is not."""
+    deleting, kind = reason is DeleteReason.DELETE, item.key[:2]
+    own_policies = [policy for source in (live, manifest) if source and (policy := own_delete_policy(source))]
+    if any(policy.keeps(deleting) for policy in own_policies):
+        return _BY_POLICY
+    for pvc in pvcs.items:
+        if (policy := own_delete_policy(pvc)) and policy.keeps(deleting):
+            return f"for {Key.of(pvc)}"
+    if reason in (DeleteReason.PRUNE, DeleteReason.DELETE) and _is_hook_object(item, live):
+        return "from a Helm hook"
+    says_delete, explicit = own_delete_policy(manifest or live) is DeletePolicy.DELETE, _is_explicit(reason, manifest)
+    if explicit and kind in RUN_KINDS:  # otherwise `deletePolicy: Orphan` would keep it from running again
+        return ""
+    is_implicit_recreate = reason is DeleteReason.RECREATE and not explicit
+    if is_implicit_recreate and any(policy is not DeletePolicy.DELETE for policy in own_policies):
+        return _BY_POLICY
+    if item.deletePolicy.keeps(deleting) or (policies.orphan and not says_delete):
+        return _BY_POLICY
+    if _is_kept_as_preexisting(reason, item, live, policies, says_delete):
+        return "it existed before, and was adopted"
+    return _find_cause_to_keep_chart_crd(live, policies) if item.chartCrd else ""
+
+
+def _find_cause_to_keep_chart_crd(live: Raw, policies: DeletePolicies) -> str:
+    if policies.skips_crds:
+        return "because of spec.skipCrds"
+    return "another installer has replaced it" if is_replaced_by_other_installer(live) else ""
+
+
+def _is_kept_as_preexisting(
+    reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, says_delete: bool
+) -> bool:
+    """Says whether the object existed before the upgrade that is rolled back, or is a Namespace that existed before."""
+    if reason is DeleteReason.PRUNE and policies.rolls_back and item.adopted and item.key not in policies.renamed:
+        return True
+    return item.key[:2] == NAMESPACE and not says_delete and _existed_before(item, live, policies)
+
+
+def _needs_confirmation(
+    reason: DeleteReason, item: Item, live: Raw, policies: DeletePolicies, manifest: Raw | None, pvcs: OwnedPvcs
+) -> bool:
+    """Says whether the deletion may lose something whose deletion the user has not asked for."""
+    explicit = _is_explicit(reason, manifest)
+    if pvcs.needed or (not explicit and requires_confirmation(live, reason is DeleteReason.DELETE)):
+        return True
+    if reason is DeleteReason.RECREATE and has_manual_instructions(live, policies.kinds.instructions):
+        return True
+    if policies.rolls_back and reason is not DeleteReason.DELETE and policies.kinds[item.key[:2]].external:
+        return True
+    is_pruned_child = reason is DeleteReason.PRUNE and item.key[:2] == COMPONENT_KIND
+    if is_pruned_child and (has_handed_over_data(live) or keeps_data_of_handover(live)):
+        return not has_handed_over_data(live)
+    has_data = counts_as_data(live, policies.kinds, pvcs) and item.key not in policies.harmless
+    confirms_pruning = policies.confirms_pruning or item.received
+    if reason is DeleteReason.PRUNE and confirms_pruning:
+        return has_data or item.key[:2] == STATEFUL_SET
+    if not has_data or reason in (DeleteReason.DELETE, DeleteReason.PURGE):
+        return False
+    if reason is DeleteReason.PRUNE:
+        return item.vanished or _is_protected_by_rollback(item, policies)
+    # The annotation names the object that has it, but not the PVCs which that object owns.
+    return not explicit or confirms_pruning or policies.rolls_back or takes_pvcs_along(live, pvcs)
+
+
+def _is_protected_by_rollback(item: Item, policies: DeletePolicies) -> bool:
+    """A rollback needs no confirmation for a CRD, because it keeps a CRD that has objects."""
+    if policies.rolls_back:
+        return item.key[:2] != CRD or policies.is_cautious
+    return item.rolledBack
+
+
+def may_delete_hook(
+    item: Item,
+    live: Raw,
+    policies: DeletePolicies,
+    finished: bool,
+    manifest: Raw | None = None,
+    pvcs: OwnedPvcs = NO_PVCS,
+) -> bool:
+    """Decides whether a Helm hook's object may be deleted after it has `finished`, or before its next run.
+
+    A Job or Pod always may, because it cannot run again otherwise. Unlike with Helm, an object is updated if it
+    has data, or if others may need it.
+    """
+    kind = item.key[:2]
+    if kind in RUN_KINDS:
+        return True
+    own_policies = [own_delete_policy(source) for source in (live, manifest) if source]
+    is_kept = any(policy not in (None, DeletePolicy.DELETE) for policy in (item.deletePolicy, *own_policies))
+    if is_kept or (policies.orphan and own_policies[-1] is not DeletePolicy.DELETE):
+        return False
+    if finished:
+        return kind not in policies.kinds.containers and not item.adopted
+    has_data = counts_as_data(live, policies.kinds, pvcs)
+    return kind != STATEFUL_SET and kind not in policies.kinds.referenced and not has_data
+
+
+def _is_hook_object(item: Item, live: Raw) -> bool:
+    annotations = annotations_of(live)
+    return HOOK_RUN in annotations or (HOOK in annotations and is_legacy_hook(item))
+
+
+def consent_token(live: Raw) -> str:
+    """Returns the token that confirms this object's deletion. It includes the UID, so it matches no later object."""
+    return Identity.of(live).entry
+
+
+def token_subject(key: Key) -> str:
+    return "/".join(filter(None, key[1:]))
+
+
+def keeping_token(live: Raw) -> str:
+    """Returns the token that asks the operator to keep this object, for a user who may not annotate it."""
+    return f"keep:{consent_token(live)}"
+
+
+def _is_explicit(reason: DeleteReason, manifest: Raw | None) -> bool:
+    """Says whether an annotation on the object's own manifest asks for this deletion."""
+    policy = read_policy(UpdatePolicy, annotations_of(manifest or {}).get(UPDATE_POLICY, ""))
+    return reason is DeleteReason.PURGE or (reason is DeleteReason.RECREATE and policy is UpdatePolicy.RECREATE)
+
+
+def _existed_before(item: Item, live: Raw, policies: DeletePolicies) -> bool:
+    """Says whether the object is older than the Component. Timestamps cover records without `adopted`."""
+    created = parse_time(live["metadata"].get("creationTimestamp"))
+    return item.adopted or bool(created and policies.created and created < policies.created)

@@ -1,0 +1,1 @@
+"""Decides when an installation or upgrade begins (start with `operation`), and which Helm hook runs next."""
