@@ -13,9 +13,9 @@ import pytest
 import yaml
 from pydantic import create_model
 
-from hooks.aruba.engine.observe.rebuild import OMITTED, spec_values
-from hooks.aruba.engine.observe.replacement import create_only_digest
-from hooks.aruba.engine.observe.values import desired_values, spec_digest
+from hooks.aruba.engine.observe.differences.values import desired_values, spec_digest
+from hooks.aruba.engine.observe.replacement.immutable_edits import create_only_digest
+from hooks.aruba.engine.observe.replacement.rebuild import OMITTED, spec_values
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.model.marks import Added, At, To
 from hooks.aruba.model.schema import Ref

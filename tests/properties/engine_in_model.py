@@ -15,10 +15,10 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.step import Step, classify_situation, decide
-from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff
-from hooks.aruba.engine.observe.replacement import create_only_digest, diff_with_replacement
-from hooks.aruba.engine.observe.resource import observe
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
+from hooks.aruba.engine.observe.differences.diff import Diff
+from hooks.aruba.engine.observe.lookup.resource import observe
+from hooks.aruba.engine.observe.replacement.immutable_edits import create_only_digest, diff_with_replacement
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.metadata import MetadataPatch
 from hooks.aruba.engine.read.policies import EngineSettings

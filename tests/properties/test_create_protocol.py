@@ -13,7 +13,7 @@ import pytest
 
 from hooks.aruba.engine.decide.step import Replacement, Situation, Step
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.ownership import Ownership
+from hooks.aruba.engine.observe.ownership.owners import Ownership
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.model.annotations import CreateMark
@@ -45,7 +45,7 @@ def force_step(step: Step, applies: Callable[[Situation], bool]) -> Replace:
 def accept_older_listing(mark: CreateMark) -> tuple[str, Replace]:
     """Lets a listing from two ticks too early prove absence, after the window (EXPIRED) or a REFUSED create."""
     older = wrong_result(lambda since, ctx: since - 2 * TICK if since and ctx.create_mark is mark else since)
-    return "aruba.engine.observe.freshness:fresh_since_by_tag", older
+    return "aruba.engine.observe.lookup.freshness:fresh_since_by_tag", older
 
 
 FAULTS = {
@@ -61,12 +61,12 @@ FAULTS = {
         DECIDE,
         force_step(Step.DONE, lambda case: case.goal is Goal.DELETE and case.resource is ResourceState.NOT_FOUND),
     ),
-    "nobody looks for the owner tag": ("new", "aruba.engine.observe.resource:_match_by_tag", always(None)),
+    "nobody looks for the owner tag": ("new", "aruba.engine.observe.lookup.resource:_match_by_tag", always(None)),
     "an old listing proves absence": ("new", *accept_older_listing(CreateMark.EXPIRED)),
     "a refused create proves absence": ("new", *accept_older_listing(CreateMark.REFUSED)),
     "a copied tag proves ownership": (
         "copied in the console",
-        "aruba.engine.observe.ownership:ownership_of",
+        "aruba.engine.observe.ownership.owners:ownership_of",
         wrong_result(lambda _, ctx, live: Ownership.OURS if ctx.owner_tag in live.tags else Ownership.OTHERS),
     ),
     "the old resource is deleted first": (  # LEFT_OVER: a replaced resource must still be deleted

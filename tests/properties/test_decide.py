@@ -14,8 +14,8 @@ from itertools import product, starmap
 import pytest
 
 from hooks.aruba.engine.decide.step import ReferenceState, Replacement, Situation, Step, decide
-from hooks.aruba.engine.observe.dependents import DependentState
-from hooks.aruba.engine.observe.diff import DiffKind
+from hooks.aruba.engine.observe.deletion.dependents import DependentState
+from hooks.aruba.engine.observe.differences.diff import DiffKind
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.status import History

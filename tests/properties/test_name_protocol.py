@@ -11,7 +11,8 @@ from unittest.mock import AsyncMock
 import pytest
 
 from hooks.aruba.engine.act import adopt, create, delete
-from hooks.aruba.engine.observe import name_checks, ownership
+from hooks.aruba.engine.observe.ownership import owners
+from hooks.aruba.engine.observe.preflight import name_checks
 from hooks.aruba.model.by_name import ByName  # its method `live` derives an ID for a resource that has none
 from tests.properties.exploration import only_exhaustive  # marks a case that only `make exhaustive` runs
 from tests.properties.name_protocol import Scenario, search
@@ -50,7 +51,7 @@ RULES = {
     "the name is free just before the fence": (USER, create, "check_name_free", NO_CHECK),
     "the resource is the same just before the DELETE": (DATABASE, delete, "check_name_not_reused", NO_CHECK),
     "adopted data does not count as created": (DATABASE, adopt, "creation_tag", lambda ctx, _live: ctx.owner_tag),
-    "an own resource was created near the time of the POST": (USER, ownership, "fits_attempt_time", lambda *_: True),
+    "an own resource was created near the time of the POST": (USER, owners, "fits_attempt_time", lambda *_: True),
 }
 """For each rule: a scenario that needs it, and the arguments of `monkeypatch.setattr` that remove it."""
 

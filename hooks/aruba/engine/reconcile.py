@@ -20,24 +20,24 @@ from hooks.aruba.engine.act.stale_calls import have_same_policies, is_at_rest
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.engine.decide.step import Step, restrict_step
-from hooks.aruba.engine.observe.attachments import observe_attachments
-from hooks.aruba.engine.observe.claimants import CandidateCache
-from hooks.aruba.engine.observe.deletion import observe_deletion
-from hooks.aruba.engine.observe.deletion_facts import DeletionState
-from hooks.aruba.engine.observe.dependents import Dependents, awaited_dependents, is_deletion_recent
-from hooks.aruba.engine.observe.detach_guard import block_protected_detach
-from hooks.aruba.engine.observe.diff import Diff, prioritize_changes
-from hooks.aruba.engine.observe.exchanges import detach_first, forget_moved
-from hooks.aruba.engine.observe.group_switch import await_new_rules
-from hooks.aruba.engine.observe.job_durations import JobDurationEstimator
+from hooks.aruba.engine.observe.deletion.claimants import CandidateCache
+from hooks.aruba.engine.observe.deletion.collect_facts import observe_deletion
+from hooks.aruba.engine.observe.deletion.dependents import Dependents, awaited_dependents, is_deletion_recent
+from hooks.aruba.engine.observe.deletion.facts import DeletionState
+from hooks.aruba.engine.observe.deletion.reported_contents import observe_contents
+from hooks.aruba.engine.observe.differences.attachments import observe_attachments
+from hooks.aruba.engine.observe.differences.diff import Diff, prioritize_changes
+from hooks.aruba.engine.observe.differences.rotation import with_rotation
+from hooks.aruba.engine.observe.lookup.job_durations import JobDurationEstimator
+from hooks.aruba.engine.observe.lookup.resource import observe
 from hooks.aruba.engine.observe.observation import Observation
-from hooks.aruba.engine.observe.overwrite_consent import check_sibling_consent
-from hooks.aruba.engine.observe.ownership import find_owners
-from hooks.aruba.engine.observe.replacement import diff_with_replacement
-from hooks.aruba.engine.observe.reported_contents import observe_contents
-from hooks.aruba.engine.observe.resource import observe
-from hooks.aruba.engine.observe.rotation import with_rotation
-from hooks.aruba.engine.observe.seed_minimum import with_minimums
+from hooks.aruba.engine.observe.ownership.owners import find_owners
+from hooks.aruba.engine.observe.preflight.detach_guard import block_protected_detach
+from hooks.aruba.engine.observe.preflight.overwrite_consent import check_sibling_consent
+from hooks.aruba.engine.observe.preflight.seed_minimum import with_minimums
+from hooks.aruba.engine.observe.replacement.exchanges import detach_first, forget_moved
+from hooks.aruba.engine.observe.replacement.group_switch import await_new_rules
+from hooks.aruba.engine.observe.replacement.immutable_edits import diff_with_replacement
 from hooks.aruba.engine.read.context import Context, build_context
 from hooks.aruba.engine.read.live_state import read_deletion_state, read_live_state
 from hooks.aruba.engine.read.policies import EngineSettings, own_deletion_policy

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from ipaddress import ip_address, ip_network
 from typing import Any
 
-from hooks.aruba.engine.observe.attachments import ids_linked_to
-from hooks.aruba.engine.observe.values import as_set
+from hooks.aruba.engine.observe.differences.attachments import ids_linked_to
+from hooks.aruba.engine.observe.differences.values import as_set
 from hooks.aruba.importing.resource import FoundResource
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.live import Ids, Live

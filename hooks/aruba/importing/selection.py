@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.engine.observe.diff import Diff, compute_diff
+from hooks.aruba.engine.observe.differences.diff import Diff, compute_diff
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.importing.attachments import infer_attachments

@@ -7,7 +7,7 @@ comparison treats as equal.
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from hooks.aruba.engine.observe.values import actual_values, as_set, differs
+from hooks.aruba.engine.observe.differences.values import actual_values, as_set, differs
 from hooks.aruba.importing.resource import FoundResource, ResourceKey
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import is_owner_tag

@@ -9,10 +9,10 @@ from typing import NamedTuple
 from hooks.aruba.engine.decide.confirmation import find_deleted_resources, find_lost_data
 from hooks.aruba.engine.decide.deletion_guards import check_protected_descendants, find_objections
 from hooks.aruba.engine.decide.objections import ObjectionEffect
-from hooks.aruba.engine.observe.claimants import CandidateCache
-from hooks.aruba.engine.observe.deletion import observe_objects
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts
-from hooks.aruba.engine.observe.deletion_tree import ObjectLister
+from hooks.aruba.engine.observe.deletion.claimants import CandidateCache
+from hooks.aruba.engine.observe.deletion.collect_facts import observe_objects
+from hooks.aruba.engine.observe.deletion.facts import DeletionFacts
+from hooks.aruba.engine.observe.deletion.tree import ObjectLister
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Context, Goal, build_context
 from hooks.aruba.engine.read.live_state import read_deletion_state, read_live_state

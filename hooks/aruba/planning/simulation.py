@@ -8,9 +8,9 @@ from functools import partial
 from math import ceil
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.rebuild import OMITTED, parse_values
-from hooks.aruba.engine.observe.seed_minimum import raise_to_minimums
-from hooks.aruba.engine.observe.values import actual_values, as_set
+from hooks.aruba.engine.observe.differences.values import actual_values, as_set
+from hooks.aruba.engine.observe.preflight.seed_minimum import raise_to_minimums
+from hooks.aruba.engine.observe.replacement.rebuild import OMITTED, parse_values
 from hooks.aruba.engine.read.other_object import ids_in
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.engine.read.status import read_status

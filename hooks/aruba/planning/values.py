@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.observe.values import actual_values, as_set, value_pairs
+from hooks.aruba.engine.observe.differences.values import actual_values, as_set, value_pairs
 from hooks.aruba.model import keyed
 from hooks.aruba.model.kind import Kind
 from hooks.aruba.model.live import Live

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.values import actual_values
+from hooks.aruba.engine.observe.differences.values import actual_values
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import ADOPTED, Origin
 from hooks.aruba.model.annotations import (

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Self
 
-from hooks.aruba.engine.observe.adoption import RESOURCE_MUST_EXIST
+from hooks.aruba.engine.observe.ownership.adoption import RESOURCE_MUST_EXIST
 from hooks.aruba.engine.read.policies import find_invalid_values
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ADOPTION_POLICY, MODE, MOVED_FROM, RESOURCE_ID

@@ -3,7 +3,7 @@
 from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, INSTALLATION
 from hooks.cli.confirm.cloud import find_cloud_losses
 from hooks.cli.confirm.component import find_component_losses, is_unlisted_token

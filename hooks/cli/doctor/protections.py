@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.objections import DELAYED
-from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.read.tenancy import ADOPTION_NOT_ALLOWED, NOT_ALLOWED, NOT_PERMITTED
 from hooks.aruba.kinds import discover

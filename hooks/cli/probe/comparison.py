@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
-from hooks.aruba.engine.observe.values import Values, actual_values, differs
+from hooks.aruba.engine.observe.differences.values import Values, actual_values, differs
 from hooks.aruba.importing import FoundResource
 from hooks.aruba.model.annotations import is_owner_tag
 from hooks.aruba.model.by_name import strip_id_suffix

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 from hooks.aruba.cloud.errors import HIDDEN_TITLE
 from hooks.aruba.engine.act.requests import delete_request
-from hooks.aruba.engine.observe.edits import as_text, shown_value
+from hooks.aruba.engine.observe.differences.edits import as_text, shown_value
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.fields import set_at, without_none
 from hooks.aruba.model.live import Live, last_segment

@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from hooks.aruba.engine.act.requests import PutSubject, create_request, delete_request, put_body
-from hooks.aruba.engine.observe.values import actual_values, desired_values, differs
+from hooks.aruba.engine.observe.differences.values import actual_values, desired_values, differs
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import ResolvedRefs
 from hooks.aruba.importing import FoundResource

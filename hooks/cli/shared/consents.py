@@ -7,7 +7,7 @@ The operators decide what needs a consent, and put the `kubectl annotate` comman
 from collections.abc import Container, Iterable, Iterator
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER
 from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
 from hooks.aruba.model import annotations as cloud_keys
 from hooks.aruba.model.remedies import KEEP_RESOURCE

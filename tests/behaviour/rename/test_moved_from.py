@@ -11,7 +11,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from hooks.aruba.engine.observe import claimants
+from hooks.aruba.engine.observe.deletion import claimants
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import whole_message

@@ -8,8 +8,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.ownership import Ownership
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
+from hooks.aruba.engine.observe.ownership.owners import Ownership
 from hooks.aruba.model.annotations import CreateMark
 from tests.properties.driver.planted import PlantedFault, always, wrong_result
 from tests.support.time import EPOCH
@@ -46,10 +46,10 @@ FAULTS = {
         "aruba.cloud.errors:is_unauthorized", always(False), seed=284, finding="^not all"
     ),
     "the owner tag is ignored": PlantedFault(
-        "aruba.engine.observe.resource:_match_by_tag", always(None), seed=262, finding=HARM
+        "aruba.engine.observe.lookup.resource:_match_by_tag", always(None), seed=262, finding=HARM
     ),
     "an old listing proves absence": PlantedFault(
-        "aruba.engine.observe.freshness:fresh_since_by_tag",
+        "aruba.engine.observe.lookup.freshness:fresh_since_by_tag",
         wrong_result(lambda since, *_: since and EPOCH),
         seed=21,
         finding=f"{HARM}|^not all Active",
@@ -58,19 +58,19 @@ FAULTS = {
         "aruba.engine.decide.step:_is_absence_trusted", always(True), seed=16, finding=HARM
     ),
     "every 404 is believed": PlantedFault(
-        "aruba.engine.observe.not_found:confirm_not_found", always(None), seed=90, finding=HARM
+        "aruba.engine.observe.lookup.not_found:confirm_not_found", always(None), seed=90, finding=HARM
     ),
     "the account is forgotten": PlantedFault(
-        "aruba.engine.observe.not_found:_recorded_account", always(""), seed=96, finding=HARM
+        "aruba.engine.observe.lookup.not_found:_recorded_account", always(""), seed=96, finding=HARM
     ),
     "the owner tag alone proves ownership": PlantedFault(
-        "aruba.engine.observe.ownership:ownership_of",
+        "aruba.engine.observe.ownership.owners:ownership_of",
         wrong_result(lambda ownership, ctx, live: Ownership.OURS if ctx.owner_tag in live.tags else ownership),
         seed=803,
         finding="^a foreign resource|^not all Active",
     ),
     "a resource without tags is given up": PlantedFault(
-        "aruba.engine.observe.ownership:_ownership_of_recorded",
+        "aruba.engine.observe.ownership.owners:_ownership_of_recorded",
         wrong_result(lambda ownership, _, live: ownership if live.tags else Ownership.OTHERS),
         seed=124,
         finding="^not all|^left over",
@@ -91,10 +91,13 @@ FAULTS = {
         "aruba.engine.act.stale_calls:check_before_write", always(None), seed=76, finding="^deleted although protected"
     ),
     "children are not deleted": PlantedFault(
-        "aruba.engine.observe.dependents:list_dependents", always(Dependents()), seed=25, finding="^not all gone"
+        "aruba.engine.observe.deletion.dependents:list_dependents",
+        always(Dependents()),
+        seed=25,
+        finding="^not all gone",
     ),
     "users do not block a deletion": PlantedFault(
-        "aruba.engine.observe.dependents:_sort_dependents",
+        "aruba.engine.observe.deletion.dependents:_sort_dependents",
         wrong_result(lambda found, *_: found._replace(users=(), outside_users=())),
         seed=406,
         finding="^taken from its server",

@@ -14,7 +14,7 @@ from pathlib import Path
 import hooks.aruba.engine
 from hooks.aruba.engine.decide.failures import FailureRule
 from hooks.aruba.engine.decide.objections import Objection
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER
 from hooks.aruba.engine.read.remembered import BLOCKED
 from hooks.aruba.engine.report.progress import PassReport
 from hooks.aruba.model.phases import Phase

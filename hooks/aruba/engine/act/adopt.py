@@ -17,7 +17,7 @@ from hooks.aruba.engine.act.hand_over import (
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import MaxAge
-from hooks.aruba.engine.observe.ownership import (
+from hooks.aruba.engine.observe.ownership.owners import (
     creation_tag,
     filter_credible,
     foreign_tag,

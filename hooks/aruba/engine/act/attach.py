@@ -9,9 +9,9 @@ from datetime import timedelta
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange, managed_ids
+from hooks.aruba.engine.observe.differences.diff import PendingChange, managed_ids
+from hooks.aruba.engine.observe.differences.values import as_set
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Ids, Live
 from hooks.aruba.model.ports import Ports

@@ -10,16 +10,16 @@ from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_other, patch_self
 from hooks.aruba.engine.act.refused_replacement import RefusedReplacement
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe import overwrite_consent
-from hooks.aruba.engine.observe.invocation import accepted_resource, check_references_ready
-from hooks.aruba.engine.observe.name_checks import check_name_free
-from hooks.aruba.engine.observe.owned_items import added_items_annotation
-from hooks.aruba.engine.observe.ownership import check_no_rival, confirms_create
-from hooks.aruba.engine.observe.preflight import check_exclusive_use, check_prerequisites
-from hooks.aruba.engine.observe.rebuild import format_values, spec_values
-from hooks.aruba.engine.observe.replacement import create_only_digest
-from hooks.aruba.engine.observe.tenant_key import check_tenant_key
-from hooks.aruba.engine.observe.values import as_set
+from hooks.aruba.engine.observe.differences.owned_items import added_items_annotation
+from hooks.aruba.engine.observe.differences.values import as_set
+from hooks.aruba.engine.observe.lookup.invocation import accepted_resource, check_references_ready
+from hooks.aruba.engine.observe.ownership.owners import check_no_rival, confirms_create
+from hooks.aruba.engine.observe.preflight import overwrite_consent
+from hooks.aruba.engine.observe.preflight.name_checks import check_name_free
+from hooks.aruba.engine.observe.preflight.refusals import check_exclusive_use, check_prerequisites
+from hooks.aruba.engine.observe.preflight.tenant_key import check_tenant_key
+from hooks.aruba.engine.observe.replacement.immutable_edits import create_only_digest
+from hooks.aruba.engine.observe.replacement.rebuild import format_values, spec_values
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import (

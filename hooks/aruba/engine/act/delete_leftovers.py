@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.leftovers import Leftover
+from hooks.aruba.engine.observe.deletion.leftovers import Leftover
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.ports import Ports

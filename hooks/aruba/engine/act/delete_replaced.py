@@ -7,11 +7,11 @@ in the status, or have the object's name where the object may adopt. Otherwise t
 from hooks.aruba.engine.act import requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.adoption_scope import may_adopt
-from hooks.aruba.engine.observe.group_switch import find_switching_server
-from hooks.aruba.engine.observe.not_found import confirm_not_found
+from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.ownership import check_no_rival, foreign_tag
+from hooks.aruba.engine.observe.ownership.adoption_scope import may_adopt
+from hooks.aruba.engine.observe.ownership.owners import check_no_rival, foreign_tag
+from hooks.aruba.engine.observe.replacement.group_switch import find_switching_server
 from hooks.aruba.model import remedies
 from hooks.aruba.model.annotations import REPLACED
 from hooks.aruba.model.failure import Cause, Failure

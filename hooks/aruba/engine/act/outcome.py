@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.ownership import Owner
+from hooks.aruba.engine.observe.ownership.owners import Owner
 from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.resize import OpenResize

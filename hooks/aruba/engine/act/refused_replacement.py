@@ -19,9 +19,9 @@ from hooks.aruba.engine.act.delete_replaced import is_ours, temporary_name
 from hooks.aruba.engine.act.outcome import Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.ownership import check_no_rival, foreign_tag
-from hooks.aruba.engine.observe.replacement import create_only_digest, shown_values_digest
-from hooks.aruba.engine.observe.replacement_obstacle import Obstacle, find_obstacle
+from hooks.aruba.engine.observe.ownership.owners import check_no_rival, foreign_tag
+from hooks.aruba.engine.observe.replacement.immutable_edits import create_only_digest, shown_values_digest
+from hooks.aruba.engine.observe.replacement.obstacle import Obstacle, find_obstacle
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.model.annotations import OWNER_TAG, mark_created, restore_mark
 from hooks.aruba.model.failure import Cause, Failure

@@ -7,7 +7,7 @@ With the setting `confirm-deletion`, that is not needed: the deletion of the vol
 
 from hooks.aruba.engine.act.outcome import patch_other
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.rebuild import built_values
+from hooks.aruba.engine.observe.replacement.rebuild import built_values
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import PROTECTION
 from hooks.common.deadline import Deadline

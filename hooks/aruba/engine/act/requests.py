@@ -6,11 +6,11 @@ from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.attachments import collection_of
-from hooks.aruba.engine.observe.diff import PendingChange
-from hooks.aruba.engine.observe.owned_items import owned_keys
-from hooks.aruba.engine.observe.shared_tags import other_tags
-from hooks.aruba.engine.observe.values import as_set, desired_values
+from hooks.aruba.engine.observe.differences.attachments import collection_of
+from hooks.aruba.engine.observe.differences.diff import PendingChange
+from hooks.aruba.engine.observe.differences.owned_items import owned_keys
+from hooks.aruba.engine.observe.differences.shared_tags import other_tags
+from hooks.aruba.engine.observe.differences.values import as_set, desired_values
 from hooks.aruba.engine.read.references import ResolvedRefs, reference_uri
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model import keyed

@@ -12,12 +12,12 @@ from hooks.aruba.engine.act import confidential, rename_guard, requests
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import describe_unnamed
-from hooks.aruba.engine.observe.attachments import collection_of, ids_linked_to
+from hooks.aruba.engine.observe.differences.attachments import collection_of, ids_linked_to
+from hooks.aruba.engine.observe.differences.shared_tags import other_tags
+from hooks.aruba.engine.observe.differences.values import as_set
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, ownership_of
-from hooks.aruba.engine.observe.rebuild import built_values
-from hooks.aruba.engine.observe.shared_tags import other_tags
-from hooks.aruba.engine.observe.values import as_set
+from hooks.aruba.engine.observe.ownership.owners import Ownership, check_no_rival, ownership_of
+from hooks.aruba.engine.observe.replacement.rebuild import built_values
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri
 from hooks.aruba.engine.read.resize import OpenResize, read_resize

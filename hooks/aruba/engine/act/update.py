@@ -13,12 +13,12 @@ from hooks.aruba.engine.act import confidential, requests
 from hooks.aruba.engine.act.attach import send_attachment
 from hooks.aruba.engine.act.outcome import Done, Outcome, patch_self
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange, compared_values, compute_diff
+from hooks.aruba.engine.observe.differences.diff import PendingChange, compared_values, compute_diff
+from hooks.aruba.engine.observe.differences.owned_items import added_items_annotation
+from hooks.aruba.engine.observe.differences.rotation import current_fingerprint, sends_secret_in_every_put
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
-from hooks.aruba.engine.observe.owned_items import added_items_annotation
-from hooks.aruba.engine.observe.ownership import Ownership, check_no_rival, ownership_of
-from hooks.aruba.engine.observe.preflight import check_exclusive_use
-from hooks.aruba.engine.observe.rotation import current_fingerprint, sends_secret_in_every_put
+from hooks.aruba.engine.observe.ownership.owners import Ownership, check_no_rival, ownership_of
+from hooks.aruba.engine.observe.preflight.refusals import check_exclusive_use
 from hooks.aruba.model import keyed
 from hooks.aruba.model.annotations import SECRET_REPLACED
 from hooks.aruba.model.failure import Cause, Failure

@@ -8,11 +8,11 @@ from hooks.aruba.engine.decide.objections import Objection, strongest
 from hooks.aruba.engine.decide.resize import ResizeRequest, decide_resize, find_request
 from hooks.aruba.engine.decide.reverted_renames import find_returning_object
 from hooks.aruba.engine.decide.step import Situation, Step, classify_situation, decide, find_violations
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState
-from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
+from hooks.aruba.engine.observe.deletion.facts import DeletionFacts, DeletionState
+from hooks.aruba.engine.observe.differences.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation
-from hooks.aruba.engine.observe.ownership import Owner
+from hooks.aruba.engine.observe.ownership.owners import Owner
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.validation import Violation

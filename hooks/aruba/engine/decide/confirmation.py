@@ -7,9 +7,9 @@ A confirmation with a list covers only the listed data, whether or not the setti
 from collections.abc import Iterator
 
 from hooks.aruba.engine.decide.objections import Objection, ask_consent
-from hooks.aruba.engine.observe.deleted_together import deleting_chain, find_confirmed_data, outermost_deleting
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts
-from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED
+from hooks.aruba.engine.observe.deletion.deleted_together import deleting_chain, find_confirmed_data, outermost_deleting
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
+from hooks.aruba.engine.observe.deletion.facts import DeletionFacts
 from hooks.aruba.engine.observe.shared_advice import advise_undelete
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject

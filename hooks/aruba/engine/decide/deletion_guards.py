@@ -23,16 +23,16 @@ from collections.abc import Iterator
 from hooks.aruba.engine.decide.confirmation import check_confirmation
 from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect, ask_consent, wait_for
 from hooks.aruba.engine.decide.reverted_prunes import check_back_in_source, check_blocked_prune
-from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
-from hooks.aruba.engine.observe.deleted_together import UserFate, awaited_owner
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, Descendant, deletion_requested_at
-from hooks.aruba.engine.observe.dependents import WAITING_FOR_OWNER, has_cascade_started
+from hooks.aruba.engine.observe.deletion.claimants import ClaimBasis, ResourceClaim
+from hooks.aruba.engine.observe.deletion.deleted_together import UserFate, awaited_owner
+from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER, has_cascade_started
+from hooks.aruba.engine.observe.deletion.facts import DeletionFacts, Descendant, deletion_requested_at
+from hooks.aruba.engine.observe.deletion.unmanaged import UnmanagedContents
 from hooks.aruba.engine.observe.shared_advice import (
     advise_deletion,
     advise_resumption,
     advise_take_over,
 )
-from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.owners import Ancestor

@@ -10,9 +10,9 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from hooks.aruba.engine.decide.step import ReferenceState, Situation, Step
-from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.differences.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.rebuild import edited_fields, has_consent
+from hooks.aruba.engine.observe.replacement.rebuild import edited_fields, has_consent
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.policies import keeps_resource
 from hooks.aruba.engine.read.status import Origin

@@ -9,8 +9,8 @@ That setting, `blocked-prune-policy`, is optional, because it also stops deletio
 from collections.abc import Iterator
 
 from hooks.aruba.engine.decide.objections import DELAYED, Objection, ObjectionEffect, ask_consent
-from hooks.aruba.engine.observe.deleted_together import has_passed_guards, outermost_deleting, pausing_object
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, deletion_requested_at
+from hooks.aruba.engine.observe.deletion.deleted_together import has_passed_guards, outermost_deleting, pausing_object
+from hooks.aruba.engine.observe.deletion.facts import DeletionFacts, deletion_requested_at
 from hooks.aruba.engine.observe.shared_advice import advise_deletion, advise_undelete
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.model import remedies

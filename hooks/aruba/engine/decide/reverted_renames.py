@@ -4,8 +4,8 @@ A revert applies the old manifest, which has no `moved-from`, and prunes the ren
 annotation, and the usual hand-over follows. The old name alone is not enough: somebody may want a new resource.
 """
 
-from hooks.aruba.engine.observe.claimants import ClaimBasis, ResourceClaim
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts
+from hooks.aruba.engine.observe.deletion.claimants import ClaimBasis, ResourceClaim
+from hooks.aruba.engine.observe.deletion.facts import DeletionFacts
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.annotations import create_attempt

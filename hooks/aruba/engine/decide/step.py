@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect
-from hooks.aruba.engine.observe.dependents import Dependents, DependentState
-from hooks.aruba.engine.observe.diff import Diff, DiffKind, PendingChange
+from hooks.aruba.engine.observe.deletion.dependents import Dependents, DependentState
+from hooks.aruba.engine.observe.differences.diff import Diff, DiffKind, PendingChange
+from hooks.aruba.engine.observe.differences.rotation import check_secret_confirmed
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.rotation import check_secret_confirmed
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import Violation, check_create, check_values

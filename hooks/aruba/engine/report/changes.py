@@ -7,14 +7,14 @@ from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import describe_fields
 from hooks.aruba.engine.decide.step import MAX_CHANGE_BACKOFF, is_change_given_up
-from hooks.aruba.engine.observe.diff import ImmutableField, compared_values
-from hooks.aruba.engine.observe.edits import EditState
-from hooks.aruba.engine.observe.hidden_fields import find_uneditable_fields
+from hooks.aruba.engine.observe.differences.diff import ImmutableField, compared_values
+from hooks.aruba.engine.observe.differences.edits import EditState
+from hooks.aruba.engine.observe.differences.hidden_fields import find_uneditable_fields
+from hooks.aruba.engine.observe.differences.rotation import secret_error
+from hooks.aruba.engine.observe.differences.values import digest, value_pairs
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.ownership import fits_attempt_time
-from hooks.aruba.engine.observe.rebuild import built_values, has_consent
-from hooks.aruba.engine.observe.rotation import secret_error
-from hooks.aruba.engine.observe.values import digest, value_pairs
+from hooks.aruba.engine.observe.ownership.owners import fits_attempt_time
+from hooks.aruba.engine.observe.replacement.rebuild import built_values, has_consent
 from hooks.aruba.engine.read.bindings import lost_references
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.policies import keeps_resource

@@ -1,9 +1,9 @@
 """Reports a resource that belongs to somebody else, or whose ownership is ambiguous."""
 
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.adoption_scope import START_AGAIN
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.ownership import has_other_source, missing_evidence
+from hooks.aruba.engine.observe.ownership.adoption_scope import START_AGAIN
+from hooks.aruba.engine.observe.ownership.owners import has_other_source, missing_evidence
 from hooks.aruba.engine.observe.shared_advice import advise_take_over, with_other_name
 from hooks.aruba.engine.report.messages import source_noun
 from hooks.aruba.engine.report.progress import PassReport

@@ -5,9 +5,9 @@ from math import ceil
 
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.invocation import RUNNING
+from hooks.aruba.engine.observe.lookup.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.overwrite_consent import NO_RECORD
+from hooks.aruba.engine.observe.preflight.overwrite_consent import NO_RECORD
 from hooks.aruba.engine.observe.shared_advice import (
     advise_take_over,
     advise_undelete,

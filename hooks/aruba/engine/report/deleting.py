@@ -6,10 +6,10 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.objections import DELAYED, ObjectionEffect
 from hooks.aruba.engine.decide.reverted_prunes import PAUSED
 from hooks.aruba.engine.decide.step import MAX_RESEND_BACKOFF, Step
-from hooks.aruba.engine.observe.deleted_together import awaited_owner, outermost_deleting
-from hooks.aruba.engine.observe.deletion_facts import deletion_requested_at
-from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED, WAITING_FOR_OWNER, DependentState
-from hooks.aruba.engine.observe.invocation import RUNNING
+from hooks.aruba.engine.observe.deletion.deleted_together import awaited_owner, outermost_deleting
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED, WAITING_FOR_OWNER, DependentState
+from hooks.aruba.engine.observe.deletion.facts import deletion_requested_at
+from hooks.aruba.engine.observe.lookup.invocation import RUNNING
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.observe.shared_advice import advise_undelete
 from hooks.aruba.engine.read.context import Goal

@@ -8,12 +8,12 @@ from hooks.aruba.engine.act.attach import ALREADY_APPLIED_CAUSES
 from hooks.aruba.engine.decide import failures
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import PRESENT_STATES
-from hooks.aruba.engine.observe.adoption import NOT_RESTORED
+from hooks.aruba.engine.observe.differences.values import desired_values, spec_digest
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.overwrite_consent import NO_CONSENT, may_have_run_violation
-from hooks.aruba.engine.observe.predecessor import CANNOT_MOVE
+from hooks.aruba.engine.observe.ownership.adoption import NOT_RESTORED
+from hooks.aruba.engine.observe.ownership.predecessor import CANNOT_MOVE
+from hooks.aruba.engine.observe.preflight.overwrite_consent import NO_CONSENT, may_have_run_violation
 from hooks.aruba.engine.observe.shared_advice import advise_undelete
-from hooks.aruba.engine.observe.values import desired_values, spec_digest
 from hooks.aruba.engine.read.remembered import MAY_HAVE_RUN
 from hooks.aruba.engine.read.status import History
 from hooks.aruba.engine.read.validation import validation_message

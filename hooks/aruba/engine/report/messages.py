@@ -6,8 +6,8 @@ from datetime import datetime
 from typing import Any
 
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.diff import PendingChange, compared_values
-from hooks.aruba.engine.observe.values import digest, value_pairs
+from hooks.aruba.engine.observe.differences.diff import PendingChange, compared_values
+from hooks.aruba.engine.observe.differences.values import digest, value_pairs
 from hooks.aruba.model.kind import Action, Rotate
 from hooks.aruba.model.live import Live
 from hooks.common.text import one_line

@@ -9,7 +9,7 @@ from math import ceil
 from typing import NamedTuple, Self
 
 from hooks.aruba.engine.decide.assessment import Assessment
-from hooks.aruba.engine.observe.freshness import poll_times
+from hooks.aruba.engine.observe.lookup.freshness import poll_times
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.model.failure import Failure

@@ -7,10 +7,10 @@ from hooks.aruba.engine.act.connection_secret import WAITING, SecretState
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import ReferenceState, Step
-from hooks.aruba.engine.observe.dependents import DependentState
-from hooks.aruba.engine.observe.freshness import fresh_since_by_id
+from hooks.aruba.engine.observe.deletion.dependents import DependentState
+from hooks.aruba.engine.observe.differences.rotation import secret_error
+from hooks.aruba.engine.observe.lookup.freshness import fresh_since_by_id
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.rotation import secret_error
 from hooks.aruba.engine.read import failed_reads
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.remembered import read_remembered

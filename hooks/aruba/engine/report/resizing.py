@@ -10,7 +10,7 @@ from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.resize import ResizeRequest, agreed_value, describe_fields
 from hooks.aruba.engine.decide.step import Step
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
-from hooks.aruba.engine.observe.rebuild import format_values, next_built_values, spec_values
+from hooks.aruba.engine.observe.replacement.rebuild import format_values, next_built_values, spec_values
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.report.progress import PassReport, next_poll, report_unchanged, retry_cloud
 from hooks.aruba.model.annotations import CreateMark

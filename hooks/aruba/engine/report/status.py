@@ -14,15 +14,15 @@ from typing import Any
 from hooks.aruba.engine.act.outcome import Done, Outcome
 from hooks.aruba.engine.decide.assessment import Assessment
 from hooks.aruba.engine.decide.step import CLOUD_CHANGING_STEPS, PRESENT_STATES, Step
-from hooks.aruba.engine.observe.edits import as_text, recorded_edits, records_for_create
+from hooks.aruba.engine.observe.differences.edits import as_text, recorded_edits, records_for_create
+from hooks.aruba.engine.observe.differences.owned_items import item_records
+from hooks.aruba.engine.observe.differences.rotation import secret_status
+from hooks.aruba.engine.observe.differences.shared_tags import managed_tags
+from hooks.aruba.engine.observe.differences.values import as_set, desired_values
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, ResourceState
-from hooks.aruba.engine.observe.owned_items import item_records
-from hooks.aruba.engine.observe.ownership import conflict_record
-from hooks.aruba.engine.observe.rebuild import edited_fields
-from hooks.aruba.engine.observe.rotation import secret_status
-from hooks.aruba.engine.observe.seed_minimum import minimum_fields
-from hooks.aruba.engine.observe.shared_tags import managed_tags
-from hooks.aruba.engine.observe.values import as_set, desired_values
+from hooks.aruba.engine.observe.ownership.owners import conflict_record
+from hooks.aruba.engine.observe.preflight.seed_minimum import minimum_fields
+from hooks.aruba.engine.observe.replacement.rebuild import edited_fields
 from hooks.aruba.engine.read.bindings import next_bindings, redirected_references
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.fingerprint import Fingerprint

@@ -8,10 +8,10 @@ from dataclasses import replace
 
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.claimants import CandidateCache
-from hooks.aruba.engine.observe.deletion import observe_deletion
-from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.deletion.claimants import CandidateCache
+from hooks.aruba.engine.observe.deletion.collect_facts import observe_deletion
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
+from hooks.aruba.engine.observe.differences.diff import Diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import build_context
 from hooks.aruba.engine.read.live_state import LiveState

@@ -5,8 +5,8 @@ from base64 import b64encode
 import pytest
 
 from hooks.aruba.engine.act.confidential import read_values
-from hooks.aruba.engine.observe.diff import Diff
-from hooks.aruba.engine.observe.rotation import check_secret_confirmed, secret_status, with_rotation
+from hooks.aruba.engine.observe.differences.diff import Diff
+from hooks.aruba.engine.observe.differences.rotation import check_secret_confirmed, secret_status, with_rotation
 from hooks.aruba.engine.read.fingerprint import Fingerprint
 from hooks.aruba.engine.read.secrets import SecretRead, read_rotated_secret, read_secret
 from hooks.aruba.model import remedies

@@ -6,11 +6,11 @@ from hooks.aruba.engine.act.create import create
 from hooks.aruba.engine.act.resize import RESIZE_BLOCKED, end_resize, resize
 from hooks.aruba.engine.decide.assessment import assess
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.detach_guard import block_protected_detach
-from hooks.aruba.engine.observe.diff import compute_diff
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
+from hooks.aruba.engine.observe.differences.diff import compute_diff
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.rebuild import built_values, format_values, next_built_values
+from hooks.aruba.engine.observe.preflight.detach_guard import block_protected_detach
+from hooks.aruba.engine.observe.replacement.rebuild import built_values, format_values, next_built_values
 from hooks.aruba.engine.read.metadata import MetadataPatch
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import PROTECTION, REQUESTED, RESIZING

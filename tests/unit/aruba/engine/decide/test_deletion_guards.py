@@ -7,8 +7,8 @@ import pytest
 
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.claimants import MIN_OBJECTS_TO_CACHE, ClaimCandidates
-from hooks.aruba.engine.observe.dependents import CONFIRMATION_REQUIRED
+from hooks.aruba.engine.observe.deletion.claimants import MIN_OBJECTS_TO_CACHE, ClaimCandidates
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.model.annotations import SCHEDULE_LABEL

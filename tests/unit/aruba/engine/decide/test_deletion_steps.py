@@ -11,8 +11,8 @@ from hooks.aruba.engine.decide.step import (
     decide,
     restrict_step,
 )
-from hooks.aruba.engine.observe.dependents import Dependents, DependentState
-from hooks.aruba.engine.observe.diff import Diff, DiffKind
+from hooks.aruba.engine.observe.deletion.dependents import Dependents, DependentState
+from hooks.aruba.engine.observe.differences.diff import Diff, DiffKind
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.context import Goal
 from hooks.aruba.engine.read.moves import Move

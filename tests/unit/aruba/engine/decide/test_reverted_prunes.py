@@ -4,7 +4,7 @@ import pytest
 
 from hooks.aruba.engine.decide.objections import ObjectionEffect
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.dependents import awaited_dependents
+from hooks.aruba.engine.observe.deletion.dependents import awaited_dependents
 from hooks.aruba.engine.observe.observation import ResourceState
 from hooks.aruba.engine.read.policies import EngineSettings
 from hooks.aruba.model.phases import API_VERSION

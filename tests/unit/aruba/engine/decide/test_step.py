@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.engine.decide.step import ReferenceState, Situation, classify_situation, find_violations
-from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
+from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.validation import Violation
 from tests.unit.aruba.engine.builders import CATALOG, ObjectUnderTest, absent_object, object_under_test, time_ago

@@ -2,9 +2,9 @@
 
 import pytest
 
+from hooks.aruba.engine.observe.deletion.reported_contents import observe_contents
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.reported_contents import observe_contents
-from hooks.aruba.engine.observe.seed_minimum import minimum_fields
+from hooks.aruba.engine.observe.preflight.seed_minimum import minimum_fields
 from hooks.aruba.model.wire import Listing
 from tests.unit.aruba.engine.builders import DEADLINE, NOW
 from tests.unit.aruba.engine.deletions import CLOUD_DOWN, INCOMPLETE, PreparedCloud, context_of, obj, path, refer, row

@@ -11,8 +11,8 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.observe.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compute_diff
-from hooks.aruba.engine.observe.values import digest
+from hooks.aruba.engine.observe.differences.diff import Diff, DiffKind, ImmutableField, UnmanagedLink, compute_diff
+from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.live import Live
 from tests.unit.aruba.engine.builders import (
@@ -47,7 +47,7 @@ VALUES = {
     "ids": frozenset({"b1", "a1"}),
 }
 PRINT_DIGESTS = f"""
-from hooks.aruba.engine.observe.values import digest
+from hooks.aruba.engine.observe.differences.values import digest
 print(digest({VALUES!r}), digest(["attach", frozenset({{"b", "a"}}), frozenset()]))
 """
 

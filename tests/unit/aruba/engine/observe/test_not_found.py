@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.observe.not_found import confirm_not_found
+from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.engine.observe.observation import ResourceState
-from hooks.aruba.engine.observe.preflight import check_before_create
+from hooks.aruba.engine.observe.preflight.refusals import check_before_create
 from hooks.aruba.engine.read.validation import Violation
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live

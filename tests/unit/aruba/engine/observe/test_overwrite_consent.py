@@ -4,7 +4,7 @@ import pytest
 
 from hooks.aruba.engine.act.create import create
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.overwrite_consent import (
+from hooks.aruba.engine.observe.preflight.overwrite_consent import (
     NO_CONSENT,
     check_consent,
     check_sibling_consent,

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.observe.preflight import check_delete_blockers, check_exclusive_use
+from hooks.aruba.engine.observe.preflight.refusals import check_delete_blockers, check_exclusive_use
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.live import Live
 from hooks.aruba.model.wire import Listing

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.aruba.engine.observe.not_found import confirm_not_found
+from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found
 from hooks.aruba.model.wire import ProjectVisibility
 from tests.unit.aruba.engine.builders import DEADLINE, NOW, time_ago
 from tests.unit.aruba.engine.deletions import CLOUD_DOWN, DELETE_ACCEPTED, DeletionPass, deleted, obj

@@ -7,10 +7,10 @@ from dataclasses import replace
 
 import pytest
 
-from hooks.aruba.engine.observe.adoption import refuse_empty_restore, resolve_name_conflicts
-from hooks.aruba.engine.observe.adoption_scope import restrict_to_scope
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.ownership import (
+from hooks.aruba.engine.observe.ownership.adoption import refuse_empty_restore, resolve_name_conflicts
+from hooks.aruba.engine.observe.ownership.adoption_scope import restrict_to_scope
+from hooks.aruba.engine.observe.ownership.owners import (
     Ownership,
     check_no_rival,
     confirms_create,
@@ -21,7 +21,7 @@ from hooks.aruba.engine.observe.ownership import (
     ownership_of,
     owns,
 )
-from hooks.aruba.engine.observe.replacement import shown_values_digest
+from hooks.aruba.engine.observe.replacement.immutable_edits import shown_values_digest
 from hooks.aruba.engine.read.moves import Move, follow_rename, read_move
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.policies import EngineSettings

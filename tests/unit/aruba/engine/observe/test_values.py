@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from hooks.aruba.engine.observe.values import actual_values, as_set, desired_values, differs
+from hooks.aruba.engine.observe.differences.values import actual_values, as_set, desired_values, differs
 from hooks.aruba.model.annotations import owner_tag
 from tests.unit.aruba.engine.builders import (
     CATALOG,

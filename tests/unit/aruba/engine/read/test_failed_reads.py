@@ -11,7 +11,7 @@ from hooks.aruba.engine.act.stale_calls import is_at_rest
 from hooks.aruba.engine.decide.objections import Objection, ObjectionEffect
 from hooks.aruba.engine.decide.rate_class import rate_limit_identity
 from hooks.aruba.engine.decide.step import Step
-from hooks.aruba.engine.observe.freshness import fresh_since_by_id, fresh_since_by_tag
+from hooks.aruba.engine.observe.lookup.freshness import fresh_since_by_id, fresh_since_by_tag
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.read.failed_reads import UNREADABLE, after_failed_read, after_successful_read
 from hooks.aruba.engine.report.reply import build_reply

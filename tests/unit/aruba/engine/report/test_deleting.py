@@ -9,9 +9,9 @@ import pytest
 
 from hooks.aruba.engine.act.outcome import Done
 from hooks.aruba.engine.decide.step import Step, classify_situation, decide
-from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff
-from hooks.aruba.engine.observe.not_found import is_deletion_accepted
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
+from hooks.aruba.engine.observe.differences.diff import Diff
+from hooks.aruba.engine.observe.lookup.not_found import is_deletion_accepted
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
 from hooks.aruba.engine.report.reply import build_reply
 from hooks.aruba.model.failure import Cause, Failure

@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 from hooks.aruba.engine.decide.step import classify_situation
-from hooks.aruba.engine.observe.dependents import Dependents
-from hooks.aruba.engine.observe.diff import Diff
+from hooks.aruba.engine.observe.deletion.dependents import Dependents
+from hooks.aruba.engine.observe.differences.diff import Diff
 from hooks.aruba.engine.observe.observation import FOREIGN_STATES, Observation, ResourceState
 from hooks.aruba.engine.report.progress import HEARTBEAT_INTERVAL, has_progressed
 from tests.unit.aruba.engine.builders import CATALOG, cloud_resource, object_under_test, time_ago

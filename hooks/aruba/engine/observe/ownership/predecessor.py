@@ -1,8 +1,8 @@
 """Finds the resource that a renamed object takes over from the object in its annotation moved-from (protocol §20)."""
 
-from hooks.aruba.engine.observe.adoption import find_annotated_id
-from hooks.aruba.engine.observe.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
+from hooks.aruba.engine.observe.ownership.adoption import find_annotated_id
+from hooks.aruba.engine.observe.ownership.adoption_scope import may_adopt, refuse_adoption
 from hooks.aruba.engine.observe.shared_advice import (
     advise_new_resource,
 )

@@ -4,9 +4,9 @@ One commit edits them all, as in a rename. Traffic is not interrupted if the new
 server switches, and only then the replaced rules are deleted. Each side looks at the other's objects live.
 """
 
-from hooks.aruba.engine.observe.detach_guard import list_by_ids
-from hooks.aruba.engine.observe.diff import Diff, PendingChange
-from hooks.aruba.engine.observe.values import actual_values
+from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.differences.values import actual_values
+from hooks.aruba.engine.observe.preflight.detach_guard import list_by_ids
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.relative_search import RelativeSearch

@@ -8,7 +8,7 @@ from contextlib import suppress
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.deleted_together import is_in_cascade
+from hooks.aruba.engine.observe.deletion.deleted_together import is_in_cascade
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri

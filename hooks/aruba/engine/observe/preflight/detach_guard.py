@@ -5,9 +5,9 @@ The annotation `deletion-protection` is read live before each detachment.
 The annotation does not prevent detaching a subnet or a security group, because nothing is lost by that.
 """
 
-from hooks.aruba.engine.observe.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.observe.other_policies import policies_of, read_namespace_annotations
-from hooks.aruba.engine.observe.values import digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.relative_search import RelativeSearch

@@ -9,9 +9,9 @@ The readings may be as old as `MaxAge` allows. If two requests compete, the clou
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
-from hooks.aruba.engine.observe.holders import HoldFinder
+from hooks.aruba.engine.observe.deletion.holders import HoldFinder
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.overwrite_consent import NO_CONSENT, check_consent, overwrite_target
+from hooks.aruba.engine.observe.preflight.overwrite_consent import NO_CONSENT, check_consent, overwrite_target
 from hooks.aruba.engine.observe.shared_advice import (
     advise_deletion,
 )

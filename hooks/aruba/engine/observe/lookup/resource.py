@@ -7,7 +7,16 @@ verified complete listing, so a miss proves absence.
 
 from datetime import datetime
 
-from hooks.aruba.engine.observe.adoption import (
+from hooks.aruba.engine.observe.lookup.freshness import (
+    SHARE_WINDOW,
+    fresh_since_by_id,
+    fresh_since_by_tag,
+    may_predate_active,
+)
+from hooks.aruba.engine.observe.lookup.invocation import observe_invocation
+from hooks.aruba.engine.observe.lookup.not_found import confirm_not_found, is_deletion_accepted
+from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
+from hooks.aruba.engine.observe.ownership.adoption import (
     candidate_rows,
     find_adoptable_by_name,
     find_annotated_id,
@@ -16,12 +25,8 @@ from hooks.aruba.engine.observe.adoption import (
     refuse_empty_restore,
     resolve_name_conflicts,
 )
-from hooks.aruba.engine.observe.adoption_scope import restrict_to_scope
-from hooks.aruba.engine.observe.freshness import SHARE_WINDOW, fresh_since_by_id, fresh_since_by_tag, may_predate_active
-from hooks.aruba.engine.observe.invocation import observe_invocation
-from hooks.aruba.engine.observe.not_found import confirm_not_found, is_deletion_accepted
-from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.ownership import (
+from hooks.aruba.engine.observe.ownership.adoption_scope import restrict_to_scope
+from hooks.aruba.engine.observe.ownership.owners import (
     Ownership,
     has_matching_name,
     has_other_source,
@@ -30,8 +35,8 @@ from hooks.aruba.engine.observe.ownership import (
     is_recreated_by_restore,
     ownership_of,
 )
-from hooks.aruba.engine.observe.predecessor import find_predecessor_resource, refuse_empty_move
-from hooks.aruba.engine.observe.preflight import check_before_create
+from hooks.aruba.engine.observe.ownership.predecessor import find_predecessor_resource, refuse_empty_move
+from hooks.aruba.engine.observe.preflight.refusals import check_before_create
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import History, Origin
 from hooks.aruba.model.annotations import (

@@ -5,7 +5,7 @@ the younger object could get the name. Before the fence, and before a DELETE or 
 Otherwise the request could reach a resource that a person has just made.
 """
 
-from hooks.aruba.engine.observe.ownership import list_others
+from hooks.aruba.engine.observe.ownership.owners import list_others
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.tenancy import NOT_ALLOWED, NOT_PERMITTED

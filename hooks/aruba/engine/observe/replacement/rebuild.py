@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.values import digest
+from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.read.bindings import recorded_bindings
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import Origin

@@ -5,7 +5,7 @@ are read as empty instead, because a person may have removed them. `status.hidde
 empty even after the operator had sent a value: after the create, or a minute after a PUT.
 """
 
-from hooks.aruba.engine.observe.values import Values, actual_values, desired_values
+from hooks.aruba.engine.observe.differences.values import Values, actual_values, desired_values
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.annotations import REQUESTED, recorded_value

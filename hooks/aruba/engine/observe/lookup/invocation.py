@@ -10,14 +10,14 @@ overwrite another database.
 from collections.abc import Iterator
 from datetime import datetime
 
-from hooks.aruba.engine.observe.freshness import SHARE_WINDOW
+from hooks.aruba.engine.observe.lookup.freshness import SHARE_WINDOW
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
-from hooks.aruba.engine.observe.overwrite_consent import (
+from hooks.aruba.engine.observe.ownership.predecessor import refuse_empty_move
+from hooks.aruba.engine.observe.preflight.overwrite_consent import (
     check_consent,
     may_have_run_violation,
     overwrite_target,
 )
-from hooks.aruba.engine.observe.predecessor import refuse_empty_move
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.references import reference_uri

@@ -1,4 +1,4 @@
-"""Collects the facts for a deletion: first from Kubernetes (`deletion_tree`), and then from the cloud.
+"""Collects the facts for a deletion: first from Kubernetes (`tree`), and then from the cloud.
 
 The owners, with their policies and those of their Namespaces, are always read. The objects that may ask for the
 resource, or for that of an owner that is being deleted, are read until an owner has begun to delete its children.
@@ -10,24 +10,24 @@ before the first child is deleted. Databases and keys without an object are read
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 
-from hooks.aruba.engine.observe.claimants import CandidateCache
-from hooks.aruba.engine.observe.deleted_together import (
+from hooks.aruba.engine.observe.deletion.claimants import CandidateCache
+from hooks.aruba.engine.observe.deletion.deleted_together import (
     awaited_owner,
     find_confirmed_data,
     pausing_object,
 )
-from hooks.aruba.engine.observe.deletion_facts import DeletionFacts, DeletionState, deletion_requested_at
-from hooks.aruba.engine.observe.deletion_tree import ObjectLister, read_tree
-from hooks.aruba.engine.observe.dependents import (
+from hooks.aruba.engine.observe.deletion.dependents import (
     Dependents,
     has_cascade_started,
     list_dependents,
 )
-from hooks.aruba.engine.observe.holders import Hold, HoldFinder
-from hooks.aruba.engine.observe.leftovers import find_leftovers, find_presets
+from hooks.aruba.engine.observe.deletion.facts import DeletionFacts, DeletionState, deletion_requested_at
+from hooks.aruba.engine.observe.deletion.holders import Hold, HoldFinder
+from hooks.aruba.engine.observe.deletion.leftovers import find_leftovers, find_presets
+from hooks.aruba.engine.observe.deletion.tree import ObjectLister, read_tree
+from hooks.aruba.engine.observe.deletion.unmanaged import UnmanagedContents, find_unmanaged
 from hooks.aruba.engine.observe.observation import MaxAge, Observation, ResourceState
 from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
-from hooks.aruba.engine.observe.unmanaged import UnmanagedContents, find_unmanaged
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.status import History, read_status, recorded_parents

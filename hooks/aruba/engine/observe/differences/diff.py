@@ -15,12 +15,11 @@ from datetime import timedelta
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from hooks.aruba.engine.observe.edits import Edit, EditState, edit_digest, find_edits
-from hooks.aruba.engine.observe.hidden_fields import find_hidden_fields
-from hooks.aruba.engine.observe.owned_items import owned_keys
-from hooks.aruba.engine.observe.rebuild import built_values, edited_fields, undecided_fields
-from hooks.aruba.engine.observe.shared_tags import managed_tags
-from hooks.aruba.engine.observe.values import (
+from hooks.aruba.engine.observe.differences.edits import Edit, EditState, edit_digest, find_edits
+from hooks.aruba.engine.observe.differences.hidden_fields import find_hidden_fields
+from hooks.aruba.engine.observe.differences.owned_items import owned_keys
+from hooks.aruba.engine.observe.differences.shared_tags import managed_tags
+from hooks.aruba.engine.observe.differences.values import (
     Values,
     actual_values,
     as_set,
@@ -29,6 +28,7 @@ from hooks.aruba.engine.observe.values import (
     digest,
     spec_digest,
 )
+from hooks.aruba.engine.observe.replacement.rebuild import built_values, edited_fields, undecided_fields
 from hooks.aruba.engine.read.bindings import recorded_bindings, redirected_references
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject

@@ -15,7 +15,7 @@ from enum import Enum, auto
 from functools import reduce
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.dependents import has_cascade_started
+from hooks.aruba.engine.observe.deletion.dependents import has_cascade_started
 from hooks.aruba.engine.observe.other_policies import as_parent, policies_of, read_namespace_annotations
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject

@@ -11,9 +11,9 @@ from collections.abc import Iterable
 from datetime import datetime
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.diff import managed_ids
+from hooks.aruba.engine.observe.differences.diff import managed_ids
+from hooks.aruba.engine.observe.differences.values import as_set
 from hooks.aruba.engine.observe.observation import Observation, ResourceState, state_of
-from hooks.aruba.engine.observe.values import as_set
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.status import Origin
 from hooks.aruba.model.failure import Cause, Failure

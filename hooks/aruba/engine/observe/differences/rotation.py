@@ -7,8 +7,8 @@ A password follows the value of its Secret, not the Secret's version. Tools add 
 must not lock out the clients of an adopted user.
 """
 
-from hooks.aruba.engine.observe.diff import Diff, PendingChange
-from hooks.aruba.engine.observe.values import digest
+from hooks.aruba.engine.observe.differences.diff import Diff, PendingChange
+from hooks.aruba.engine.observe.differences.values import digest
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.fingerprint import UNKNOWN, Fingerprint
 from hooks.aruba.engine.read.secrets import advise_confirmation, rotated_key

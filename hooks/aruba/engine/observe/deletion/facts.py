@@ -1,21 +1,21 @@
-"""The facts from which the guards decide whether a deletion may proceed. `deletion` collects them."""
+"""The facts from which the guards decide whether a deletion may proceed. `collect_facts` collects them."""
 
 from collections.abc import Mapping
 from datetime import datetime
 from types import MappingProxyType
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.claimants import ResourceClaim
-from hooks.aruba.engine.observe.deleted_together import (
+from hooks.aruba.engine.observe.deletion.claimants import ResourceClaim
+from hooks.aruba.engine.observe.deletion.deleted_together import (
     AwaitedSource,
     UserFate,
 )
-from hooks.aruba.engine.observe.dependents import (
+from hooks.aruba.engine.observe.deletion.dependents import (
     Dependents,
 )
-from hooks.aruba.engine.observe.holders import Hold
-from hooks.aruba.engine.observe.leftovers import Leftovers
-from hooks.aruba.engine.observe.unmanaged import UnmanagedContents
+from hooks.aruba.engine.observe.deletion.holders import Hold
+from hooks.aruba.engine.observe.deletion.leftovers import Leftovers
+from hooks.aruba.engine.observe.deletion.unmanaged import UnmanagedContents
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.engine.read.policies import Policies

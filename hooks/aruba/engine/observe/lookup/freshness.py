@@ -8,7 +8,7 @@ lost parent, and they would look Ready, or as if their spec named another parent
 
 from datetime import datetime, timedelta
 
-from hooks.aruba.engine.observe.diff import compute_diff
+from hooks.aruba.engine.observe.differences.diff import compute_diff
 from hooks.aruba.engine.observe.observation import MaxAge, state_of
 from hooks.aruba.engine.read.bindings import lost_references
 from hooks.aruba.engine.read.context import Context, Goal

@@ -5,7 +5,7 @@ create a new project in that customer's account, and so would all the resources 
 """
 
 from hooks.aruba.engine.observe.observation import MaxAge
-from hooks.aruba.engine.observe.ownership import list_others
+from hooks.aruba.engine.observe.ownership.owners import list_others
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.failure import Cause, Failure

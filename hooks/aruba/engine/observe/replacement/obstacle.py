@@ -5,10 +5,10 @@ The cloud's wording is unknown, so the evidence is what the kind declares as uni
 
 from typing import NamedTuple
 
-from hooks.aruba.engine.observe.exchanges import find_waiting, follow_waits
+from hooks.aruba.engine.observe.differences.values import Values, actual_values, desired_values
 from hooks.aruba.engine.observe.observation import state_of
-from hooks.aruba.engine.observe.ownership import list_others
-from hooks.aruba.engine.observe.values import Values, actual_values, desired_values
+from hooks.aruba.engine.observe.ownership.owners import list_others
+from hooks.aruba.engine.observe.replacement.exchanges import find_waiting, follow_waits
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.other_object import OtherObject
 from hooks.aruba.model.failure import Failure

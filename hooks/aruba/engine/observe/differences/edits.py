@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from hooks.aruba.engine.observe.values import Values, desired_values, digest, spec_digest
+from hooks.aruba.engine.observe.differences.values import Values, desired_values, digest, spec_digest
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.model.fields import FieldSpec
 from hooks.aruba.model.kind import Kind

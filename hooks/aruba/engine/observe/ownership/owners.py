@@ -8,9 +8,9 @@ tag required, because the cloud may drop it: the response to the create is proof
 from datetime import timedelta
 from enum import Enum, auto
 
+from hooks.aruba.engine.observe.differences.values import actual_values
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.replacement import has_requested_values
-from hooks.aruba.engine.observe.values import actual_values
+from hooks.aruba.engine.observe.replacement.immutable_edits import has_requested_values
 from hooks.aruba.engine.read.context import Context, Goal
 from hooks.aruba.engine.read.other_object import OtherObject, wrap_object
 from hooks.aruba.engine.read.status import CREATED, Origin

@@ -5,9 +5,9 @@ a cloud that shows something else than it was sent causes no loop. If the spec h
 return to the sent value replaces the resource too.
 """
 
-from hooks.aruba.engine.observe.diff import Diff, compute_diff
+from hooks.aruba.engine.observe.differences.diff import Diff, compute_diff
+from hooks.aruba.engine.observe.differences.values import actual_values, desired_values, differs, spec_digest
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.values import actual_values, desired_values, differs, spec_digest
 from hooks.aruba.engine.read.bindings import redirected_references
 from hooks.aruba.engine.read.context import Context
 from hooks.aruba.engine.read.policies import keeps_resource

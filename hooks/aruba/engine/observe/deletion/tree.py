@@ -7,22 +7,22 @@ does not serve it. If its CRD exists, a refused list blocks them as usual.
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from hooks.aruba.engine.observe.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
-from hooks.aruba.engine.observe.deleted_together import (
+from hooks.aruba.engine.observe.deletion.claimants import CandidateCache, ClaimCandidates, ResourceClaim, find_claims
+from hooks.aruba.engine.observe.deletion.deleted_together import (
     UserFate,
     UserForecast,
     is_in_cascade,
 )
-from hooks.aruba.engine.observe.deletion_facts import (
+from hooks.aruba.engine.observe.deletion.dependents import (
+    Dependents,
+    has_cascade_started,
+    list_descendants,
+)
+from hooks.aruba.engine.observe.deletion.facts import (
     DeletionFacts,
     Descendant,
     ScheduledCopyFacts,
     deletion_requested_at,
-)
-from hooks.aruba.engine.observe.dependents import (
-    Dependents,
-    has_cascade_started,
-    list_descendants,
 )
 from hooks.aruba.engine.observe.observation import Observation
 from hooks.aruba.engine.observe.other_policies import (

@@ -11,7 +11,7 @@ and the recovery of a database or user in another Namespace's server after a los
 from collections.abc import Sequence
 
 from hooks.aruba.engine.observe.observation import Observation, ResourceState
-from hooks.aruba.engine.observe.ownership import (
+from hooks.aruba.engine.observe.ownership.owners import (
     has_other_source,
     has_reappeared,
     is_from_lost_request,

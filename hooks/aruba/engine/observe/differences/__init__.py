@@ -1,0 +1,1 @@
+"""Compares the spec with the cloud resource. Start with `diff`."""

@@ -1,0 +1,1 @@
+"""Decides which object a cloud resource belongs to, and which one it may adopt. Start with `owners`."""
