@@ -85,10 +85,10 @@ def main(argv: Sequence[str] | None = None) -> int:
 
 
 def _run(args: Namespace, usage_error: int) -> int:
-    module = import_module(f"hooks.cli.{module_name(args.command)}")
+    module = import_module(f"hooks.cli.commands.{module_name(args.command)}")
     if hasattr(args, "local") and (not hasattr(module, "uses_cluster") or module.uses_cluster(args)):
-        from hooks.cli.shared.formatting import print_stderr  # noqa: PLC0415 - only for commands that use a cluster
-        from hooks.cli.shared.local_cluster import select_cluster  # noqa: PLC0415 - only for commands that use a cluster
+        from hooks.cli.connection.local_cluster import select_cluster  # noqa: PLC0415 - only for commands that use a cluster
+        from hooks.cli.output.formatting import print_stderr  # noqa: PLC0415 - only for commands that use a cluster
 
         if error_message := select_cluster(args, os.environ):
             print_stderr(args.command, error_message)
@@ -98,7 +98,7 @@ def _run(args: Namespace, usage_error: int) -> int:
 
 def _complete(words: list[str], listed: list[str], default_kind: str, *, for_kubectl: bool) -> None:
     """Prints the candidates for the last word."""
-    from hooks.cli.completion.candidates import find_candidates, print_candidates  # noqa: PLC0415 - not for the help
+    from hooks.cli.commands.completion.candidates import find_candidates, print_candidates  # noqa: PLC0415 - not for the help
 
     *earlier, word = words or [""]
     command, earlier = _split_command(earlier)

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 VERSION = "v1.37.0"
-TARGET = Path(__file__).parents[1] / "hooks/cli/check/kubernetes_fields.json"
+TARGET = Path(__file__).parents[1] / "hooks/cli/commands/check/kubernetes_fields.json"
 _UNTYPED = ("JSONSchemaProps", "Status")
 """The ends of the names of types whose fields are left out. The first is recursive, and manifests have no status."""
 

@@ -1,5 +1,5 @@
-"""The commands of `aruba-hooks`, `kubectl aruba` and `kubectl component`, each in the module with its name.
+"""The command line of `aruba-hooks`, `kubectl aruba` and `kubectl component`. Start with `hooks.__main__`.
 
-`hooks.__main__` loads them; read it first. `usage` has their help and options, and `shared` has the code
-that several commands use.
+`commands` has one module or folder for each command, and `usage` has their help and options. Every other package is a
+subject that several commands share, and imports no command.
 """

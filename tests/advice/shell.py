@@ -21,8 +21,8 @@ from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import kubeconfig

@@ -29,26 +29,31 @@ FOLDERS_WITHOUT_ADVICE = (
 TEXTS_WITHOUT_ADVICE = {
     "hooks/aruba/model/naming.py": ("set another name in",),  # for a manifest that is not applied yet
     "hooks/__main__.py": ("kubectl ", "aruba-hooks "),
-    "hooks/cli/completion/__init__.py": ("function __aruba_hooks",),
-    "hooks/cli/doctor/installation.py": ("`kubectl get {}` shows only one",),
-    "hooks/cli/import_/next_steps.py": (
+    "hooks/cli/commands/completion/__init__.py": ("function __aruba_hooks",),
+    "hooks/cli/commands/doctor/installation.py": ("`kubectl get {}` shows only one",),
+    "hooks/cli/commands/import_/next_steps.py": (
         "kubectl create namespace",
         "kubectl annotate",
         "kubectl apply",
         "kubectl wait",
     ),
-    "hooks/cli/install/manifests.py": ("create secret generic",),
-    "hooks/cli/local/running.py": (
+    "hooks/cli/commands/install/manifests.py": ("create secret generic",),
+    "hooks/cli/commands/local/running.py": (
         "aruba-hooks finds this cluster",
         "For a live page",
         "kubectl apply -f {}",
         "kubectl get components",
     ),
-    "hooks/cli/new_kind.py": ("$kind: what it is",),
-    "hooks/cli/shared/arguments.py": ("kubectl component",),
-    "hooks/cli/shared/operator_requests.py": ("--all does not include Components",),
-    "hooks/cli/shared/inputs.py": ("kubectl needs a lowercase",),
-    "hooks/cli/shared/operators.py": ("kubectl apply -f {folder}", "kubectl wait", "aruba tree", "kubectl delete"),
+    "hooks/cli/commands/new_kind.py": ("$kind: what it is",),
+    "hooks/cli/objects/arguments.py": ("kubectl component",),
+    "hooks/cli/objects/operator_requests.py": ("--all does not include Components",),
+    "hooks/cli/checkout/inputs.py": ("kubectl needs a lowercase",),
+    "hooks/cli/installation/operators.py": (
+        "kubectl apply -f {folder}",
+        "kubectl wait",
+        "aruba tree",
+        "kubectl delete",
+    ),
 }
 """Texts that name a command or an annotation, but are no advice for a problem: a part of each, by file."""
 _COMMAND = re.compile(r"\b(kubectl|aruba-hooks|helm|flux) (-|\{|(?!and |or |does |is |has |would |can)[a-z]+\b)")

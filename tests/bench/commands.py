@@ -20,7 +20,7 @@ from starlette.types import Receive, Scope, Send
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.local.stack import serve_app
+from hooks.cli.commands.local.stack import serve_app
 from hooks.cli.usage import module_name
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient

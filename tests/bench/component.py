@@ -10,7 +10,7 @@ from contextlib import AsyncExitStack
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from hooks.cli.local.stack import serve_app, start_task
+from hooks.cli.commands.local.stack import serve_app, start_task
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.component.manifests import crds, names

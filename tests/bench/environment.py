@@ -12,7 +12,7 @@ from typing import NamedTuple
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
-from hooks.cli.local.stack import serve_app
+from hooks.cli.commands.local.stack import serve_app
 from hooks.common.clock import SystemClock
 from hooks.fakes.aruba_cloud import FAST, Simulator
 from hooks.fakes.metacontroller.token_bucket import TokenBucket

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from hooks.aruba.names import operator_names
-from hooks.cli.local.stack import serve_app, start_task
+from hooks.cli.commands.local.stack import serve_app, start_task
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import FAST, Simulator

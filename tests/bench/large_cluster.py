@@ -12,8 +12,8 @@ from tempfile import TemporaryDirectory
 
 import yaml
 
-from hooks.cli.doctor.memory import MemoryEstimate, estimate_memory
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.memory import MemoryEstimate, estimate_memory
 from hooks.common.clock import SystemClock
 from hooks.component.engine.read.workloads import parse_quantity
 from tests.bench.figures import Figure

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from hooks.aruba.settings import Settings
-from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
+from hooks.cli.commands.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT
 from hooks.fakes.aruba_cloud import REALISTIC
 from tests.bench.figures import Figure, limited
 from tests.support import shortest_time

@@ -7,8 +7,8 @@ from contextlib import aclosing
 from statistics import median
 from typing import Any
 
-from hooks.cli.demo.component import CHART
-from hooks.cli.shared.source_folder import SourceFolder
+from hooks.cli.checkout.source_folder import SourceFolder
+from hooks.cli.commands.demo.component import CHART
 from hooks.component.engine.read.validation import MAX_OBJECTS
 from hooks.component.planning.offline import Files
 from hooks.component.render.pool import KUSTOMIZE_CAPACITY, RENDER_TIMEOUT, WorkerPool

@@ -15,7 +15,7 @@ from pathlib import Path
 from tempfile import mkdtemp
 from urllib.parse import urlsplit
 
-from hooks.cli.local.stack import serve_app, start_task
+from hooks.cli.commands.local.stack import serve_app, start_task
 from hooks.common.clock import SystemClock, system_random
 from hooks.fakes.aruba_cloud import Simulator
 from hooks.fakes.aruba_cloud.quirks import Quirks

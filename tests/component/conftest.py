@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli import check
+from hooks.cli.commands import check
 from tests.support.component.app import AppUser
 from tests.support.component.running import ComponentSystem, running_components
 from tests.support.component.runs import RunRecorder

@@ -12,9 +12,9 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from hooks.cli.finalizers import process_finalizers
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.formatting import print_message
+from hooks.cli.commands.finalizers import process_finalizers
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.output.formatting import print_message
 from hooks.component.controllers.sap_takeover import FORECAST_INTERVAL
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.sap_digest import sap_digest

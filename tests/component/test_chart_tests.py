@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.http import Response
 from hooks.component.model.names import TEST_AT
 from tests.support.component.app import AppUser, manifest

@@ -11,8 +11,8 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.check import schemas
-from hooks.cli.deploy.packing import pack_files
+from hooks.cli.bundles.packing import pack_files
+from hooks.cli.commands.check import schemas
 from hooks.component.render.fault import BadInput
 from tests.support.component.user import crd_manifest
 from tests.support.pages import REPO_ROOT

@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.shared.source_folder import SourceFolder
+from hooks.cli.checkout.source_folder import SourceFolder
 
 SAMPLES = """
 - apiVersion: core.cs.sap.com/v1alpha1

@@ -11,7 +11,7 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.check.encrypted import PLACEHOLDER
+from hooks.cli.commands.check.encrypted import PLACEHOLDER
 from tests.support.component.user import crd_manifest
 from tests.support.sops import age_key, encrypted
 

@@ -9,12 +9,12 @@ from contextlib import asynccontextmanager
 import pytest
 import yaml
 
-from hooks.cli.plan import cloud as cloud_plan
-from hooks.cli.plan.components import find_rendered
-from hooks.cli.plan.output import as_text
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.live_edits import find_live_edits
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.components.live_edits import find_live_edits
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.object_client import CommandError
+from hooks.cli.previews import cloud as cloud_plan
+from hooks.cli.previews.components import find_rendered
+from hooks.cli.previews.output import as_text
 from hooks.common.http import AsyncClient, clients
 from hooks.component.model.names import MOVED, UPDATE_POLICY
 from hooks.component.planning.changes import ChangeVerb

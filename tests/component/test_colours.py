@@ -6,7 +6,7 @@ from contextlib import redirect_stdout
 
 import pytest
 
-from hooks.cli.doctor.finding import fail, ok, warn
+from hooks.cli.inspection.finding import fail, ok, warn
 from tests.support.component.commands import Commands
 from tests.support.component.running import running_components
 from tests.support.component.user import blueprint, component, config_map

@@ -9,14 +9,14 @@ from types import SimpleNamespace
 import pytest
 import yaml
 
-from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.server import run_in_background
-from hooks.cli.deploy import writes as deploy
-from hooks.cli.import_.next_steps import Grant, format_commands
-from hooks.cli.install import api as install
-from hooks.cli.release import metadata as release
-from hooks.cli.shared import object_client
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.bundles import writes as deploy
+from hooks.cli.commands.import_.next_steps import Grant, format_commands
+from hooks.cli.installation.releases import api as install
+from hooks.cli.live_page.board import Board
+from hooks.cli.live_page.server import run_in_background
+from hooks.cli.objects import object_client
+from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.releasing import metadata as release
 from tests.component.test_incidents import add_pod
 from tests.support import kinds, schedules
 from tests.support.component import pod_states

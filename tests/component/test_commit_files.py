@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from hooks.cli.plan.checkout import replace_source
-from hooks.cli.shared.checkout.folder import open_commit
+from hooks.cli.checkout.folder import open_commit
+from hooks.cli.previews.checkout import replace_source
 from tests.support.component.user import config_map
 
 COMPONENT = """apiVersion: core.cs.sap.com/v1alpha1

@@ -12,10 +12,10 @@ from datetime import timedelta
 import pytest
 import yaml
 
-from hooks.cli.deploy.apply import apply_bundle, read_live
-from hooks.cli.deploy.bundle import PackedFiles, build_bundle
-from hooks.cli.deploy.waiting import wait_for_component
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.bundles.apply import apply_bundle, read_live
+from hooks.cli.bundles.bundle import PackedFiles, build_bundle
+from hooks.cli.commands.deploy.waiting import wait_for_component
+from hooks.cli.connection.cluster import ApiClient
 from hooks.common.deadline import Deadline
 from hooks.common.kube_types.results import or_failure
 from hooks.component.model.blueprint import BlueprintSpec

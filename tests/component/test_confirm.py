@@ -5,7 +5,7 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import CONFIRM, PRUNE
 from tests.support.component.app import deployment, manifest
 from tests.support.component.cloud_objects import PROJECT, PROTECTED, disk, running_both_operators

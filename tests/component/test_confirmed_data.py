@@ -7,8 +7,8 @@ from contextlib import asynccontextmanager
 import pytest
 import yaml
 
-from hooks.cli.confirm import review
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.commands.confirm import review
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA
 from hooks.component.model.names import CONFIRM
 from tests.advice.shell import run_line

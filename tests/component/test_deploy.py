@@ -7,12 +7,12 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.cli.deploy.apply import apply_bundle, read_live
-from hooks.cli.deploy.bundle import PackedFiles, build_bundle
-from hooks.cli.deploy.verdict import default_timeout, has_failed
-from hooks.cli.deploy.waiting import wait_for_component
-from hooks.cli.deploy.writes import DeployError
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.bundles.apply import apply_bundle, read_live
+from hooks.cli.bundles.bundle import PackedFiles, build_bundle
+from hooks.cli.bundles.writes import DeployError
+from hooks.cli.commands.deploy.waiting import wait_for_component
+from hooks.cli.components.verdict import default_timeout, has_failed
+from hooks.cli.connection.cluster import ApiClient
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.app import deployment
 from tests.support.component.cluster import KUBE

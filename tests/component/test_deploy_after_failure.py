@@ -7,10 +7,10 @@ import io
 
 import pytest
 
-from hooks.cli import deploy as command
-from hooks.cli.deploy import rejected_values, waiting
-from hooks.cli.deploy.bundle import PackedFiles
-from hooks.cli.deploy.verdict import repeats_failed_attempt
+from hooks.cli.bundles.bundle import PackedFiles
+from hooks.cli.commands import deploy as command
+from hooks.cli.commands.deploy import rejected_values, waiting
+from hooks.cli.components.verdict import repeats_failed_attempt
 from hooks.common.parsing.documents import merge_values
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
 from tests.component.test_deploy_git import GIT_SOURCE, URL, running_source_controller

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.cli.deploy.bundle import PackedFiles
+from hooks.cli.bundles.bundle import PackedFiles
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, packed_manifests

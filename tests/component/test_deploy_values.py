@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from hooks.cli.deploy.bundle import PackedFiles
+from hooks.cli.bundles.bundle import PackedFiles
 from tests.component.test_deploy_git import GIT_SOURCE, URL, running_source_controller
 from tests.support.artifacts import pack
 from tests.support.component.deploying import deploy, deploy_git  # `deploy` returns the exit code

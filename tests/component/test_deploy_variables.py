@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.cli.deploy.bundle import PackedFiles
+from hooks.cli.bundles.bundle import PackedFiles
 from hooks.component.render.fault import BadInput
 from tests.support.component.deploying import deploy, packed_manifests  # `deploy` returns the exit code
 

@@ -8,7 +8,7 @@ from http.server import HTTPServer, SimpleHTTPRequestHandler
 import pytest
 import yaml
 
-from hooks.cli.shared.charts.downloads import ChartDownloads
+from hooks.cli.charts.downloads import ChartDownloads
 from hooks.component.planning.remote_charts import ChartAddress, ChartDownloadError, find_chart_address
 from tests.component.test_plan_checkout import SHOP, VENDOR, source
 from tests.support.artifacts import GROUP, pack

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.cli.demo.both import MANIFESTS, RESOURCE_COUNT  # the demo's Component `shop`, and its cloud resources
+from hooks.cli.commands.demo.both import (  # the demo's Component `shop`, and its cloud resources
+    MANIFESTS,
+    RESOURCE_COUNT,
+)
 from tests.support.checks import assert_no_leftovers, rejected_writes
 from tests.support.component.cloud_objects import both_operators
 

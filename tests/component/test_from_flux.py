@@ -11,9 +11,9 @@ from argparse import ArgumentParser
 import pytest
 import yaml
 
-from hooks.cli.import_.flux import import_cluster
-from hooks.cli.import_.flux_cluster import read_cluster
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.commands.import_.flux import import_cluster
+from hooks.cli.commands.import_.flux_cluster import read_cluster
+from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.usage import usage_of
 from hooks.component.importing.flux_setup import ALERT, IMAGE_AUTOMATION
 from hooks.component.importing.switch import import_flux

@@ -14,8 +14,8 @@ from typing import NamedTuple
 import pytest
 import yaml
 
-from hooks.cli.import_.helm import import_from_helm
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.commands.import_.helm import import_from_helm
+from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.usage import usage_of
 from tests.support.artifacts import pack
 from tests.support.component.helm_releases import HELM_CHART, INSTALLED_CONFIG_MAP, apply_as_helm, release_secret

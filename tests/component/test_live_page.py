@@ -8,9 +8,9 @@ from contextlib import asynccontextmanager
 
 import yaml
 
-from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.details import GONE as NOT_FOUND_NOTE
-from hooks.cli.dashboard.server import create_app, run_in_background
+from hooks.cli.live_page.board import Board
+from hooks.cli.live_page.details import GONE as NOT_FOUND_NOTE
+from hooks.cli.live_page.server import create_app, run_in_background
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes.kinds.readiness import FAILED
 from hooks.fakes.loopback import Loopback

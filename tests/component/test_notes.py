@@ -7,8 +7,8 @@ from base64 import b64decode
 
 import pytest
 
-from hooks.cli.deploy.bundle import PackedFiles
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.bundles.bundle import PackedFiles
+from hooks.cli.objects.object_client import CommandError
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy
 from tests.support.component.user import config_map

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from tests.support.component.app import deployment, job
 from tests.support.component.git_team import REPOSITORY, child
 from tests.support.component.pipeline import running_pipeline

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT  # seconds for a new password to arrive
+from hooks.cli.commands.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT  # seconds for a new password to arrive
 from hooks.component.model.names import ROLLBACK
 from tests.support.checks import assert_no_leftovers
 from tests.support.databases import delete_in_console, password_in_cloud, valid_password

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.cli.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT  # seconds for a new password to arrive
+from hooks.cli.commands.demo.platform import MANIFESTS, PROPAGATION_TIMEOUT  # seconds for a new password to arrive
 from hooks.common.clock import seeded_random
 from hooks.fakes.kubernetes import KubernetesApi
 from tests.advice.shell import run_line

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import pytest
 
-from hooks.cli.deploy.bundle import PackedFiles
+from hooks.cli.bundles.bundle import PackedFiles
 from hooks.component.engine.decide.pruning.data_loss import DataLoss
 from hooks.component.engine.decide.pruning.keep_or_delete import Deletion, Verdict
 from hooks.component.model.names import CONFIRM, DROPPED, SHARED_WITH_PREFIX

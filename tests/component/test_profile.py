@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from hooks.cli.deploy.bundle import PackedFiles
+from hooks.cli.bundles.bundle import PackedFiles
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, packed_manifests

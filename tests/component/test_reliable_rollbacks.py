@@ -9,7 +9,7 @@ import asyncio
 
 import pytest
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.names import KEY_SECRET
 from tests.support.component.app import AppUser, deployment, manifest
 from tests.support.component.backups import back_up, restore

@@ -7,7 +7,7 @@ import json
 
 import pytest
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import OWNER_ID
 from tests.support.component.commands import Commands
 from tests.support.component.deploying import deploy, packed_manifests

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.component.engine.read.validation import read_dependents
 from hooks.component.model.names import ROLLBACK

@@ -14,7 +14,7 @@ from hashlib import shake_128
 
 import pytest
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.controllers.stores import revisions
 from hooks.component.controllers.stores.revisions import SECRET_TYPE  # of the Secrets that store revisions
 from hooks.component.model.names import CONFIRM, DIGEST, PRUNE, ROLLBACK  # names of annotations

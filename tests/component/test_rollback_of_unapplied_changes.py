@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import ROLLBACK
 from tests.support.component.app import deployment
 from tests.support.component.commands import Commands, fake_host

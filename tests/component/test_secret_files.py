@@ -8,7 +8,7 @@ from base64 import b64decode
 import pytest
 import yaml
 
-from hooks.cli.deploy.bundle import PackedFiles, build_bundle
+from hooks.cli.bundles.bundle import PackedFiles, build_bundle
 from hooks.component.model.blueprint import BlueprintSpec
 from hooks.component.model.names import API_VERSION, ROLLBACK
 from hooks.component.sources.blueprints import decode_files

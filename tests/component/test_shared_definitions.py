@@ -6,8 +6,8 @@ import asyncio
 
 import pytest
 
-from hooks.cli.deploy.bundle import PackedFiles
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.bundles.bundle import PackedFiles
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, SHARED_WITH_PREFIX
 from tests.support.component.app import WIDGET_GROUP, AppUser, deployment, widget
 from tests.support.component.commands import Commands

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 import yaml
 
-from hooks.cli.suspend import uncovered
+from hooks.cli.commands.suspend import uncovered
 from tests.support.component.cloud_objects import (
     NETWORK,  # Project, VPC, Subnet and SecurityGroup, all named `shop`
     PROJECT,

@@ -10,7 +10,7 @@ from itertools import count
 import pytest
 import yaml
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
 from tests.support.component.app import job, manifest
 from tests.support.component.cloud_objects import (

@@ -14,7 +14,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from hooks.cli.local.stack import start_task
+from hooks.cli.commands.local.stack import start_task
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.fakes.metacontroller import Metacontroller

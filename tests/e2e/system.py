@@ -16,7 +16,7 @@ from hooks.aruba.manifests import crds
 from hooks.aruba.names import ACCOUNT, NAMESPACE, operator_names
 from hooks.aruba.operator import assemble
 from hooks.aruba.settings import Settings
-from hooks.cli.local.stack import serve_app
+from hooks.cli.commands.local.stack import serve_app
 from hooks.common.clock import SystemClock, system_random
 from hooks.common.http import AsyncClient, clients
 from hooks.common.telemetry import Telemetry

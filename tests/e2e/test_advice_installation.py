@@ -18,9 +18,9 @@ from typing import NamedTuple
 import pytest
 import yaml
 
-from hooks.cli.doctor import remedies as doctor
-from hooks.cli.shared import remedies as shared
-from hooks.cli.shared.setup import remedies
+from hooks.cli import remedies as shared
+from hooks.cli.inspection import remedies as doctor
+from hooks.cli.installation.setup import remedies
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from hooks.component.model.remedies import ALLOW_NAMESPACE
 from tests.advice.harness import Case, follow

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from hooks.cli.check.flux_sources import SCHEMAS, SPECS
+from hooks.cli.commands.check.flux_sources import SCHEMAS, SPECS
 from hooks.component.sources import flux
 from hooks.fakes.kubernetes.schema.schema import Schema
 from tests.e2e.flux.definitions import flux_definitions

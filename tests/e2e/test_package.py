@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.cli.deploy.bundle import MAX_BLUEPRINT_BYTES
+from hooks.cli.bundles.bundle import MAX_BLUEPRINT_BYTES
 from tests.e2e.install_environment import install_environment
 from tests.e2e.programs import binary
 from tests.supply.wheel import build_wheel, install

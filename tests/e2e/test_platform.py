@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from hooks.cli.demo import platform
-from hooks.cli.demo.harness import Kubectl, fetch_statistics, run_stack
-from hooks.cli.demo.view import WAIT_TIMEOUT
+from hooks.cli.commands.demo import platform
+from hooks.cli.commands.demo.harness import Kubectl, fetch_statistics, run_stack
+from hooks.cli.commands.demo.view import WAIT_TIMEOUT
 from hooks.common.clock import SystemClock
 from tests.e2e.controlplane.cluster import ControlPlane, temporary_control_plane
 from tests.e2e.controlplane.kubelet import kubelet

@@ -9,8 +9,8 @@ from contextlib import AsyncExitStack, asynccontextmanager
 import pytest
 
 from hooks.aruba.schedules.model import SCHEDULE
-from hooks.cli.local.stack import start_task
-from hooks.cli.shared.host import Host
+from hooks.cli.commands.local.stack import start_task
+from hooks.cli.machine.host import Host
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, clients
 from hooks.component.model.names import API_VERSION

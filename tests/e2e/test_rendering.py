@@ -17,7 +17,7 @@ from typing import Any
 
 import pytest
 
-from hooks.cli.deploy.packing import pack_files
+from hooks.cli.bundles.packing import pack_files
 from hooks.common.kustomize_program import kubectl_path
 from hooks.common.parsing import parser as command_parser
 from hooks.common.parsing.documents import read_values

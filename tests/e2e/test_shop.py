@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from hooks.aruba.model.marks import CONNECTION  # the type of the Secrets that the Aruba operator writes
-from hooks.cli.local.repository import read_repository
-from hooks.cli.local.stack import serve_app, start_task
+from hooks.cli.commands.local.repository import read_repository
+from hooks.cli.commands.local.stack import serve_app, start_task
 from hooks.common.clock import SystemClock
 from hooks.fakes.source_controller import SourceController
 from tests.e2e.flux.definitions import flux_definitions

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from hooks.cli.shared.cluster_guard import CRDS_PATH
+from hooks.cli.connection.cluster_guard import CRDS_PATH
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.component.archive import unpack

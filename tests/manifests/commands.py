@@ -13,7 +13,7 @@ import pytest
 import yaml
 
 from hooks.aruba import kinds
-from hooks.cli import generate
+from hooks.cli.commands import generate
 from hooks.cli.usage import usage_of
 from tests.fakes.kubernetes.real_kubectl import KUBECTL
 from tests.support.types import Object

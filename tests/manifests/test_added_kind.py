@@ -9,7 +9,7 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from hooks.cli import generate
+from hooks.cli.commands import generate
 from tests.manifests.commands import add_kind, empty_checkout, run
 
 TOY_MODULE = '''

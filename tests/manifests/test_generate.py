@@ -8,7 +8,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.samples import stack_samples
-from hooks.cli import generate
+from hooks.cli.commands import generate
 from hooks.manifests.yaml_writer import is_generated
 from tests.manifests.commands import cached_generate_files, empty_checkout, run
 from tests.support import kinds

@@ -8,8 +8,8 @@ from jsonschema import Draft7Validator
 from referencing import Registry, Resource
 
 from hooks.__main__ import main
-from hooks.cli.check.schemas import _kubernetes_fields
-from hooks.cli.generate import MANIFEST_PACKAGES
+from hooks.cli.commands.check.schemas import _kubernetes_fields
+from hooks.cli.commands.generate import MANIFEST_PACKAGES
 from hooks.manifests.json_schemas import ALL_KINDS_FILE, FOLDER, to_json_schema
 from tests.support.pages import REPO_ROOT
 from tests.support.schema_cases import ACCEPTED, REFUSED, samples

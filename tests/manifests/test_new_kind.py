@@ -11,7 +11,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crd
-from hooks.cli import generate, new_kind
+from hooks.cli.commands import generate, new_kind
 from tests.manifests.commands import add_kind, empty_checkout, run
 from tests.manifests.objects import schema_of, validation_errors
 from tests.manifests.structural import structural_errors

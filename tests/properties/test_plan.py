@@ -22,10 +22,10 @@ from hooks.aruba.operator import engine_settings
 from hooks.aruba.planning import FinalStatus, PlannedAction, ShadowCloud, simulate
 from hooks.aruba.planning.simulation import ShadowClock
 from hooks.aruba.settings import Settings
-from hooks.cli.plan.aruba import build_report
-from hooks.cli.plan.cloud import copy_objects
-from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.connection.cloud import RetryingCloud
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.previews.cloud import copy_objects
+from hooks.cli.previews.cloud_report import build_report
 from hooks.common.clock import Random, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.common.times import format_time

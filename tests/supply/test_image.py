@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from hooks import __version__
-from hooks.cli.shared.operators import CHARTS
+from hooks.cli.installation.operators import CHARTS
 from tools.release.image import build_command, build_image, find_engine, push_images
 from tools.release.pins import read_pins
 

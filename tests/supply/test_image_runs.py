@@ -130,11 +130,11 @@ for package in map(import_module, packages):
         import_module(found.name)
 """
 """Imports packages with all their modules, while other packages cannot be imported."""
-SERVER_PACKAGES = "__main__ cli.serve common kube server"
+SERVER_PACKAGES = "__main__ cli.commands.serve common kube server"
 IMAGES = {
     "runtime": "aruba.operator aruba.cloud aruba.credentials aruba.engine aruba.schedules",
-    "runtime-component": "cli.finalizers component.operator component.controllers component.engine component.render "
-    "component.sources component.stored",
+    "runtime-component": "cli.commands.finalizers component.operator component.controllers component.engine "
+    "component.render component.sources component.stored",
 }
 """For the list of pins of each image, the packages that its Pods can need."""
 

@@ -8,8 +8,8 @@ from importlib import import_module
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import Response
 from hooks.common.kube_types.results import KubeFailure
@@ -53,4 +53,4 @@ async def run_command(system: System, line: str, before: BeforeWrite | None = No
 
 def entry_point(name: str):
     """Returns the coroutine function that a command runs once it has its client and its Namespace."""
-    return getattr(import_module(f"hooks.cli.{name}"), ENTRY_POINTS[name])
+    return getattr(import_module(f"hooks.cli.commands.{name}"), ENTRY_POINTS[name])

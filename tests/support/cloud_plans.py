@@ -5,10 +5,10 @@ from __future__ import annotations
 import json
 
 from hooks.aruba.settings import Settings
-from hooks.cli.plan.cloud import plan_aruba
-from hooks.cli.plan.output import exit_code
-from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.connection.cloud import RetryingCloud
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.previews.cloud import plan_aruba
+from hooks.cli.previews.output import exit_code
 from hooks.common.http import AsyncClient
 from hooks.common.parsing.documents import read_objects
 

@@ -12,8 +12,8 @@ from hooks.aruba.importing.discovery import ProjectContents
 from hooks.aruba.importing.scope import find_matching
 from hooks.aruba.model.by_name import strip_id_suffix
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.output import format_stream
-from hooks.cli.shared.cloud import RetryingCloud
+from hooks.cli.commands.import_.output import format_stream
+from hooks.cli.connection.cloud import RetryingCloud
 from hooks.common.http import AsyncClient
 from tests.support.adoption import allow_adoption
 from tests.support.apply_and_delete import all_active_and_ready

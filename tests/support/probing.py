@@ -8,8 +8,8 @@ from argparse import ArgumentParser
 from pathlib import Path
 
 from hooks.aruba.settings import Settings
-from hooks.cli import probe
-from hooks.cli.probe.findings import ASSUMPTIONS
+from hooks.cli.commands import probe
+from hooks.cli.commands.probe.findings import ASSUMPTIONS
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient
 from hooks.fakes.aruba_cloud import ADMIN_PATH, FAST, Simulator

@@ -1,6 +1,6 @@
 """Manifests, samples, chart values and reference pages of the Aruba operator, generated from its kinds.
 
-`hooks.cli.generate` writes the files, and local mode applies the same CRDs. Start with `files`.
+`hooks.cli.commands.generate` writes the files, and local mode applies the same CRDs. Start with `files`.
 """
 
 from hooks.aruba.manifests.crd import crd, crds

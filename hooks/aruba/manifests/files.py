@@ -1,4 +1,4 @@
-"""Generates all files that depend on the kinds. Called by `hooks.cli.generate`."""
+"""Generates all files that depend on the kinds. Called by `hooks.cli.commands.generate`."""
 
 from collections.abc import Collection
 

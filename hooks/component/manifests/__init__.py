@@ -1,6 +1,6 @@
 """CRDs, controllers, RBAC, samples and reference pages of the Component operator, generated from the models of its API.
 
-`hooks.cli.generate` writes the files, and local mode applies the same CRDs. Start with `files`.
+`hooks.cli.commands.generate` writes the files, and local mode applies the same CRDs. Start with `files`.
 """
 
 from hooks.component.manifests.files import BANNER, FOLDERS, generate_files

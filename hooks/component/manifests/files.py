@@ -1,4 +1,4 @@
-"""Generates all files that depend on the models of the API. Called by `hooks.cli.generate`."""
+"""Generates all files that depend on the models of the API. Called by `hooks.cli.commands.generate`."""
 
 from hooks.component.manifests import chart, flux_policy
 from hooks.component.manifests.kinds import served_kinds

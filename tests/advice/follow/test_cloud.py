@@ -21,8 +21,8 @@ import pytest
 
 from hooks.aruba.model import remedies
 from hooks.aruba.settings import Settings
-from hooks.cli import download
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.commands import download
+from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.usage import usage_of
 from hooks.common.advice import ObjectName, Remedy
 from hooks.common.http import AsyncClient

@@ -18,19 +18,19 @@ import pytest
 import yaml
 
 from hooks.aruba.model import remedies as cloud_operator
-from hooks.cli.deploy.remedies import DEPLOY_WITHOUT_DATA, REUSE_VALUES
-from hooks.cli.import_.remedies import NAME_CHART
-from hooks.cli.plan.remedies import MARK_RENAME
-from hooks.cli.remove import remedies as remove
-from hooks.cli.rollback.remedies import NAME_REVISION
-from hooks.cli.shared import remedies as shared
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.remedies import RESUME_SOURCE
-from hooks.cli.shared.setup.remedies import READ_LOG
-from hooks.cli.suspend.remedies import SUSPEND_REST
-from hooks.cli.undelete.remedies import ADOPT_AGAIN
-from hooks.cli.why import remedies as why
-from hooks.cli.why.remedies import SHOW_REQUESTS
+from hooks.cli import remedies as shared
+from hooks.cli.commands.deploy.remedies import DEPLOY_WITHOUT_DATA, REUSE_VALUES
+from hooks.cli.commands.import_.remedies import NAME_CHART
+from hooks.cli.commands.remove import remedies as remove
+from hooks.cli.commands.rollback.remedies import NAME_REVISION
+from hooks.cli.commands.suspend.remedies import SUSPEND_REST
+from hooks.cli.commands.undelete.remedies import ADOPT_AGAIN
+from hooks.cli.diagnosis import remedies as why
+from hooks.cli.diagnosis.remedies import SHOW_REQUESTS
+from hooks.cli.installation.setup.remedies import READ_LOG
+from hooks.cli.objects.object_client import CommandError
+from hooks.cli.previews.remedies import MARK_RENAME
+from hooks.cli.remedies import RESUME_SOURCE
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.details import read_message
 from hooks.common.advice.remedies import DELETE_COPIES

@@ -10,12 +10,12 @@ from functools import partial
 import pytest
 import yaml
 
-from hooks.cli import doctor
-from hooks.cli.doctor import remedies as doctor_remedies
-from hooks.cli.install.helm import metacontroller_crds
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.operators import ARUBA, CHARTS
-from hooks.cli.shared.setup import remedies
+from hooks.cli.commands import doctor
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection import remedies as doctor_remedies
+from hooks.cli.installation.operators import ARUBA, CHARTS
+from hooks.cli.installation.releases.helm import metacontroller_crds
+from hooks.cli.installation.setup import remedies
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient

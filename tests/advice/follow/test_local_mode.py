@@ -14,9 +14,9 @@ from tempfile import TemporaryDirectory
 import pytest
 
 from hooks.aruba.model.annotations import DELETE_POLICY
-from hooks.cli.local.remedies import ORPHAN_BY_POLICY
-from hooks.cli.shared.remedies import START_LOCAL
-from hooks.cli.shared.setup.remedies import RESTART_LOCAL, RUN_BOTH_LOCALLY
+from hooks.cli.commands.local.remedies import ORPHAN_BY_POLICY
+from hooks.cli.installation.setup.remedies import RESTART_LOCAL, RUN_BOTH_LOCALLY
+from hooks.cli.remedies import START_LOCAL
 from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice

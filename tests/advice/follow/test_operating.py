@@ -14,17 +14,17 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.cli import release
-from hooks.cli.doctor import _read_older_crds
-from hooks.cli.doctor import remedies as doctor
-from hooks.cli.doctor.component_objects import check_components
-from hooks.cli.doctor.downgrade import check_downgrade
-from hooks.cli.install.helm import metacontroller_crds
-from hooks.cli.probe.remedies import CLEAN_UP
-from hooks.cli.release.remedies import STOP_CONTROLLERS
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.operators import ARUBA  # describes the Aruba operator's chart
-from hooks.cli.shared.remedies import EXPLAIN  # the advice to run `why`
+from hooks.cli.commands import release
+from hooks.cli.commands.doctor import _read_older_crds
+from hooks.cli.commands.doctor.component_objects import check_components
+from hooks.cli.commands.doctor.downgrade import check_downgrade
+from hooks.cli.commands.probe.remedies import CLEAN_UP
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection import remedies as doctor
+from hooks.cli.installation.operators import ARUBA  # describes the Aruba operator's chart
+from hooks.cli.installation.releases.helm import metacontroller_crds
+from hooks.cli.objects.releasing.remedies import STOP_CONTROLLERS
+from hooks.cli.remedies import EXPLAIN  # the advice to run `why`
 from hooks.cli.usage import usage_of
 from hooks.common.advice import Message, Tool
 from hooks.common.advice.remedies import SHOW_OPTIONS

@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 import pytest
 import yaml
 
-from hooks.cli.plan.remedies import GUARD_BEFORE_MOVE
+from hooks.cli.previews.remedies import GUARD_BEFORE_MOVE
 from hooks.common.advice import Message, Tool
 from hooks.common.advice.details import read_message
 from hooks.component.model import remedies

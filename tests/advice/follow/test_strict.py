@@ -7,9 +7,9 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from hooks.cli.install.remedies import BIND_CLOUD_ROLE
-from hooks.cli.install.stopped_cloud_access import find_components_without_cloud_role
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.commands.install.remedies import BIND_CLOUD_ROLE
+from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role
+from hooks.cli.connection.cluster import ApiClient
 from hooks.common.advice import Advice, Message, Tool
 from hooks.common.advice.details import read_message
 from hooks.component.model.names import SOURCE_USERS

@@ -8,14 +8,14 @@ from starlette.responses import JSONResponse
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.doctor.downgrade import check_downgrade
-from hooks.cli.doctor.downgrade_values import _check_held_objects
-from hooks.cli.doctor.protections import ValuePair, find_dropped_protections
-from hooks.cli.install.restrictions import ValueChange, check_dropped_protections, check_nothing_waits
-from hooks.cli.install.stopped import StopsObjectsError
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.operators import ARUBA, COMPONENT
+from hooks.cli.commands.doctor.downgrade import check_downgrade
+from hooks.cli.commands.doctor.downgrade_values import _check_held_objects
+from hooks.cli.commands.install.restrictions import ValueChange, check_dropped_protections, check_nothing_waits
+from hooks.cli.commands.install.stopped import StopsObjectsError
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.protections import ValuePair, find_dropped_protections
+from hooks.cli.installation.operators import ARUBA, COMPONENT
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.manifests import crds as component_crds
 from tests.support.component.app import deployment
 from tests.support.component.rollbacks import claim

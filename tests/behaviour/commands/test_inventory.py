@@ -8,9 +8,9 @@ import re
 
 import pytest
 
-from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.details import read_details
-from hooks.cli.dashboard.server import run_in_background
+from hooks.cli.live_page.board import Board
+from hooks.cli.live_page.details import read_details
+from hooks.cli.live_page.server import run_in_background
 from tests.support import kinds, schedules
 from tests.support.cloud_commands import run_command
 from tests.support.system import running_system

@@ -15,9 +15,9 @@ from pathlib import Path
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli import probe
-from hooks.cli.probe.findings import ASSUMPTIONS
-from hooks.cli.probe.optional_trials import TRIALS
+from hooks.cli.commands import probe
+from hooks.cli.commands.probe.findings import ASSUMPTIONS
+from hooks.cli.commands.probe.optional_trials import TRIALS
 from hooks.common.http import Response
 from tests.support.foreign_project import make_foreign_project
 from tests.support.plausible_quirks import plausible_quirks

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from hooks.cli.probe.findings import RESULTS
+from hooks.cli.commands.probe.findings import RESULTS
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC, Simulator
 from tests.behaviour.commands.test_probe import replay_report
 from tests.behaviour.commands.test_probe_trials import RewritingCloud

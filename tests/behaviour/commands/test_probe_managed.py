@@ -1,7 +1,7 @@
 """`probe --managed` checks databases and clusters. A simulated Kubernetes API stands in for the cloud's cluster.
 
 The probe's exit code is 0 if all is confirmed, and 1 after a contradiction. Assumptions about the cloud have keys
-such as `pods-reach` (a Pod reaches the database), which hooks/cli/probe/findings.py defines.
+such as `pods-reach` (a Pod reaches the database), which hooks/cli/commands/probe/findings.py defines.
 `assumptions_with(verdict)` maps the keys with that verdict to what the probe has observed.
 """
 
@@ -16,7 +16,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 import trustme
 
-from hooks.cli.probe.clusters import EXIT_UNREACHABLE, login_expiry
+from hooks.cli.commands.probe.clusters import EXIT_UNREACHABLE, login_expiry
 from hooks.common.clock import seeded_random
 from hooks.common.http import Response
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC, Simulator

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.needs import NEEDS
-from hooks.cli.probe.options import OPTION_BY_KIND
+from hooks.cli.commands.probe.options import OPTION_BY_KIND
 from tests.behaviour.commands.test_probe_trials import RewritingCloud
 from tests.support.probing import ProbedCloud
 

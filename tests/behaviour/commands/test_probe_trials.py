@@ -8,7 +8,7 @@ import re
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.cli.probe.optional_trials import TRIALS
+from hooks.cli.commands.probe.optional_trials import TRIALS
 from hooks.common.http import Response
 from hooks.fakes.aruba_cloud import REALISTIC, Simulator
 from tests.support.probing import TRIAL_ASSUMPTIONS, TRIAL_QUIRKS, ProbedCloud, cloud_with_quirks

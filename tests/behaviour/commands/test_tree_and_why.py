@@ -7,9 +7,9 @@ import asyncio
 import pytest
 from starlette.responses import JSONResponse
 
-from hooks.cli.dashboard.board import Board
-from hooks.cli.dashboard.server import run_in_background
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.live_page.board import Board
+from hooks.cli.live_page.server import run_in_background
+from hooks.cli.objects.object_client import CommandError
 from tests.support import kinds, schedules
 from tests.support.cloud_commands import run_command
 from tests.support.faults import inject, matching, respond_with

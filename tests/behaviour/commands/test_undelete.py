@@ -10,7 +10,7 @@ from itertools import count
 
 import pytest
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.http import Response
 from tests.support import kinds
 from tests.support.adoption import with_annotations

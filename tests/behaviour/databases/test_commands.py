@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.model.marks import PASSWORD  # the type of a Secret that holds a password
-from hooks.cli.plan.output import PlanReport
+from hooks.cli.previews.output import PlanReport
 from tests.support import kinds
 from tests.support.adoption import with_resource_id
 from tests.support.cloud_plans import exit_codes, plan_report

@@ -10,10 +10,10 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import ALLOW_DELETE
-from hooks.cli import confirm
-from hooks.cli.confirm import review
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.commands import confirm
+from hooks.cli.commands.confirm import review
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.object_client import CommandError, ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.advice.details import read_message
 from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED

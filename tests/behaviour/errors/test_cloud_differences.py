@@ -7,8 +7,8 @@ import re
 import pytest
 
 from hooks.aruba.settings import Settings
-from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.connection.cloud import RetryingCloud
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.http import AsyncClient, clients
 from tests.support import kinds
 from tests.support.cloud_commands import run_command

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.cli.plan import component_report
+from hooks.cli.previews import component_report
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
 from hooks.component.planning.plan import ComponentPlan

@@ -8,9 +8,9 @@ from hooks.aruba.importing import FoundResource, ImportTarget, ProjectContents, 
 from hooks.aruba.kinds import discover
 from hooks.aruba.operator import start
 from hooks.aruba.settings import Settings
-from hooks.cli.import_.output import format_stream
-from hooks.cli.shared.cloud import RetryingCloud
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.commands.import_.output import format_stream
+from hooks.cli.connection.cloud import RetryingCloud
+from hooks.cli.connection.cluster import ApiClient
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.common.telemetry import Telemetry

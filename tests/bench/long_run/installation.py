@@ -16,7 +16,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.secrets import secrets_role
 from hooks.aruba.model.groups import GROUPS
 from hooks.aruba.model.marks import SECRETS_ROLE
-from hooks.cli.local.stack import serve_app
+from hooks.cli.commands.local.stack import serve_app
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from hooks.component import names as component_names

@@ -10,7 +10,7 @@ from statistics import mean, median
 
 from hooks.aruba import names as aruba_names
 from hooks.aruba.kinds import discover
-from hooks.cli.local.stack import serve_app
+from hooks.cli.commands.local.stack import serve_app
 from hooks.component.model.names import API_VERSION
 from hooks.manifests import all_controllers
 from tests.bench.environment import CountingCloud

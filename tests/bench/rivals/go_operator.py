@@ -11,7 +11,7 @@ import time
 from contextlib import AsyncExitStack
 
 from hooks.aruba.model.phases import API_VERSION
-from hooks.cli.local.stack import serve_app
+from hooks.cli.commands.local.stack import serve_app
 from hooks.common.http import AsyncClient
 from tests.bench.environment import CountingCloud
 from tests.bench.figures import Figure

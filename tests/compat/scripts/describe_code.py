@@ -21,7 +21,7 @@ import hooks
 from hooks.__main__ import main
 from hooks.aruba import model
 
-IGNORED_PACKAGES = ("hooks.fakes", "hooks.cli.demo")
+IGNORED_PACKAGES = ("hooks.fakes", "hooks.cli.demo", "hooks.cli.commands.demo")
 QUALIFIED_NAME = re.compile(r"[a-z.-]*(arubacloud\.com|cs\.sap\.com)/(?!v\d)[\w.-]*")
 """Matches a name in the domain of an operator, but no API version."""
 COMMON_VALUES = """

@@ -16,7 +16,7 @@ from contextlib import aclosing
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from hooks.cli.shared.source_folder import SourceFolder
+from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.cli.usage.render import KUBE_VERSION
 from hooks.common.kube_types.tool_keys import FLUX_KUSTOMIZATION
 from hooks.common.parsing.documents import read_objects

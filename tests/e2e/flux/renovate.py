@@ -15,7 +15,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
-from hooks.cli.shared.source_folder import SourceFolder
+from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.common.parsing.documents import find_objects
 from hooks.component.importing.repository import Repository
 from hooks.component.model.flux import APPLIED_KINDS

@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any
 from urllib.request import urlopen
 
-from hooks.cli.shared.operators import ARUBA, CHARTS, OperatorChart
+from hooks.cli.installation.operators import ARUBA, CHARTS, OperatorChart
 from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.e2e.node import components
 from tests.e2e.node.operators import (

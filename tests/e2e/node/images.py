@@ -11,7 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from hooks import __version__
-from hooks.cli.shared.operators import CHARTS
+from hooks.cli.installation.operators import CHARTS
 from tests.e2e import debian
 from tests.e2e.controlplane.processes import die_with_parent
 from tests.e2e.node.disks import cached, write_disk

@@ -9,7 +9,7 @@ from typing import Any
 import trustme
 import yaml
 
-from hooks.cli.shared.operators import ARUBA, CHARTS, OperatorChart
+from hooks.cli.installation.operators import ARUBA, CHARTS, OperatorChart
 from tests.e2e.install_environment import API_KEY
 from tests.e2e.node.images import REGISTRY
 from tests.e2e.node.shell import NodeShell

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.cli.shared.source_folder import SourceFolder
+from hooks.cli.checkout.source_folder import SourceFolder
 from hooks.common.kube_types.objects import Raw
 from hooks.component.model.names import PREFIX
 from hooks.component.planning.offline import Files

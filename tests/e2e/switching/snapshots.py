@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from enum import Enum, auto
 from typing import Any, NamedTuple
 
-from hooks.cli.shared.deployed import is_deployed
+from hooks.cli.components.deployed import is_deployed
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import GROUP, OWNER_ID, SAP_OPERATOR_NAME
 from tests.support.types import Object

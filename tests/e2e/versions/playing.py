@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import NamedTuple
 
-from hooks.cli.shared.deployed import is_deployed
+from hooks.cli.components.deployed import is_deployed
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import GROUP
 from tests.bench.rivals.watches import background_tasks

@@ -9,7 +9,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests.chart import FOLDER, chart_files  # FOLDER has the chart's generated files
 from hooks.aruba.settings import Settings
-from hooks.cli.generate import find_outdated
+from hooks.cli.commands.generate import find_outdated
 from hooks.manifests import WEBHOOK_TIMEOUT
 from tests.manifests.chart.rendering import (
     INSTALLATION_CASES,

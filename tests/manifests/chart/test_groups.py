@@ -12,8 +12,8 @@ from hooks.aruba.manifests.chart.files import kube_state_metrics
 from hooks.aruba.model.groups import GROUPS, parse_groups
 from hooks.aruba.model.marks import SECRETS_ROLE
 from hooks.aruba.names import operator_names
-from hooks.cli import manifests
-from hooks.cli.doctor.permissions import permissions_in
+from hooks.cli.commands import manifests
+from hooks.cli.inspection.permissions import permissions_in
 from hooks.manifests import metacontroller_rbac, webhooks_rbac
 from tests.manifests.chart.rendering import HOOKS_NAME, MINIMAL_VALUES, of_kind, only, pod_spec, render, render_error
 from tests.manifests.commands import kustomize, run

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
-from hooks.cli import generate
+from hooks.cli.commands import generate
 from tests.manifests.chart.rendering import HOOKS_NAME, of_kind, only, pod_spec, render
 from tests.manifests.commands import cached_generate_files, kustomize
 from tests.manifests.schemas import CLUSTER_WIDE, KINDS_WITHOUT_SCHEMA, schema_errors

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from hooks.cli.install.helm import Helm
+from hooks.cli.installation.releases.helm import Helm
 from tests.process.connections.certificates import ANY_ADDRESS, CA, CLIENT, CLIENT_CA, HOSTS, SERVER, Certificate, issue
 from tests.process.connections.servers import PROXY_LOGIN
 from tests.process.connections.workstation import CA_DATA, V1, encoded, kubeconfig, plugin, plugin_script, workstation

@@ -13,10 +13,10 @@ from helm_python import Config, HelmError
 
 from hooks.aruba.credentials import vault
 from hooks.aruba.credentials.vault_types import VaultConfig, VaultDownError
-from hooks.cli.install.helm import Helm
-from hooks.cli.install.helm_access import lend_access
-from hooks.cli.shared.credential_plugin import RETRY_DELAY
-from hooks.cli.shared.kubeconfigs import resolve_access
+from hooks.cli.connection.credential_plugin import RETRY_DELAY
+from hooks.cli.connection.kubeconfigs import resolve_access
+from hooks.cli.installation.releases.helm import Helm
+from hooks.cli.installation.releases.helm_access import lend_access
 from hooks.common.clock import SystemClock
 from hooks.common.http import ConnectError
 from hooks.common.http.clients import outbound_client

@@ -11,8 +11,8 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.kubeconfigs import ClusterAccess, resolve_access
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.kubeconfigs import ClusterAccess, resolve_access
 from hooks.common.clock import Clock, SystemClock
 from hooks.common.kube_types.results import KubeFailure
 from hooks.kube import KubeconfigError

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.completion.candidates import NameQuery, look_up
-from hooks.cli.completion.lookup import find_names
+from hooks.cli.commands.completion.candidates import NameQuery, look_up
+from hooks.cli.commands.completion.lookup import find_names
 from tests.process.local.manifests import METACONTROLLER_CRDS, PROJECT, VPC
 from tests.process.local.process import LocalModeProcess, running_local_mode
 from tests.support import kinds
@@ -73,12 +73,12 @@ def test_completion_finds_objects(query: NameQuery, names: str) -> None:
 
 
 def test_completion_finds_namespaces_in_its_own_process(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("hooks.cli.completion.candidates.TIME_LIMIT", None)  # a busy machine may take longer
+    monkeypatch.setattr("hooks.cli.commands.completion.candidates.TIME_LIMIT", None)  # a busy machine may take longer
     assert "default" in look_up(NameQuery("NAMESPACE"))
 
 
 def test_why_lists_no_other_kinds_if_the_kind_is_given(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("hooks.cli.shared.lookup.list_installed", None)  # a call would fail
+    monkeypatch.setattr("hooks.cli.objects.lookup.list_installed", None)  # a call would fail
     assert main(["why", "vpc/net-a"]) == 0
 
 

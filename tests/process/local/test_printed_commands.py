@@ -8,7 +8,7 @@ from contextlib import closing
 
 import pytest
 
-from hooks.cli.local.aruba import shell_exports
+from hooks.cli.commands.local.aruba import shell_exports
 from hooks.fakes.aruba_cloud import ADMIN_PATH
 from tests.process.local.reader import GuideReader
 

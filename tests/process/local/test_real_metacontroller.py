@@ -6,11 +6,10 @@ METACONTROLLER is the path of its binary, METACONTROLLER_CRDS that of the manife
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 
-import hooks.cli.demo
+from hooks.cli.machine.package import DEMO_FILES
 from tests.process.local.real_metacontroller import (
     LISTING_AGE,  # seconds between two reads of an idle object
     NEEDS_METACONTROLLER,
@@ -20,7 +19,7 @@ from tests.process.local.real_metacontroller import (
 )
 from tests.support.waiting import until_blocking
 
-SHOP = str(Path(hooks.cli.demo.__file__).parent / "shop.yaml")
+SHOP = str(DEMO_FILES / "shop.yaml")
 FINALIZER = "metacontroller.io/compositecontroller-{}s.arubacloud.com"
 
 pytestmark = [pytest.mark.real_time, NEEDS_METACONTROLLER]

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.local.repository import read_repository
+from hooks.cli.commands.local.repository import read_repository
 from tests.process.local.reader import GuideReader
 from tests.support.pages import REPO_ROOT, steps
 

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 
 from hooks.aruba.credentials import vault
-from hooks.cli.local.aruba import run_local
-from hooks.cli.local.stack import LocalOptions
+from hooks.cli.commands.local.aruba import run_local
+from hooks.cli.commands.local.stack import LocalOptions
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient
 from tests.process.vault.mounts import VaultMounts  # an OpenBao server and the settings for its mounts

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from hooks.cli.shared.published_settings import SETTINGS_ROLE
+from hooks.cli.connection.published_settings import SETTINGS_ROLE
 from hooks.common.http import AsyncClient
 from hooks.component.model.names import PREFIX
 from tests.properties.preview_campaign.history import History

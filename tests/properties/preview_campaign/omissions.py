@@ -9,8 +9,8 @@ from contextlib import ExitStack
 from functools import partial
 from typing import Any
 
-from hooks.cli.confirm.losses import Losses
-from hooks.cli.shared.views import ObjectView
+from hooks.cli.commands.confirm.losses import Losses
+from hooks.cli.objects.views import ObjectView
 from hooks.common.clock import seeded_random
 from tests.properties.driver.planted import plant, wrong_result
 from tests.properties.driver.result import Result
@@ -20,7 +20,7 @@ from tests.properties.preview_campaign.generator import draw_history
 from tests.properties.preview_campaign.history import Answer
 from tests.properties.preview_campaign.repository import Policy
 
-LISTS = ("cli.confirm.component:find_component_losses", "cli.confirm.cloud:find_cloud_losses")
+LISTS = ("cli.commands.confirm.component:find_component_losses", "cli.commands.confirm.cloud:find_cloud_losses")
 OMITTED_SHARE = 0.4
 _NOT_JUDGED = tuple(kind for kind in Kind if kind is not Kind.UNNAMED_LOSS)
 

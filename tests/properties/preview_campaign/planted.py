@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from hooks.cli.plan.output import Highlight, Risk
+from hooks.cli.previews.output import Highlight, Risk
 from hooks.common.advice import Message
 from tests.properties.driver.planted import PlantedFault, always, wrong_result
 from tests.properties.preview_campaign.comparison import Kind
@@ -29,19 +29,22 @@ def _without_obstacles(losses: Any, *_: Any) -> Any:
 
 FAULTS = {
     "a plan has no risks": PlantedFault(
-        "cli.plan.output:_group_highlights", always({}), 8, f"plan: {Kind.UNNAMED_LOSS}"
+        "cli.previews.output:_group_highlights", always({}), 8, f"plan: {Kind.UNNAMED_LOSS}"
     ),
     "a plan has no changes": PlantedFault(
-        "cli.plan.component_report:build_report", wrong_result(_without_changes), 1, f"plan: {Kind.UNEXPECTED_CHANGE}"
+        "cli.previews.component_report:build_report",
+        wrong_result(_without_changes),
+        1,
+        f"plan: {Kind.UNEXPECTED_CHANGE}",
     ),
     "every plan succeeds": PlantedFault(
-        "cli.plan.component_report:build_report", wrong_result(_as_success), 4, f"plan: {Kind.NOT_READY}"
+        "cli.previews.component_report:build_report", wrong_result(_as_success), 4, f"plan: {Kind.NOT_READY}"
     ),
     "a plan calls every changed resource lost": PlantedFault(
-        "cli.plan.aruba:_find_highlights", wrong_result(_with_all_as_lost), 28, f"plan: {Kind.SURVIVAL}"
+        "cli.previews.cloud_report:_find_highlights", wrong_result(_with_all_as_lost), 28, f"plan: {Kind.SURVIVAL}"
     ),
     "confirm sees no obstacle": PlantedFault(
-        "cli.confirm.component:find_component_losses",
+        "cli.commands.confirm.component:find_component_losses",
         wrong_result(_without_obstacles),
         67,
         f"confirm: {Kind.NO_EFFECT}",

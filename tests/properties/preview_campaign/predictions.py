@@ -6,7 +6,7 @@ import json
 import re
 from dataclasses import dataclass, field
 
-from hooks.cli.plan.output import Risk
+from hooks.cli.previews.output import Risk
 from tests.properties.driver.result import ViolationError
 from tests.properties.preview_campaign.repository import key_of
 from tests.support.component.commands import Output

@@ -10,11 +10,11 @@ from contextlib import nullcontext, redirect_stderr, redirect_stdout
 from typing import Any, NamedTuple
 
 from hooks.aruba.kinds import discover
-from hooks.cli.plan import print_plan
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.formatting import report_failure
-from hooks.cli.shared.host import Host, this_host
-from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.commands.plan import print_plan
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.machine.host import Host, this_host
+from hooks.cli.objects.object_client import CommandError, ObjectClient
+from hooks.cli.output.formatting import report_failure
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncClient, Response
 from hooks.fakes.loopback import Loopback

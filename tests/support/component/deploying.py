@@ -5,11 +5,11 @@ from __future__ import annotations
 from argparse import ArgumentParser, Namespace
 from functools import partial
 
-from hooks.cli import deploy as command
-from hooks.cli.deploy.bundle import PackedFiles, build_bundle
-from hooks.cli.deploy.secret_scan import find_secrets
-from hooks.cli.deploy.values import merge_values
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.bundles.bundle import PackedFiles, build_bundle
+from hooks.cli.bundles.secret_scan import find_secrets
+from hooks.cli.charts.values import merge_values
+from hooks.cli.commands import deploy as command
+from hooks.cli.connection.cluster import ApiClient
 from hooks.cli.usage import usage_of
 from tests.support.component.user import User
 from tests.support.rendering import InProcessWorker

@@ -9,10 +9,10 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from hooks.cli.plan.component_report import build_report
-from hooks.cli.plan.components import find_planned_edits
-from hooks.cli.plan.output import as_json, as_text, exit_code
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.previews.component_report import build_report
+from hooks.cli.previews.components import find_planned_edits
+from hooks.cli.previews.output import as_json, as_text, exit_code
 from hooks.common.advice.details import read_message
 from hooks.common.http import AsyncClient
 from hooks.component.engine.read.manifest import read_manifest

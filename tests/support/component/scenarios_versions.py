@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable
 import pytest
 import yaml
 
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import MOVED, OWNER_ID, ROLLBACK
 from tests.support.component.app import AppUser
 from tests.support.component.commands import Commands

@@ -11,9 +11,9 @@ from typing import Any
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
 from hooks.aruba.names import operator_names
-from hooks.cli.doctor.aruba import check_operator
-from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.commands.doctor.aruba import check_operator
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.finding import Finding, Level
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Request, Response
 from hooks.manifests import composite_controllers
 from tests.support.time import LoopClock

@@ -12,8 +12,8 @@ from copy import deepcopy
 from itertools import count
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.cluster import ApiClient, resource_path
-from hooks.cli.shared.object_client import ObjectClient
+from hooks.cli.connection.cluster import ApiClient, resource_path
+from hooks.cli.objects.object_client import ObjectClient
 from hooks.cli.usage import usage_of
 from hooks.common.http import AsyncBaseTransport, AsyncClient, ConnectError, Response
 from hooks.common.kube_types.api_resources import ApiResource

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.cli.shared.checkout.folder import find_repositories, open_checkout
+from hooks.cli.checkout.folder import find_repositories, open_checkout
 from hooks.common.parsing.errors import InvalidFileError
 
 

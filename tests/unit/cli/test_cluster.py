@@ -6,7 +6,7 @@ import pytest
 from pytest_httpx2 import HTTPXMock
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient, path_name
+from hooks.cli.connection.cluster import ARUBA_API, ApiClient, path_name
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from starlette.responses import Response
 
-from hooks.cli.shared.cluster_guard import CHECK_TTL, ClusterGuard, ForeignClusterError
+from hooks.cli.connection.cluster_guard import CHECK_TTL, ClusterGuard, ForeignClusterError
 from hooks.common.http import AsyncClient, HTTPError
 from hooks.fakes.loopback import Loopback
 from tests.unit.cli.stored_cluster import CRD, StoredCluster

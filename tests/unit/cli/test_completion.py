@@ -14,9 +14,9 @@ import sys
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.completion import SCRIPTS, candidates
-from hooks.cli.completion.candidates import NameQuery
-from hooks.cli.completion.lookup import find_names
+from hooks.cli.commands.completion import SCRIPTS, candidates
+from hooks.cli.commands.completion.candidates import NameQuery
+from hooks.cli.commands.completion.lookup import find_names
 
 
 @pytest.fixture(autouse=True)
@@ -124,7 +124,7 @@ def test_a_plugin_that_hangs_is_ended_silently(write_kubeconfig, tmp_path, compl
 
 @pytest.mark.sweep
 def test_the_name_lookup_does_not_import_the_operators_models():
-    script = "import sys, hooks.cli.completion.lookup; print(*sys.modules)"
+    script = "import sys, hooks.cli.commands.completion.lookup; print(*sys.modules)"
     imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
     assert [name for name in imported if name.startswith(("hooks.aruba", "hooks.component.model.spec"))] == []
 

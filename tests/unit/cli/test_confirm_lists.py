@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.cli.confirm.review import Change, _annotation_patch, _limit_tokens, _with_earlier_list
+from hooks.cli.commands.confirm.review import Change, _annotation_patch, _limit_tokens, _with_earlier_list
 from hooks.common.kube_types.confirmed_data import ConfirmedData
 from hooks.component.model.names import CONFIRM
 

@@ -13,15 +13,15 @@ from starlette.responses import JSONResponse, PlainTextResponse
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import crds
-from hooks.cli.dashboard.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board
-from hooks.cli.dashboard.call_log import CallLogReader
-from hooks.cli.dashboard.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
-from hooks.cli.dashboard.rows import BoardRow, build_rows
-from hooks.cli.dashboard.server import create_app, run_in_background
-from hooks.cli.dashboard.terminal import show_phases
-from hooks.cli.shared.cluster import ARUBA_API
-from hooks.cli.shared.object_tree import ObjectTree
-from hooks.cli.shared.views import ObjectKey, parse_cloud_object, parse_component
+from hooks.cli.connection.cluster import ARUBA_API
+from hooks.cli.live_page.board import MAX_EVENTS, NO_CRDS_MESSAGE, Board
+from hooks.cli.live_page.call_log import CallLogReader
+from hooks.cli.live_page.informer import REFUSED_RETRY_DELAY, RETRY_DELAY, WATCH_TIMEOUT, Informer
+from hooks.cli.live_page.rows import BoardRow, build_rows
+from hooks.cli.live_page.server import create_app, run_in_background
+from hooks.cli.live_page.terminal import show_phases
+from hooks.cli.objects.object_tree import ObjectTree
+from hooks.cli.objects.views import ObjectKey, parse_cloud_object, parse_component
 from hooks.common.clock import seeded_random
 from hooks.common.http import AsyncClient
 from hooks.fakes.kubernetes import KubernetesApi, kubeconfig
@@ -83,8 +83,8 @@ async def test_the_board_shows_new_crds_and_objects_and_recovers_from_an_outage_
 @pytest.mark.sweep
 @pytest.mark.core
 async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_what_it_shows(monkeypatch):
-    monkeypatch.setattr("hooks.cli.dashboard.informer.PAGE_SIZE", "2")
-    monkeypatch.setattr("hooks.cli.dashboard.board.MAX_ROWS", 3)
+    monkeypatch.setattr("hooks.cli.live_page.informer.PAGE_SIZE", "2")
+    monkeypatch.setattr("hooks.cli.live_page.board.MAX_ROWS", 3)
     requests = []
     async with running_board(requests=requests) as (board, _, user):
         await user.post(CRDS, json=next(crd for crd in crds(discover()) if crd["spec"]["names"]["kind"] == "Project"))
@@ -110,7 +110,7 @@ async def test_a_large_cluster_is_listed_once_in_pages_and_the_page_gets_only_wh
 
 
 async def test_frequent_events_do_not_displace_a_warning_and_only_normal_ones_are_routine(monkeypatch):
-    monkeypatch.setattr("hooks.cli.dashboard.board.MAX_EVENTS", 2)
+    monkeypatch.setattr("hooks.cli.live_page.board.MAX_EVENTS", 2)
     involved = {"apiVersion": "arubacloud.com/v1alpha1", "kind": "VPC", "namespace": "default", "name": "main"}
     recorded = [("Warning", "InUse"), *[("Normal", "Created")] * 3, *[("Normal", "InUse")] * 3]
     async with running_board() as (board, _, user):

@@ -3,8 +3,8 @@
 import sys
 from argparse import Namespace
 
-from hooks.cli import demo
-from hooks.cli.demo import harness
+from hooks.cli.commands import demo
+from hooks.cli.commands.demo import harness
 
 
 def test_a_stack_that_crashes_shows_its_traceback_line_by_line_and_to_the_end(monkeypatch, capsys):

@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.deploy.values import merge_values
-from hooks.cli.shared.local_cluster import default_state_dir, lock_state_dir
+from hooks.cli.charts.values import merge_values
+from hooks.cli.connection.local_cluster import default_state_dir, lock_state_dir
 from hooks.common.parsing.errors import InvalidFileError
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map

@@ -6,8 +6,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from hooks.cli.deploy import data_guard
-from hooks.cli.deploy.writes import DeployError
+from hooks.cli.bundles.writes import DeployError
+from hooks.cli.commands.deploy import data_guard
 from hooks.component.engine.decide.pruning.data_loss import DataLoss
 from hooks.component.model.status import Key
 from hooks.component.planning.changes import ChangeVerb, ObjectChange

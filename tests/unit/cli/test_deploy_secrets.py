@@ -12,7 +12,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat, PublicFormat
 
 from hooks.__main__ import main
-from hooks.cli.deploy.secret_scan import find_secrets
+from hooks.cli.bundles.secret_scan import find_secrets
 from tests.support.artifacts import pack
 from tests.support.component.user import config_map
 

@@ -10,9 +10,9 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.names import operator_names
-from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.doctor.permissions import Permission, check_permissions, permissions_in
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.finding import Finding, Level
+from hooks.cli.inspection.permissions import Permission, check_permissions, permissions_in
 from hooks.manifests import webhooks_rbac
 from tests.support import kinds
 from tests.support.time import LoopClock

@@ -6,14 +6,14 @@ from datetime import timedelta
 
 import pytest
 
-from hooks.cli.doctor import find_installed_operators
-from hooks.cli.doctor.component import check_operator
-from hooks.cli.doctor.component_objects import check_components
-from hooks.cli.doctor.component_settings import check_settings, read_installed_settings
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.operators import COMPONENT
-from hooks.cli.shared.setup import OperatorSetup
-from hooks.cli.shared.workloads import Workload
+from hooks.cli.commands.doctor import find_installed_operators
+from hooks.cli.commands.doctor.component import check_operator
+from hooks.cli.commands.doctor.component_objects import check_components
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.component_settings import check_settings, read_installed_settings
+from hooks.cli.installation.operators import COMPONENT
+from hooks.cli.installation.setup import OperatorSetup
+from hooks.cli.installation.workloads import Workload
 from hooks.common.times import parse_time
 from hooks.component.manifests import crds
 from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME

@@ -6,11 +6,11 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.doctor.flux_access import check_flux_access
-from hooks.cli.doctor.network_policies import Connection, admits
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.workloads import Workload, list_workloads
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.finding import Finding, Level
+from hooks.cli.inspection.flux_access import check_flux_access
+from hooks.cli.inspection.network_policies import Connection, admits
+from hooks.cli.installation.workloads import Workload, list_workloads
 from hooks.component.manifests.flux_policy import NAMESPACE_LABEL, flux_policy
 from hooks.component.names import FLUX_API_VERSION
 from tests.support.component.flux_installation import ANY_NAMESPACE, flux_policies, network_policy, source_controller

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from hooks.aruba.kinds import discover
-from hooks.cli.doctor.kind_groups import SECRET_ACCESS_OBJECTS  # a ClusterRole, an admission policy and its binding
+from hooks.cli.commands.doctor.kind_groups import (
+    SECRET_ACCESS_OBJECTS,  # a ClusterRole, an admission policy and its binding
+)
 from tests.unit.cli.installed import (
     ARUBA_API,
     CONFIG,

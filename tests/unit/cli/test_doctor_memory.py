@@ -2,10 +2,10 @@
 
 import pytest
 
-from hooks.cli.doctor.memory import SAMPLE_SIZE, check_memory
-from hooks.cli.shared.operators import ARUBA
-from hooks.cli.shared.setup import OperatorSetup  # how an operator was installed
-from hooks.cli.shared.workloads import Workload
+from hooks.cli.inspection.memory import SAMPLE_SIZE, check_memory
+from hooks.cli.installation.operators import ARUBA
+from hooks.cli.installation.setup import OperatorSetup  # how an operator was installed
+from hooks.cli.installation.workloads import Workload
 from hooks.common.kube_types.results import KubeFailure
 from tests.unit.cli.installed import metacontroller as metacontroller_workload
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from hooks.cli.doctor.finding import Finding, Level
-from hooks.cli.doctor.rate_limits import KindLoad, check_limits, parse_flags
-from hooks.cli.shared.operators import ARUBA
-from hooks.cli.shared.setup import InstallMethod, OperatorSetup
-from hooks.cli.shared.workloads import Workload
+from hooks.cli.commands.doctor.rate_limits import KindLoad, check_limits, parse_flags
+from hooks.cli.inspection.finding import Finding, Level
+from hooks.cli.installation.operators import ARUBA
+from hooks.cli.installation.setup import InstallMethod, OperatorSetup
+from hooks.cli.installation.workloads import Workload
 from tests.unit.cli import installed  # objects and API paths of an installed operator
 from tests.unit.cli.installed import (
     InstalledCluster,  # a Kubernetes API with scripted responses

@@ -1,8 +1,8 @@
 """`doctor` and `install` say how far teams are separated, from what the cluster has."""
 
-from hooks.cli.doctor.teams import TeamSetup, describe_teams
-from hooks.cli.shared.operators import COMPONENT
-from hooks.cli.shared.setup import InstallMethod, OperatorSetup
+from hooks.cli.inspection.teams import TeamSetup, describe_teams
+from hooks.cli.installation.operators import COMPONENT
+from hooks.cli.installation.setup import InstallMethod, OperatorSetup
 from hooks.component.settings import Settings
 
 OPERATOR = ("component-system", "hooks")  # the Namespace and name of the operator's ServiceAccount

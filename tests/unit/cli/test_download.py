@@ -15,7 +15,7 @@ from typing import NamedTuple
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.shared import backup_link
+from hooks.cli.objects import backup_link
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, AsyncHTTPTransport, Limits, clients
 from hooks.fakes.aruba_cloud import Simulator

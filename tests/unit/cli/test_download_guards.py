@@ -9,9 +9,9 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import RESOURCE_TENANT
-from hooks.cli.download.backups import BackupAddress, find_backup, read_address
-from hooks.cli.download.target_file import create_complete
-from hooks.cli.shared.object_client import CommandError, ObjectClient
+from hooks.cli.commands.download.backups import BackupAddress, find_backup, read_address
+from hooks.cli.commands.download.target_file import create_complete
+from hooks.cli.objects.object_client import CommandError, ObjectClient
 from tests.unit.cli.stored_cluster import StoredCluster
 
 STATUS = {"projectID": "project", "resourceID": "backup"}

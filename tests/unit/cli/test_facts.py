@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.billable import summarize_billable
-from hooks.cli.shared.facts import read_facts, with_last_backups
-from hooks.cli.shared.views import ObjectKey, ObjectView, parse_object
+from hooks.cli.objects.billable import summarize_billable
+from hooks.cli.objects.facts import read_facts, with_last_backups
+from hooks.cli.objects.views import ObjectKey, ObjectView, parse_object
 
 READY = {"type": "Ready", "status": "True", "reason": "Available"}
 NOT_READY = {"type": "Ready", "status": "False", "reason": "Creating"}

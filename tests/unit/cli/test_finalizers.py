@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from hooks.cli.finalizers import process_finalizers
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.formatting import print_message
+from hooks.cli.commands.finalizers import process_finalizers
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.output.formatting import print_message
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from hooks.component.engine.observe.ownership import owner_id
 from hooks.component.model.names import API_VERSION, OWNER_ID, SAP_OPERATOR_NAME

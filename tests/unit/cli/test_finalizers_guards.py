@@ -3,9 +3,9 @@
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli import release
-from hooks.cli.finalizers import process_finalizers
-from hooks.cli.shared import cluster as cluster_module
+from hooks.cli.commands import release
+from hooks.cli.commands.finalizers import process_finalizers
+from hooks.cli.connection import cluster as cluster_module
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
 from tests.unit.cli.stored_cluster import CRD, DELETED_AT, StoredCluster, owned_by

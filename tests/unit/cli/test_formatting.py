@@ -6,8 +6,8 @@ from contextlib import redirect_stdout
 
 import pytest
 
-from hooks.cli.plan.output import PlanReport, as_text
-from hooks.cli.shared.formatting import format_table, print_message, wrap_message
+from hooks.cli.output.formatting import format_table, print_message, wrap_message
+from hooks.cli.previews.output import PlanReport, as_text
 from hooks.common.advice import Advice, Message
 
 CAUSE = "Deployment default/runs-every-night is not ready: 0 of 1 replicas are available, and the rollout is stuck"

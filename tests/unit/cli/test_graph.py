@@ -6,8 +6,8 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
-from hooks.cli.graph import build_graph
-from hooks.cli.graph.drawing import (
+from hooks.cli.commands.graph import build_graph
+from hooks.cli.commands.graph.drawing import (
     MISSING,
     UNREADABLE,
     GraphEdge,
@@ -18,10 +18,10 @@ from hooks.cli.graph.drawing import (
     remove_transitive_edges,
     style_of,
 )
-from hooks.cli.shared.cached_reader import CachedReader
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.object_client import ObjectClient
-from hooks.cli.shared.views import ObjectKey
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.object_client import ObjectClient
+from hooks.cli.objects.views import ObjectKey
 from tests.support import kinds
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, project, references, vpc
 from tests.support.time import LoopClock

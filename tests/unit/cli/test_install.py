@@ -12,23 +12,26 @@ import yaml
 from hooks.__main__ import main
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.model.marks import SECRETS_ROLE  # the ClusterRole for passwords and connection Secrets
-from hooks.cli import uninstall
-from hooks.cli.doctor.component import _check_impersonation
-from hooks.cli.doctor.memory import SECRETS, KindSize, MemoryEstimate
-from hooks.cli.install import api_key, metacontroller, secret_access
-from hooks.cli.install.checks import check_cluster, check_installation
-from hooks.cli.install.helm import Release, effective_values, render_chart
-from hooks.cli.install.images import describe_kept_image
-from hooks.cli.install.installations import ChartInstallation, find_installation  # the state of an operator
-from hooks.cli.install.installer import Installer, Request, select_installations
-from hooks.cli.install.rollout import describe_rollout
-from hooks.cli.install.stopped import StopsObjectsError
-from hooks.cli.install.team_namespaces import check_namespaces_usable
-from hooks.cli.install.values import Choices, choose_values, raise_memory
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.operators import ARUBA, COMPONENT  # the Helm charts of the two operators
-from hooks.cli.shared.setup import OperatorSetup  # how an operator was installed
-from hooks.cli.shared.workloads import Workload
+from hooks.cli.commands import uninstall
+from hooks.cli.commands.doctor.component import _check_impersonation
+from hooks.cli.commands.install import api_key, metacontroller, secret_access
+from hooks.cli.commands.install.images import describe_kept_image
+from hooks.cli.commands.install.installer import Installer, Request, select_installations
+from hooks.cli.commands.install.rollout import describe_rollout
+from hooks.cli.commands.install.stopped import StopsObjectsError
+from hooks.cli.commands.install.team_namespaces import check_namespaces_usable
+from hooks.cli.inspection.memory import SECRETS, KindSize, MemoryEstimate
+from hooks.cli.installation.operators import ARUBA, COMPONENT  # the Helm charts of the two operators
+from hooks.cli.installation.releases.helm import Release, effective_values, render_chart
+from hooks.cli.installation.releases.installations import (  # the state of an operator
+    ChartInstallation,
+    find_installation,
+)
+from hooks.cli.installation.releases.prerequisites import check_cluster, check_installation
+from hooks.cli.installation.releases.values import Choices, choose_values, raise_memory
+from hooks.cli.installation.setup import OperatorSetup  # how an operator was installed
+from hooks.cli.installation.workloads import Workload
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.results import KubeFailure, Patched
 
 OPERATOR_SUBJECT = {"kind": "ServiceAccount", "name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
@@ -271,7 +274,7 @@ async def test_the_memory_of_metacontroller_grows_with_the_size_of_all_secrets(m
     async def measure(cluster, kind):
         return KindSize(objects=15_000, json_bytes=megabytes * 1e6) if kind == SECRETS else KindSize(0, 0)
 
-    monkeypatch.setattr("hooks.cli.doctor.memory._measure", measure)
+    monkeypatch.setattr("hooks.cli.inspection.memory._measure", measure)
     aruba, component = await plan_installation(
         FakeCluster(NO_WORKLOADS), FakeHelm(), Choices({"aruba": {"metacontroller": chosen}})
     )

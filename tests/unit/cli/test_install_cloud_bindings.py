@@ -2,8 +2,8 @@
 
 import pytest
 
-from hooks.cli.install.restrictions import ValueChange, find_cloud_accounts
-from hooks.cli.shared.operators import ARUBA, COMPONENT
+from hooks.cli.commands.install.restrictions import ValueChange, find_cloud_accounts
+from hooks.cli.installation.operators import ARUBA, COMPONENT
 from tests.unit.cli.stored_cluster import StoredCluster
 
 OPEN = {"rbac": {"aggregateToEdit": True}}

@@ -2,13 +2,13 @@
 
 import pytest
 
-from hooks.cli.install.helm import render_chart
-from hooks.cli.install.images import ImageChange, may_be_first_build
-from hooks.cli.install.installations import ChartInstallation
-from hooks.cli.install.installer import Installer, Request
-from hooks.cli.install.values import Choices
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.operators import COMPONENT
+from hooks.cli.commands.install.images import ImageChange, may_be_first_build
+from hooks.cli.commands.install.installer import Installer, Request
+from hooks.cli.installation.operators import COMPONENT
+from hooks.cli.installation.releases.helm import render_chart
+from hooks.cli.installation.releases.installations import ChartInstallation
+from hooks.cli.installation.releases.values import Choices
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.details import details_of
 from hooks.component.model.names import CONFIRM

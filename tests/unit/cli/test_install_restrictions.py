@@ -9,14 +9,14 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.install.helm import render_chart
-from hooks.cli.install.installations import forget_changed_restrictions
-from hooks.cli.install.installer import Installer, Request
-from hooks.cli.install.stopped import StopsObjectsError
-from hooks.cli.install.values import Choices, choose_values
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.operators import ARUBA, COMPONENT
-from hooks.cli.shared.recorded_restrictions import RESTRICTIONS
+from hooks.cli.commands.install.installer import Installer, Request
+from hooks.cli.commands.install.stopped import StopsObjectsError
+from hooks.cli.installation.operators import ARUBA, COMPONENT
+from hooks.cli.installation.recorded_restrictions import RESTRICTIONS
+from hooks.cli.installation.releases.helm import render_chart
+from hooks.cli.installation.releases.installations import forget_changed_restrictions
+from hooks.cli.installation.releases.values import Choices, choose_values
+from hooks.cli.objects.object_client import CommandError
 from tests.support.manifests import cloud_object
 from tests.unit.cli.stored_cluster import CRD, StoredCluster
 from tests.unit.cli.test_install import EXPORT, HELM_RELEASE, NO_WORKLOADS, OWNED_BY_HELM, FakeCluster, FakeHelm

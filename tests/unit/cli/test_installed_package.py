@@ -10,9 +10,9 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.local.running import _format_welcome
-from hooks.cli.shared.installation import install_command
-from hooks.cli.shared.local_cluster import default_state_dir, find_running, lock_state_dir, select_cluster
+from hooks.cli.commands.local.running import _format_welcome
+from hooks.cli.connection.local_cluster import default_state_dir, find_running, lock_state_dir, select_cluster
+from hooks.cli.machine.package import install_command
 
 LOCAL_ENVIRON = {"KUBECONFIG": "local"}
 

@@ -11,11 +11,11 @@ import pytest
 import yaml
 from helm_python import Chart, HelmError
 
-from hooks.cli.doctor.downgrade_values import check_dropped_values
-from hooks.cli.install.helm import render_chart
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.operators import ARUBA, COMPONENT
-from hooks.cli.shared.recorded_restrictions import RESTRICTIONS, recorded_restrictions
+from hooks.cli.commands.doctor.downgrade_values import check_dropped_values
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.installation.operators import ARUBA, COMPONENT
+from hooks.cli.installation.recorded_restrictions import RESTRICTIONS, recorded_restrictions
+from hooks.cli.installation.releases.helm import render_chart
 from hooks.component.model.names import API_VERSION, PRUNE
 from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, merged, nested, vault
 from tests.support.manifests import cloud_object

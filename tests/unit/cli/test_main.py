@@ -12,8 +12,8 @@ from importlib import import_module
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.probe.optional_trials import TRIALS  # the choices of `probe --trial`
-from hooks.cli.shared import operators
+from hooks.cli.commands.probe.optional_trials import TRIALS  # the choices of `probe --trial`
+from hooks.cli.installation import operators
 from hooks.cli.usage import COMMANDS, HIDDEN_COMMANDS, module_name, usage_of
 from hooks.cli.usage.options import OPERATORS
 from hooks.cli.usage.probe import TRIAL_NAMES
@@ -21,7 +21,7 @@ from hooks.cli.usage.probe import TRIAL_NAMES
 
 @pytest.mark.parametrize("name", COMMANDS)
 def test_every_command_has_a_module_with_arguments_and_a_run_function(name):
-    module = import_module(f"hooks.cli.{module_name(name)}")
+    module = import_module(f"hooks.cli.commands.{module_name(name)}")
     usage_of(name).add_arguments(ArgumentParser())
     assert callable(module.run)
 
@@ -40,7 +40,7 @@ for name in COMMANDS:
 print(*set(sys.modules) - before)
 """
     imported = subprocess.check_output([sys.executable, "-c", script], text=True).split()
-    others = [name for name in imported if not name.startswith(("hooks.cli.usage", "hooks.cli.completion"))]
+    others = [name for name in imported if not name.startswith(("hooks.cli.usage", "hooks.cli.commands.completion"))]
     assert {name for name in others if name.partition(".")[0] not in sys.stdlib_module_names} <= {
         *("hooks", "hooks.__main__", "hooks.cli", "hooks.common", "hooks.common.times"),
         *("hooks.component", "hooks.component.model", "hooks.component.model.names"),
@@ -90,7 +90,7 @@ def test_help_lists_each_command_once_with_those_for_daily_use_first(capsys):
 )
 def test_options_may_stand_before_the_command(line, monkeypatch):
     seen = []
-    monkeypatch.setattr("hooks.cli.tree.run", lambda args: seen.append(args.namespace) or 0)
+    monkeypatch.setattr("hooks.cli.commands.tree.run", lambda args: seen.append(args.namespace) or 0)
     assert main(line.split()) == 0
     assert seen == ["team"]
 
@@ -141,7 +141,7 @@ def test_kubectl_component_lists_only_its_commands_and_defaults_to_the_component
     assert listed == ["why", "render", "undelete"]
     assert "usage: kubectl component probe" in output.out
     assert "aruba-hooks" not in output.out
-    monkeypatch.setattr("hooks.cli.controllers.run", lambda args: args.operator == "component")
+    monkeypatch.setattr("hooks.cli.commands.controllers.run", lambda args: args.operator == "component")
     assert main(["controllers", "--base-url", "https://hooks.example"]) == 1  # the replaced `run` returns True
 
 
@@ -171,8 +171,8 @@ print(spec.__pydantic_complete__, spec.model_fields["projectReference"].descript
     "line", ["--remove -n shop", "--remove --force", "--hand-back vpc a", "--remove vpc", "--remove "]
 )
 def test_finalizers_does_not_take_an_incomplete_selection_for_all_components(line, monkeypatch):
-    monkeypatch.setattr("hooks.cli.finalizers.with_cluster", pytest.fail)  # the command must not connect
-    monkeypatch.setattr("hooks.cli.release.with_cluster", pytest.fail)
+    monkeypatch.setattr("hooks.cli.commands.finalizers.with_cluster", pytest.fail)  # the command must not connect
+    monkeypatch.setattr("hooks.cli.commands.release.with_cluster", pytest.fail)
     assert main(["finalizers", *line.split(" ")]) == 2
 
 

@@ -14,11 +14,13 @@ from hooks.aruba.model.wire import Listing
 from hooks.aruba.planning import ShadowCloud, ShadowObjects, simulate
 from hooks.aruba.planning.simulation import ShadowClock
 from hooks.aruba.settings import Settings
-from hooks.cli.plan.cloud import copy_objects
-from hooks.cli.shared import cached_reader, cluster, object_client
-from hooks.cli.shared.views import ObjectKey, component_key
-from hooks.cli.why import find_root_causes, output
-from hooks.cli.why.diagnosis import Candidate, SearchContext
+from hooks.cli.connection import cluster
+from hooks.cli.diagnosis import output
+from hooks.cli.diagnosis.diagnosis import Candidate, SearchContext
+from hooks.cli.diagnosis.search import find_root_causes
+from hooks.cli.objects import cached_reader, object_client
+from hooks.cli.objects.views import ObjectKey, component_key
+from hooks.cli.previews.cloud import copy_objects
 from hooks.common.http import AsyncClient, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.times import format_time

@@ -10,8 +10,8 @@ import pytest
 import yaml
 
 from hooks.__main__ import main
-from hooks.cli.shared.installation import PACKAGE, install_command
-from hooks.cli.shared.operators import OPERATORS, import_operator_module
+from hooks.cli.installation.operators import OPERATORS, import_operator_module
+from hooks.cli.machine.package import PACKAGE, install_command
 
 NAMES_BY_MODULE = {  # for each module of an operator, the names that the commands use
     "settings": {"Settings"},
@@ -22,7 +22,7 @@ NAMES_BY_MODULE = {  # for each module of an operator, the names that the comman
 IMPORT_SCRIPT = """
 import sys
 from hooks.cli import controllers, demo, local, serve
-from hooks.cli.shared.operators import import_operator_module
+from hooks.cli.installation.operators import import_operator_module
 for name in sys.argv[2:]:
     import_operator_module(sys.argv[1], name)
 print(*{module.split(".")[1] for module in sys.modules if module.startswith("hooks.")})

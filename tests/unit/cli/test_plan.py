@@ -11,9 +11,9 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects
-from hooks.cli.plan.manifests import CannotPlan, validate_manifests
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.inputs import read_named_files
+from hooks.cli.checkout.inputs import read_named_files
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.previews.manifests import CannotPlan, validate_manifests
 from hooks.common.clock import SystemClock
 from hooks.common.parsing.documents import read_objects
 from tests.unit.cli.stored_cluster import StoredCluster, record
@@ -119,8 +119,10 @@ def test_a_checkout_without_components_is_planned_if_a_component_in_the_cluster_
     cluster.add("Component", "app", {"generation": 1}, spec=spec, status={"inventory": [record("ConfigMap", applied)]})
     if list_code:
         cluster.respond("components", list_code)
-    monkeypatch.setattr("hooks.cli.plan._connect", lambda *_: nullcontext(ApiClient(cluster.http, SystemClock())))
-    monkeypatch.setattr("hooks.cli.plan.components.plan_components", plan_components)
+    monkeypatch.setattr(
+        "hooks.cli.commands.plan._connect", lambda *_: nullcontext(ApiClient(cluster.http, SystemClock()))
+    )
+    monkeypatch.setattr("hooks.cli.previews.components.plan_components", plan_components)
     (tmp_path / "app").mkdir()
     write_file(tmp_path / "app", "settings.yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n")
     assert main(["plan", str(tmp_path), "-n", "default"]) == 1

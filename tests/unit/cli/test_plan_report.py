@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import json
 from argparse import Namespace
-from importlib.resources import files
 
 import pytest
 import yaml
@@ -13,10 +12,11 @@ import yaml
 from hooks.aruba.kinds import discover
 from hooks.aruba.planning import ShadowObjects  # the in-memory objects on which a plan runs the engine
 from hooks.aruba.planning.values import created_values  # the fields that a plan shows for a new resource
-from hooks.cli.plan.admission import check_admission  # dry runs at the API server; returns notes and refusals
-from hooks.cli.plan.manifests import CannotPlan
-from hooks.cli.plan.output import PlanReport, as_json, as_markdown, as_text, render
-from hooks.cli.shared.cluster import ApiClient
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.machine.package import DEMO_FILES
+from hooks.cli.previews.admission import check_admission  # dry runs at the API server; returns notes and refusals
+from hooks.cli.previews.manifests import CannotPlan
+from hooks.cli.previews.output import PlanReport, as_json, as_markdown, as_text, render
 from hooks.common.http import AsyncClient
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.system import running_system
@@ -24,7 +24,7 @@ from tests.support.time import LoopClock
 
 
 def demo_stack():
-    items = [entry for entry in yaml.safe_load_all((files("hooks.cli.demo") / "shop.yaml").read_text()) if entry]
+    items = [entry for entry in yaml.safe_load_all((DEMO_FILES / "shop.yaml").read_text()) if entry]
     for item in items:
         item["metadata"].setdefault("namespace", "default")
     return items

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from hooks.aruba.cloud.exchanges import Exchange
-from hooks.cli.probe.anonymizing import ExchangeAnonymizer, anonymize, anonymize_path
+from hooks.cli.commands.probe.anonymizing import ExchangeAnonymizer, anonymize, anonymize_path
 from hooks.common.http.pool import RawResponse
 
 ID = "a5f0c2d19b7e4c3d8a6f1e20"

@@ -8,7 +8,7 @@ import threading
 
 import pytest
 
-from hooks.cli.shared import progress
+from hooks.cli.output import progress
 
 
 class FakeStderr(io.StringIO):

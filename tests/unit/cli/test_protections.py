@@ -2,9 +2,9 @@
 
 import pytest
 
-from hooks.cli.doctor.downgrade_values import _check_held_objects
-from hooks.cli.doctor.protections import ValuePair, find_dropped_protections
-from hooks.cli.shared.operators import ARUBA, COMPONENT
+from hooks.cli.commands.doctor.downgrade_values import _check_held_objects
+from hooks.cli.inspection.protections import ValuePair, find_dropped_protections
+from hooks.cli.installation.operators import ARUBA, COMPONENT
 from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
 from hooks.component.model.names import PRUNE
 from tests.unit.cli.stored_cluster import DELETING, PVC, StoredCluster, record

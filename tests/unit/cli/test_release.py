@@ -13,9 +13,9 @@ import pytest
 from hooks.__main__ import main
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import OPERATOR_ANNOTATIONS, USED_BY
-from hooks.cli.release.active_operators import ActiveOperator, find_active_operators
-from hooks.cli.release.metadata import ReleaseResult, ReleaseTarget, read_metadata, release_object
-from hooks.cli.shared.cluster import ARUBA_API, ApiClient
+from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.objects.releasing.active_operators import ActiveOperator, find_active_operators
+from hooks.cli.objects.releasing.metadata import ReleaseResult, ReleaseTarget, read_metadata, release_object
 from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from tests.support import kinds
 from tests.support.manifests import vpc

@@ -6,11 +6,11 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.cli import remove
-from hooks.cli.plan import cloud
-from hooks.cli.shared.deployed import MANAGED_LABEL
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.published_settings import SETTINGS_ROLE
+from hooks.cli.commands import remove
+from hooks.cli.components.deployed import MANAGED_LABEL
+from hooks.cli.connection.published_settings import SETTINGS_ROLE
+from hooks.cli.objects.object_client import CommandError
+from hooks.cli.previews import cloud
 from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
 from hooks.component.model.names import DELETE_POLICY, SOURCE_USERS
 from hooks.component.sources.secret_files import SECRET_TYPE

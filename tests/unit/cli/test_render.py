@@ -13,10 +13,10 @@ from pathlib import Path
 import pytest
 
 from hooks.__main__ import main
-from hooks.cli.demo.component import CHART, MANIFESTS
-from hooks.cli.shared.installation import install_command
-from hooks.cli.shared.source_folder import SourceFolder
-from hooks.cli.shared.yaml_output import as_yaml
+from hooks.cli.checkout.source_folder import SourceFolder
+from hooks.cli.commands.demo.component import CHART, MANIFESTS
+from hooks.cli.machine.package import install_command
+from hooks.cli.output.yaml_output import as_yaml
 from hooks.component.render.documents import read_objects
 from tests.support.offline import component, write_files
 from tests.support.rendering import chart, config_map_template

@@ -2,9 +2,9 @@
 
 import pytest
 
-from hooks.cli.plan.output import PlanReport
-from hooks.cli.rollback.returning_data import warn_of_returning_data
-from hooks.cli.rollback.unapplied_change import has_unapplied_change
+from hooks.cli.commands.rollback.returning_data import warn_of_returning_data
+from hooks.cli.commands.rollback.unapplied_change import has_unapplied_change
+from hooks.cli.previews.output import PlanReport
 from hooks.common.advice import Message
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.engine.decide.other_components.dependencies import ComponentName

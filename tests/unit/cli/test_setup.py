@@ -8,11 +8,11 @@ from base64 import b64encode
 import pytest
 
 from hooks import __version__
-from hooks.cli.doctor.finding import Level, fail
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.cluster_flags import with_cluster_flags
-from hooks.cli.shared.operators import ARUBA, INSTALL_LABELS  # labels of a release that `install` has made
-from hooks.cli.shared.setup import OperatorSetup, find_setup  # how an operator was installed
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster_flags import with_cluster_flags
+from hooks.cli.inspection.finding import Level, fail
+from hooks.cli.installation.operators import ARUBA, INSTALL_LABELS  # labels of a release that `install` has made
+from hooks.cli.installation.setup import OperatorSetup, find_setup  # how an operator was installed
 from tests.support.time import LoopClock
 from tests.unit.cli import installed
 from tests.unit.cli.installed import only_problem, problems  # the problems among the findings of `doctor`

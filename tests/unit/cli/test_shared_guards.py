@@ -6,11 +6,11 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.aruba.model.annotations import RECONCILE_AT, SUSPEND
-from hooks.cli.shared.cached_reader import MAX_SINGLE_GETS, CachedReader
-from hooks.cli.shared.components import annotate_component, find_component
-from hooks.cli.shared.object_client import ACCESS_FAILURE_GRACE, CommandError, ObjectClient, is_reconciled
-from hooks.cli.shared.owned_objects import OwnedObjectReader
-from hooks.cli.shared.views import ObjectKey, parse_component
+from hooks.cli.components.owned_objects import OwnedObjectReader
+from hooks.cli.objects.cached_reader import MAX_SINGLE_GETS, CachedReader
+from hooks.cli.objects.component_lookup import annotate_component, find_component
+from hooks.cli.objects.object_client import ACCESS_FAILURE_GRACE, CommandError, ObjectClient, is_reconciled
+from hooks.cli.objects.views import ObjectKey, parse_component
 from hooks.common.http import Response
 from hooks.common.kube_types.objects import dig
 from hooks.common.kube_types.results import KubeFailure

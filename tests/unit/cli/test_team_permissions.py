@@ -5,10 +5,10 @@ from argparse import Namespace
 
 import pytest
 
-from hooks.cli.doctor.component_settings import read_installed_settings
-from hooks.cli.shared.cluster import ApiClient
-from hooks.cli.shared.cluster_flags import with_cluster_flags
-from hooks.cli.shared.permissions import Write, explain_refusal, read_team_permissions
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.cluster_flags import with_cluster_flags
+from hooks.cli.connection.permissions import Write, explain_refusal, read_team_permissions
+from hooks.cli.inspection.component_settings import read_installed_settings
 from hooks.common.advice import Advice
 from hooks.common.http import AsyncClient, Response
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources

@@ -8,10 +8,10 @@ import pytest
 from hooks.aruba.model import annotations as names
 from hooks.aruba.model.marks import CONNECTION
 from hooks.aruba.model.phases import Reason
-from hooks.cli.shared.permissions import TeamPermissions
-from hooks.cli.shared.views import ObjectKey
-from hooks.cli.undelete import cloud
-from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.cli.commands.undelete import cloud
+from hooks.cli.commands.undelete.journal import UndeleteJournal
+from hooks.cli.connection.permissions import TeamPermissions
+from hooks.cli.objects.views import ObjectKey
 from hooks.common.kube_types.api_resources import ApiResource, ApiResources
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from tests.unit.cli.stored_cluster import DELETED_AT, DELETING, NO_RESPONSE, SERVER, owned_by, record

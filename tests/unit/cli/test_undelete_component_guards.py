@@ -9,10 +9,10 @@ from base64 import b64encode
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.views import ObjectKey
-from hooks.cli.undelete.component_report import can_undelete
-from hooks.cli.undelete.component_status import status_before_deletion
-from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.cli.commands.undelete.component_report import can_undelete
+from hooks.cli.commands.undelete.component_status import status_before_deletion
+from hooks.cli.commands.undelete.journal import UndeleteJournal
+from hooks.cli.objects.views import ObjectKey
 from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
 from hooks.component.engine.read.component import read_component
 from hooks.component.engine.read.digest import ONCE_DIGEST

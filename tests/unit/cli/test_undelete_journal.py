@@ -3,9 +3,9 @@
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.shared.views import parse_cloud_object
-from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.cli.commands.undelete.journal import UndeleteJournal
+from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.views import parse_cloud_object
 from tests.support.manifests import vpc
 
 SERVER = "https://kube.test:6443/clusters/a"

@@ -8,9 +8,9 @@ from base64 import b64decode
 
 import pytest
 
-from hooks.cli import uninstall
-from hooks.cli.install import helm
-from hooks.cli.shared.operators import CHARTS
+from hooks.cli.commands import uninstall
+from hooks.cli.installation.operators import CHARTS
+from hooks.cli.installation.releases import helm
 from hooks.common.http import AsyncClient
 from hooks.common.kube_types.tool_keys import FLUX_RELEASE, HELM_RELEASE
 from tests.unit.cli.stored_cluster import CRD, PVC, SERVER, StoredCluster, new_object

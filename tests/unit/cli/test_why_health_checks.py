@@ -6,9 +6,9 @@ from types import SimpleNamespace
 import pytest
 
 from hooks.aruba.kinds import discover
-from hooks.cli.shared.views import component_key, parse_object
-from hooks.cli.why.diagnosis import Diagnosis
-from hooks.cli.why.health_checks import with_checked_objects
+from hooks.cli.diagnosis.diagnosis import Diagnosis
+from hooks.cli.diagnosis.health_checks import with_checked_objects
+from hooks.cli.objects.views import component_key, parse_object
 
 KEY = component_key("shop", "app")
 RECORD = {"group": "argoproj.io", "kind": "Rollout", "namespace": "shop", "name": "web", "phase": "Ready"}

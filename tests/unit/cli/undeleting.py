@@ -6,9 +6,9 @@ import pytest
 
 from hooks.aruba.engine.read.status import CREATED
 from hooks.aruba.model import annotations as cloud_names
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.undelete.journal import UndeleteJournal
-from hooks.cli.undelete.recreate import RESUME_TIMEOUT
+from hooks.cli.commands.undelete.journal import UndeleteJournal
+from hooks.cli.commands.undelete.recreate import RESUME_TIMEOUT
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.webhook_api.controller import finalizer_name
 from hooks.component.model import names
 from tests.unit.cli.stored_cluster import DELETED_AT, SERVER, StoredCluster

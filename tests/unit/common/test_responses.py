@@ -2,8 +2,8 @@
 
 import pytest
 
-from hooks.cli.plan.output import PlanReport, as_text
-from hooks.cli.shared.formatting import wrap_message
+from hooks.cli.output.formatting import wrap_message
+from hooks.cli.previews.output import PlanReport, as_text
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.details import details_of, read_message, status_text
 from hooks.common.advice.responses import with_quote, without_attempt

@@ -2,7 +2,7 @@
 
 import pytest
 
-from hooks.cli.rollback.progress import RollbackProgress
+from hooks.cli.commands.rollback.progress import RollbackProgress
 from hooks.common.advice import Advice, Message
 from hooks.component.controllers.rollback.messages import with_rollback_status
 from hooks.component.engine.report.outcome import Outcome, Progress, StatusChanges

@@ -10,7 +10,7 @@ import pytest
 from starlette.requests import Request
 from starlette.responses import Response
 
-from hooks.cli.local.stack import serve_app
+from hooks.cli.commands.local.stack import serve_app
 from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.http.clients import ApiServerClient

@@ -13,7 +13,7 @@ import yaml
 from hooks.__main__ import main
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, REFERENCE_GRANTS  # annotations of a Namespace
 from hooks.aruba.model.annotations import owner_tag
-from hooks.cli.shared.recorded_restrictions import RESTRICTIONS
+from hooks.cli.installation.recorded_restrictions import RESTRICTIONS
 from hooks.common.clock import SystemClock
 from hooks.common.http import AsyncClient, clients
 from hooks.fakes.aruba_cloud import Simulator
@@ -222,7 +222,9 @@ def test_new_manifests_refer_to_the_objects_of_the_cluster_and_overwrite_none(cl
         meta = {"name": name, "namespace": "team", "uid": name}
         item = {"metadata": meta, "spec": {"tenant": "ARU-7"}, "status": {"resourceID": resource}}
         cluster.paths[f"{ARUBA_API}/{plural}"] = {"items": [item]}
-    monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
+    monkeypatch.setattr(
+        "hooks.cli.commands.import_.existing.open_client", lambda args: (cluster.http_client(), "default")
+    )
     row = run_import(capsys, "--list", "--context", "c").out.splitlines()[1].split()  # the row below the header
     assert (row[0], row[-1]) == (cloud.project, "team/mine")
     code, out, _ = run_import(capsys, "--project", cloud.project, "--resource", "Spare-Ip", "--context", "c")
@@ -275,7 +277,9 @@ def test_the_printed_steps_keep_the_existing_grants_of_the_namespaces(cloud, cap
     cluster.paths["/api/v1/namespaces/shop"] = {"metadata": {"annotations": annotations}}
     # The Namespace of the Project lets only objects in the Namespace `blue` refer to it.
     cluster.paths["/api/v1/namespaces/team"] = {"metadata": {"annotations": {REFERENCE_GRANTS: "blue"}}}
-    monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
+    monkeypatch.setattr(
+        "hooks.cli.commands.import_.existing.open_client", lambda args: (cluster.http_client(), "default")
+    )
     err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err
     adoption = [f"kubectl annotate namespace shop {ADOPTION_GRANTS}={value.format(id=cloud.project)}"] if value else []
     references = f"kubectl annotate namespace team {REFERENCE_GRANTS}=blue,shop --overwrite"
@@ -291,7 +295,9 @@ def test_a_strict_installation_gets_the_command_that_allows_adoption(cloud, caps
     crd = {"metadata": {"annotations": {RESTRICTIONS: json.dumps({"settings": {"adoption-scope": scope}})}}}
     path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/projects.arubacloud.com"
     cluster.paths[path] = crd if scope else api_error(403, "forbidden")
-    monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
+    monkeypatch.setattr(
+        "hooks.cli.commands.import_.existing.open_client", lambda args: (cluster.http_client(), "default")
+    )
     err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c").err
     grant = f"kubectl annotate namespace shop {ADOPTION_GRANTS}={cloud.project}"
     assert (grant in printed_commands(err)) is needs_grant
@@ -305,7 +311,9 @@ def test_an_installation_that_separates_tenants_gets_the_command_that_allows_the
     cluster = InstalledCluster()
     crd = {"metadata": {"annotations": {RESTRICTIONS: json.dumps({"settings": {"tenant-policy": policy}})}}}
     cluster.paths["/apis/apiextensions.k8s.io/v1/customresourcedefinitions/projects.arubacloud.com"] = crd
-    monkeypatch.setattr("hooks.cli.import_.existing.open_client", lambda args: (cluster.http_client(), "default"))
+    monkeypatch.setattr(
+        "hooks.cli.commands.import_.existing.open_client", lambda args: (cluster.http_client(), "default")
+    )
     err = run_import(capsys, "--project", cloud.project, "-n", "shop", "--context", "c", "--tenant", "ARU-7").err
     grant = "kubectl annotate namespace shop arubacloud.com/tenants=ARU-7"
     assert (grant in printed_commands(err)) is (policy == "namespace")

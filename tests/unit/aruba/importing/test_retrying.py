@@ -9,7 +9,7 @@ import pytest
 from hooks.aruba.model.failure import Cause, Failure
 from hooks.aruba.model.wire import Listing
 from hooks.aruba.settings import Settings
-from hooks.cli.shared.cloud import RetryingCloud
+from hooks.cli.connection.cloud import RetryingCloud
 from hooks.common.http import AsyncClient, ConnectError
 from tests.support.time import LoopClock
 from tests.unit.aruba.cloud.harness import VPCS, resource_json

@@ -12,10 +12,10 @@ from hooks.__main__ import main
 from hooks.aruba.credentials.credential import Credential
 from hooks.aruba.kinds import discover
 from hooks.aruba.settings import Settings
-from hooks.cli.install.api_key import from_secret, read_offered_key
-from hooks.cli.probe.journal import ProbeJournal
-from hooks.cli.shared.object_client import CommandError
-from hooks.cli.undelete.journal import UndeleteJournal
+from hooks.cli.commands.install.api_key import from_secret, read_offered_key
+from hooks.cli.commands.probe.journal import ProbeJournal
+from hooks.cli.commands.undelete.journal import UndeleteJournal
+from hooks.cli.objects.object_client import CommandError
 from hooks.common.parsing.text import decode_text
 from hooks.common.settings import SettingsWatcher
 from hooks.fakes.aruba_cloud import load_timings

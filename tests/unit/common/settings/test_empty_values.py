@@ -4,7 +4,7 @@ import pytest
 
 from hooks.__main__ import main
 from hooks.aruba.settings import Settings as ArubaSettings
-from hooks.cli.local.stack import load_settings
+from hooks.cli.commands.local.stack import load_settings
 from hooks.component.settings import Settings as ComponentSettings
 from tests.unit.common.settings.test_watched import start_watcher, write_settings
 

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.cli.deploy.verdict import has_failed
+from hooks.cli.components.verdict import has_failed
 from hooks.component.controllers.health_checks import HealthChecker
 from hooks.component.controllers.rollback.remediation import remediate
 from hooks.component.engine.decide.release.operation import RULES_VERSION

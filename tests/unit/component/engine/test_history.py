@@ -4,8 +4,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from hooks.cli.rollback import _select_revision
-from hooks.cli.shared.object_client import CommandError
+from hooks.cli.commands.rollback import _select_revision
+from hooks.cli.objects.object_client import CommandError
 from hooks.component.engine.decide.rollback.history import (
     MAX_SHARED_REVISIONS,
     ManifestDigests,

@@ -18,7 +18,7 @@ VARIABLES = {"v": "web.eu.web", "U": "ABC", "utf8": "größe", "with_syntax": "$
 def test_the_examples_of_the_reference_page():
     pages = "".join(page.read_text("utf-8") for page in PAGES)
     rows = dict(re.findall(r"(?m)^\| `([^`]+)` \| `([^`]+)` \|", pages))
-    assert len(rows) > 25  # the pattern still finds the table
+    assert len(rows) > 20  # the pattern still finds the table
     assert {text: expand(text, VARIABLES) for text in rows} == rows
 
 

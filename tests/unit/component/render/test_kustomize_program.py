@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from hooks.cli.shared.inputs import run_kustomize
+from hooks.cli.checkout.inputs import run_kustomize
 from hooks.common.kustomize_program import STANDALONE_PATH, kubectl_path, kustomize_command, read_error
 from tests.support.pages import REPO_ROOT
 from tests.support.rendering import render_error, render_objects

@@ -1,0 +1,72 @@
+"""Replaces the values that SOPS has encrypted by placeholders, so that the rest can be checked without a key."""
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+
+from hooks.cli.checkout.findings import CheckFinding, Severity
+from hooks.common.parsing.text import normalize_text
+from hooks.component.render.files import LazyFiles, size_of
+
+PLACEHOLDER = "ZW5jcnlwdGVk"
+"""The word `encrypted` in base64, which also fits into the data of a Secret."""
+_BY_TYPE = {"int": "1", "float": "1.0", "bool": "false"}
+_CIPHERTEXT = re.compile(r"""(["']?)ENC\[AES256_GCM,[^\]]*type:(\w+)\]\1""")
+_ENCRYPTED_KIND = re.compile(r"""(?m)^\s*["']?kind["']?:\s*["']?ENC\[""")
+_METADATA = re.compile(r"(?m)^sops:.*\n(?:[ \t-].*\n?|\n)*?(?=^---|^\S|\Z)|^sops_\w+=.*\n?")
+"""What SOPS appends to a YAML document or a dotenv file."""
+_VIOLATION = re.compile(r"(?= - at ')")
+"""Where each item begins in Helm's list of the values that `values.schema.json` refuses."""
+_ALTERNATIVES = re.compile(r"'(anyOf|oneOf|allOf)' failed|validation failed")
+"""The items that follow explain this one, so a placeholder may have caused all of them."""
+
+
+def excuse_placeholders(findings: Iterable[CheckFinding]) -> Iterator[CheckFinding]:
+    """Turns the findings about placeholders into notes, because the real values may be valid.
+
+    Helm reports all violations of a schema in one message. Those about other values remain an error.
+    """
+    for finding in findings:
+        if PLACEHOLDER not in finding.text:
+            yield finding
+            continue
+        heading, *violations = _VIOLATION.split(finding.text)
+        excused = [text for text in violations if PLACEHOLDER in text]
+        certain = [text for text in violations if PLACEHOLDER not in text]
+        yield finding._replace(severity=Severity.UNCHECKED, text="".join((heading, *excused)))
+        if certain and not _ALTERNATIVES.search(finding.text):
+            yield finding._replace(text="".join((heading, *certain)))
+
+
+class MaskedFiles(LazyFiles):
+    def __init__(self, files: Mapping[str, bytes]) -> None:
+        self._files = files
+
+    def size(self, name: str) -> int:
+        return size_of(self._files, name)
+
+    def __getitem__(self, name: str) -> bytes:
+        content = self._files[name]
+        if b"ENC[AES256_GCM," not in content:
+            return content
+        return mask_ciphertext(normalize_text(content)).encode(errors="replace")
+
+    def __contains__(self, name: object) -> bool:
+        return name in self._files
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._files)
+
+    def __len__(self) -> int:
+        return len(self._files)
+
+
+def mask_ciphertext(text: str) -> str:
+    if _ENCRYPTED_KIND.search(text):  # nothing is known about such an object
+        return ""
+    with suppress(ValueError, AttributeError):
+        text = json.dumps({name: value for name, value in json.loads(text).items() if name != "sops"})
+    return _CIPHERTEXT.sub(
+        lambda found: _BY_TYPE.get(found[2], found[1] + PLACEHOLDER + found[1]), _METADATA.sub("", text)
+    )

@@ -1,0 +1,131 @@
+"""Decides what the last word of a command line can become. The metavar of an argument says which names it takes."""
+
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+from argparse import SUPPRESS, Action, ArgumentError, ArgumentParser, Namespace
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from typing import NamedTuple, NoReturn
+
+TIME_LIMIT = 2.0
+"""Seconds for a lookup, including the start of its process."""
+_LOOKUP = "import gc; gc.disable(); from hooks.cli.commands.completion.lookup import main; main(); gc.freeze()"
+"""Collecting garbage would take a sixth of this short process's time."""
+_PLAIN_WORD = re.compile(r"[\w@%+=:,./-]+")
+"""Only such candidates are offered, because a shell may insert them without quotes."""
+_KIND_BY_METAVAR = {"OBJECT": "", "COMPONENT": "component", "BACKUP": "dbaasbackup"}
+"""The kind that a bare name has."""
+
+
+class NameQuery(NamedTuple):
+    """What `lookup` is asked for. The fields from `kubeconfig` on are the options on the command line."""
+
+    subject: str
+    """`CONTEXT`, `NAMESPACE`, `KIND` or `OBJECT`."""
+    word: str = ""
+    kind: str = ""
+    """The kind that a bare name has."""
+    first: str = ""
+    """The first argument, which is a kind in the form `KIND NAME`."""
+    kubeconfig: str = ""
+    context: str = ""
+    local: bool = False
+    namespace: str = ""
+    all_namespaces: bool = False
+
+
+class _QuietParser(ArgumentParser):
+    def error(self, message: str) -> NoReturn:
+        raise ArgumentError(None, message)
+
+
+def print_candidates(candidates: Iterable[str] | None, word: str, *, for_kubectl: bool) -> None:
+    """Prints the candidates that begin with the word. None means that the shell should offer files."""
+    flag, value = _split_option(word)
+    for candidate in candidates or ():
+        if candidate.startswith(value) and _PLAIN_WORD.fullmatch(candidate):
+            print(f"{flag}={candidate}" if flag and not for_kubectl else candidate)
+    if for_kubectl:
+        print(":0" if candidates is None else ":4")  # Cobra's directives: with files, and without them
+
+
+def find_candidates(parser: ArgumentParser, words: Sequence[str], default_kind: str) -> list[str] | None:
+    """Returns the candidates for the last of the words that follow the command, or None for files."""
+    actions = parser._actions  # noqa: SLF001 - argparse has no public list
+    *earlier, word = words
+    flag, word = _split_option(word)
+    previous = flag or "".join(earlier[-1:])
+    action = next((item for item in actions if previous in item.option_strings and item.nargs != 0), None)
+    if flag and action is None:
+        return None
+    if action is None and word.startswith("-"):
+        return [option for item in actions if item.help != SUPPRESS for option in item.option_strings]
+    try:
+        options, arguments = _parse_leniently(actions, earlier)
+    except ArgumentError:
+        return []
+    if (action := action or _next_positional(actions, len(arguments))) is None:
+        return []
+    if action.choices is not None:
+        return [str(choice) for choice in action.choices]
+    scope = {name: value for name in NameQuery._fields[4:] if (value := getattr(options, name, None))}
+    metavar = str(action.metavar or action.dest.upper())
+    if metavar in _KIND_BY_METAVAR:
+        return look_up(
+            NameQuery("OBJECT", word, _KIND_BY_METAVAR[metavar] or default_kind, "".join(arguments[:1]), **scope)
+        )
+    if action.dest == "objects":  # the names after a KIND
+        return look_up(NameQuery("OBJECT", word, arguments[0], **scope))
+    return look_up(NameQuery(metavar, **scope)) if metavar in ("CONTEXT", "NAMESPACE", "KIND") else None
+
+
+def look_up(query: NameQuery) -> list[str]:
+    """Runs `lookup` in a process without a terminal, so that nothing can print an error, ask, or outlast the limit."""
+    with subprocess.Popen(  # noqa: S603 - this program
+        [sys.executable, "-P", "-c", _LOOKUP, json.dumps(query)],
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.DEVNULL,
+        env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)},
+        start_new_session=True,
+    ) as process:
+        try:
+            return process.communicate(timeout=TIME_LIMIT)[0].decode(errors="replace").splitlines()
+        except (subprocess.TimeoutExpired, KeyboardInterrupt):
+            with suppress(OSError):
+                os.killpg(process.pid, signal.SIGKILL)
+            return []
+
+
+def _split_option(word: str) -> tuple[str, str]:
+    """Returns the flag and the value of `--flag=value`, or else no flag and the word."""
+    flag, equals, value = word.partition("=")
+    return (flag, value) if equals and flag.startswith("-") else ("", word)
+
+
+def _parse_leniently(actions: Iterable[Action], words: Sequence[str]) -> tuple[Namespace, list[str]]:
+    """Returns the options as text, and the other arguments. No value is checked, and nothing is required."""
+    parser = _QuietParser(add_help=False)
+    for action in (action for action in actions if action.option_strings):
+        if action.nargs == 0:
+            parser.add_argument(*action.option_strings, dest=action.dest, action="store_true")
+        else:
+            parser.add_argument(*action.option_strings, dest=action.dest, nargs="?", type=_as_the_shell_would)
+    options, others = parser.parse_known_args(words)
+    return options, [word for word in others if not word.startswith("-")]
+
+
+def _as_the_shell_would(value: str) -> str:
+    """A shell passes the words as they were typed."""
+    return os.path.expanduser(os.path.expandvars(value.strip("'\"")))  # noqa: PTH111 - not only for paths
+
+
+def _next_positional(actions: Iterable[Action], count: int) -> Action | None:
+    positionals = (action for action in actions if not action.option_strings)
+    return next(
+        (action for index, action in enumerate(positionals) if index == count or action.nargs in ("*", "+")), None
+    )

@@ -1,0 +1,114 @@
+"""Prints what waits for a consent, as text or as JSON."""
+
+import json
+from argparse import Namespace
+from collections.abc import Iterator, Sequence
+
+from hooks.cli.commands.confirm.losses import Listed
+from hooks.cli.commands.confirm.review import Review
+from hooks.cli.connection.cluster_flags import for_cluster
+from hooks.cli.objects.consents import consent_annotations, keeping_annotations
+from hooks.cli.objects.views import ObjectView, format_state
+from hooks.cli.output.formatting import print_message, wrap_message
+from hooks.common.advice import Advice, Message
+from hooks.common.advice.remedies import CONFIRM
+from hooks.common.kube_types.confirmed_data import Identity
+from hooks.common.kube_types.objects import Raw
+from hooks.common.text import one_line
+from hooks.component.model.remedies import KEEP_OBJECTS
+
+
+def print_waiting(waiting: Sequence[ObjectView], args: Namespace) -> None:
+    if args.output == "json":
+        _print_json([_waiting_as_json(obj) for obj in waiting], None)
+        return
+    for obj in waiting:
+        message = Message(obj.message.cause, (obj.key.advise(CONFIRM),))
+        print(format_state(obj), *wrap_message(for_cluster(message, args)), sep="\n")
+
+
+def print_review(review: Review, args: Namespace) -> None:
+    obj, obstacles = review.waiting, review.losses.obstacles
+    lines = [format_state(obj), *wrap_message(obj.message.cause), *_describe_losses(review)]
+    if obstacles:
+        cause = f"You cannot confirm this yet, because {obstacles.cause}"
+        lines += wrap_message(for_cluster(obstacles.with_cause(cause), args))
+    for advice in obj.message.advice:
+        if consent_annotations(advice):
+            lines += () if obstacles else wrap_message(_describe_consent(advice, review))
+        elif advice.name not in (CONFIRM.name, KEEP_OBJECTS.name) and not keeping_annotations([advice]):
+            lines += wrap_message(for_cluster(Message("", (advice,)), args))
+    if review.keeping and not obj.deleting:
+        lines += wrap_message("If the manifests were removed by mistake, do not answer, but restore them.")
+    if review.keeping and (obstacles or not args.yes):
+        lines += wrap_message("To keep the data and stop managing it, answer keep, or pass --keep.")
+        lines += _format_list("With keep, these resources remain and are still billed:", review.losses.billed)
+    print(*lines, sep="\n", flush=True)
+
+
+def _describe_consent(advice: Advice, review: Review) -> str:
+    """The operator's advice warns of data that may exist. The review has looked for that data."""
+    if _destroys_nothing(review):
+        return "To continue the deletion, confirm."
+    return f"{advice.action.removesuffix('run')}confirm."
+
+
+def _destroys_nothing(review: Review) -> bool:
+    return bool(review.keeping) and not (review.losses.lost or review.losses.obstacles)
+
+
+def _describe_losses(review: Review) -> Iterator[str]:
+    losses = review.losses
+    destroyed = [item for item in losses.lost if not item.kept_resource]
+    endangered = [item for item in losses.lost if item.kept_resource]
+    yield from _format_list("A confirmation destroys this data:", destroyed)
+    yield from _format_list("It keeps these backups, which are still billed, but THEY MAY BE LOST:", endangered)
+    if _destroys_nothing(review):
+        yield "  A confirmation destroys no data."
+    others = [item for item in losses.remaining if item.identity not in {backup.identity for backup in endangered}]
+    if not losses.obstacles:
+        yield from _format_list("After a confirmation, these resources remain and are still billed:", others)
+    for note in losses.notes:
+        yield from wrap_message(note)
+
+
+def _format_list(title: str, items: Sequence[Listed]) -> list[str]:
+    """Each object has one line. Its details come from the cluster, so control characters are removed."""
+    lines = [f"    {one_line(text, len(text))}" for text in map(str, items)]
+    return [f"  {title}", *lines] if lines else []
+
+
+def print_answer(reviews: Sequence[Review], *, keep: bool) -> None:
+    for review in reviews:
+        print_message(f"{'The data is kept' if keep else 'Confirmed'}: {review.waiting.key}")
+
+
+def print_reviews_as_json(reviews: Sequence[Review], answer: str | None) -> None:
+    _print_json([_review_as_json(review) for review in reviews], answer)
+
+
+def _print_json(waiting: list[Raw], answer: str | None) -> None:
+    print(json.dumps({"waiting": waiting, "answer": answer}, indent=2))
+
+
+def _waiting_as_json(obj: ObjectView) -> Raw:
+    return {"kind": obj.key.kind, "namespace": obj.key.namespace, "name": obj.key.name, "message": obj.message.cause}
+
+
+def _review_as_json(review: Review) -> Raw:
+    return _waiting_as_json(review.waiting) | {
+        "canKeep": bool(review.keeping),
+        "obstacle": review.losses.obstacles.cause or None,
+        "losses": [_loss_as_json(item) for item in review.losses.lost],
+        "remains": [_identity_as_json(item.identity) for item in review.losses.remaining],
+        "keeps": [_identity_as_json(item.identity) for item in review.losses.billed] if review.keeping else [],
+    }
+
+
+def _loss_as_json(item: Listed) -> Raw:
+    details = {"uid": item.identity.uid, "certain": item.is_certain, "detail": item.detail}
+    return _identity_as_json(item.identity) | details
+
+
+def _identity_as_json(identity: Identity) -> Raw:
+    return {"kind": identity.kind, "namespace": identity.namespace, "name": identity.name}

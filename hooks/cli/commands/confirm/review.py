@@ -1,0 +1,166 @@
+"""Works out what an object waits for, which annotations answer that, and what a confirmation would destroy."""
+
+from collections.abc import Container, Iterable, Sequence
+from typing import NamedTuple
+
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
+from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, INSTALLATION
+from hooks.cli.commands.confirm.cloud import find_cloud_losses
+from hooks.cli.commands.confirm.component import find_component_losses, is_unlisted_token
+from hooks.cli.commands.confirm.losses import Losses
+from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.consents import Annotation, consent_annotations, keeping_annotations
+from hooks.cli.objects.object_client import CommandError
+from hooks.cli.objects.views import ObjectKey, ObjectView, component_key
+from hooks.cli.remedies import EXPLAIN
+from hooks.common.advice import Message
+from hooks.common.kube_types.confirmed_data import LIMITS_ALLOW_DELETE, ConfirmedData
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.tool_keys import CONFIRMED_DATA, DELETION_CONFIRMED
+from hooks.component.model.advisor import split_tokens
+from hooks.component.model.names import CONFIRM
+from hooks.component.model.policies import DeletePolicy
+from hooks.component.model.remedies import KEEP_OBJECTS
+
+MAX_LIST_LENGTH = 100_000
+"""Characters of a consent with its list. Kubernetes allows 256 KiB for all annotations of an object."""
+
+
+class Change(NamedTuple):
+    """A merge patch of one object."""
+
+    target: ObjectView
+    patch: Raw
+
+    @property
+    def annotations(self) -> dict[str, str]:
+        return dict(self.patch["metadata"].get("annotations", {}))
+
+
+class Review(NamedTuple):
+    """What one object waits for."""
+
+    waiting: ObjectView
+    consents: Sequence[Change]
+    keeping: Sequence[Change]
+    """The changes that keep the data instead. There are none if no deletion is waiting."""
+    losses: Losses
+
+    def is_same(self, other: "Review") -> bool:
+        """Whether an answer to the other review has the same effect."""
+        return self._effect() == other._effect()  # noqa: SLF001 - an instance of this class
+
+    def _effect(self) -> tuple[object, ...]:
+        return tuple((change.target.uid, change.patch) for change in (*self.consents, *self.keeping))
+
+
+async def review_object(reader: CachedReader, obj: ObjectView) -> Review:
+    """Raises `CommandError` if the object needs no consent, or if its losses cannot be found."""
+    annotations = [annotation for advice in obj.message.advice for annotation in consent_annotations(advice)]
+    if not annotations:
+        state = f". {obj.message.cause}" if obj.deleting and obj.message.cause else ""
+        raise CommandError(f"{obj.key} does not wait for a confirmation{state}", obj.key.advise(EXPLAIN))
+    answers = [await _limit_consent(reader, obj, change) for change in await _as_changes(reader, annotations)]
+    if obj.deleting and not obj.key.is_component and all(change.target.uid != obj.uid for change, _ in answers):
+        answers.append(await _confirm_blocked_deletion(reader, obj))
+    losses = Losses.join([found for _, found in answers])
+    copies = await _as_changes(reader, map(_allow_deletion, losses.copies))
+    consents = [*(change for change, _ in answers), *copies]
+    keeping = list(map(_with_earlier_list, await _as_changes(reader, keeping_annotations(obj.message.advice))))
+    if keeping and not obj.key.is_component:  # the copies were deleted together with the data, and would go on waiting
+        keeping += (Change(copy.target, _annotation_patch({DELETE_POLICY: "orphan"})) for copy in copies)
+    if any(advice.name == KEEP_OBJECTS.name for advice in obj.message.advice):
+        keeping.append(Change(obj, {"metadata": {}, "spec": {"deletePolicy": DeletePolicy.ORPHAN}}))
+    return Review(obj, consents, keeping, losses)
+
+
+async def _limit_consent(reader: CachedReader, waiting: ObjectView, change: Change) -> tuple[Change, Losses]:
+    """Returns the change together with the list of what it destroys, and those losses."""
+    target, annotations = change.target, change.annotations
+    if CONFIRM in annotations:
+        tokens = split_tokens(annotations[CONFIRM])
+        losses = await find_component_losses(reader, target, tokens)
+        annotations[CONFIRM] = _limit_tokens(target, tokens, losses.confirmed_data)
+    elif ALLOW_DELETE in annotations or (INSTALLATION in annotations and target.deleting):
+        is_plain = waiting.reason == CONFIRMATION_REQUIRED
+        if is_plain:  # allow-delete would also override the guards that object only later, such as for a new backup
+            annotations = {DELETION_CONFIRMED: target.uid}
+        losses = await find_cloud_losses(reader, target, annotations, waits_for_users=target.uid == waiting.uid)
+        annotations[CONFIRMED_DATA] = _limit_cloud_consent(target, annotations, losses.confirmed_data)
+    else:
+        return change, Losses()
+    if sum(map(len, annotations.values())) > MAX_LIST_LENGTH:
+        raise CommandError(
+            f"nothing was confirmed, because the names of the data of {target.key} are longer than "
+            f"{MAX_LIST_LENGTH:,} characters. Delete it in several parts"
+        )
+    return Change(target, _annotation_patch(annotations)), losses
+
+
+async def _confirm_blocked_deletion(reader: CachedReader, obj: ObjectView) -> tuple[Change, Losses]:
+    """An answer on another object lets this deletion continue, so the list must have its data too."""
+    annotations = {DELETION_CONFIRMED: obj.uid}
+    losses = await find_cloud_losses(reader, obj, annotations, waits_for_users=False)
+    annotations[CONFIRMED_DATA] = _limit_cloud_consent(obj, annotations, losses.confirmed_data)
+    return Change(obj, _annotation_patch(annotations)), losses._replace(obstacles=Message())
+
+
+def _limit_tokens(component: ObjectView, tokens: Sequence[str], shown: ConfirmedData) -> str:
+    """Returns the value of `confirm`. A further question about the same deletion adds to the earlier list."""
+    earlier = split_tokens(component.annotations.get(CONFIRM, ""))
+    consents = [token for token in tokens if not is_unlisted_token(token)]
+    if component.deleting or not set(earlier).isdisjoint(consents):
+        shown = shown.union(ConfirmedData.find(earlier))
+    return ",".join([*consents, shown.word])
+
+
+def _limit_cloud_consent(target: ObjectView, annotations: Container[str], shown: ConfirmedData) -> str:
+    """Returns the value of `confirmed-data`."""
+    if ALLOW_DELETE in annotations:
+        shown = shown.union(ConfirmedData(frozenset({LIMITS_ALLOW_DELETE})))
+    return shown.union(ConfirmedData.of_object(target.annotations, target.uid)).as_annotation(target.uid)
+
+
+def _with_earlier_list(keeping: Change) -> Change:
+    """The answer `keep` repeats the tokens of earlier confirmations, which must remain limited."""
+    annotations = keeping.annotations
+    earlier = ConfirmedData.find(split_tokens(keeping.target.annotations.get(CONFIRM, "")))
+    if CONFIRM not in annotations or earlier is None:
+        return keeping
+    return Change(keeping.target, _annotation_patch({CONFIRM: f"{annotations[CONFIRM]},{earlier.word}"}))
+
+
+def _allow_deletion(key: ObjectKey) -> Annotation:
+    return Annotation(f"{key.kind.lower()}.{key.group}", key.namespace, key.name, ALLOW_DELETE, key.name)
+
+
+async def _as_changes(reader: CachedReader, annotations: Iterable[Annotation]) -> list[Change]:
+    """Groups the annotations by their object. The tokens of several steps of a Component share one annotation."""
+    by_object: dict[ObjectKey, dict[str, str]] = {}
+    for annotation in annotations:
+        values = by_object.setdefault(_object_key(reader, annotation), {})
+        earlier = split_tokens(values.get(CONFIRM, "")) if annotation.key == CONFIRM else []
+        values[annotation.key] = ",".join(dict.fromkeys([*earlier, *annotation.value.split(",")]))
+    changes = []
+    for key, values in by_object.items():
+        target = await reader.objects.get(key)
+        if target is None:
+            raise CommandError(f"{key} no longer exists. Run the command again")
+        changes.append(Change(target, _annotation_patch(values)))
+    return changes
+
+
+def _annotation_patch(annotations: dict[str, str]) -> Raw:
+    return {"metadata": {"annotations": annotations}}
+
+
+def _object_key(reader: CachedReader, annotation: Annotation) -> ObjectKey:
+    namespace, name = annotation.namespace, annotation.name
+    candidates = [
+        component_key(namespace, name),
+        *(ObjectKey(str(kind), namespace, name) for kind in reader.objects.catalog),
+    ]
+    for key in candidates:
+        if annotation.resource == f"{key.kind.lower()}.{key.group}":
+            return key
+    raise CommandError(f"this command cannot annotate {annotation.resource}/{name}: run the command that `why` prints")

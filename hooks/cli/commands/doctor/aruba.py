@@ -1,0 +1,60 @@
+"""The checks of the Aruba operator."""
+
+from collections.abc import AsyncIterator
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.manifests import crds
+from hooks.aruba.names import operator_names
+from hooks.cli.commands.doctor.aruba_objects import check_go_operator, check_objects
+from hooks.cli.commands.doctor.aruba_settings import check_aruba_settings
+from hooks.cli.commands.doctor.expected import ExpectedManifests
+from hooks.cli.commands.doctor.installation import check_installation
+from hooks.cli.commands.doctor.kind_groups import check_kind_groups, find_enabled_kinds
+from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.inspection.finding import Finding, skip
+from hooks.cli.inspection.permissions import permissions_in
+from hooks.cli.installation.operators import ARUBA
+from hooks.cli.installation.setup import InstallMethod
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.manifests import metacontroller_rbac, webhooks_rbac
+
+
+async def serves_kinds(cluster: ApiClient) -> bool:
+    return bool(dig(await cluster.get(ARUBA_API), "resources"))
+
+
+def current_crds() -> list[Raw]:
+    return crds(discover())
+
+
+async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]:
+    """Runs all checks. `http` sends requests to URLs outside the cluster's API."""
+    all_kinds = discover()
+    catalog = await find_enabled_kinds(cluster, all_kinds)
+    names = operator_names(catalog)
+    expected = ExpectedManifests(ARUBA, names, crds(catalog), catalog.groups)
+    findings, operator = await check_installation(cluster, http, expected, namespace)
+    for finding in findings:
+        yield finding
+    if operator is None:
+        return
+    for finding in await operator.check_rbac(
+        cluster, permissions_in(webhooks_rbac(names)), permissions_in(metacontroller_rbac(names))
+    ):
+        yield finding
+    async for finding in check_kind_groups(cluster, all_kinds, catalog.groups, operator):
+        yield finding
+    if operator.setup.method is InstallMethod.LOCAL and operator.workload is None:
+        yield skip("settings not checked: local mode uses its own settings")
+    else:
+        for finding in await check_aruba_settings(cluster, http, operator.namespace, operator.setup, operator.peers):
+            yield finding
+    objects = await check_objects(cluster, catalog)
+    go_findings = check_go_operator(operator.workloads, objects.with_go_finalizer, operator.controllers.base_urls)
+    for finding in (
+        *go_findings,
+        *operator.explain_progress(objects.findings),
+        *operator.check_rate_limits(objects.counts),
+    ):
+        yield finding

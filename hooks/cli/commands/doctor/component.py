@@ -1,0 +1,158 @@
+"""The checks of `doctor` for the Component operator."""
+
+from base64 import b64decode
+from collections.abc import AsyncIterator, Iterator
+
+from hooks.cli.commands.doctor.component_objects import check_components, check_sap_operator
+from hooks.cli.commands.doctor.expected import ExpectedManifests
+from hooks.cli.commands.doctor.installation import InstalledOperator, check_installation
+from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.inspection.component_settings import check_settings
+from hooks.cli.inspection.finding import Finding, fail, not_checked, ok, warn
+from hooks.cli.inspection.flux_access import check_flux_access
+from hooks.cli.inspection.permissions import Permission, check_permissions, permissions_in, review_access
+from hooks.cli.inspection.teams import check_teams
+from hooks.cli.installation.operators import COMPONENT
+from hooks.cli.installation.setup import OperatorSetup, Step
+from hooks.cli.installation.setup.steps import as_list
+from hooks.common.http import AsyncClient
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.engine.observe.concurrency import run_concurrently
+from hooks.component.manifests import crds as current_crds
+from hooks.component.manifests.rbac import metacontroller_watch_rbac, narrow_rules
+from hooks.component.model.names import API_VERSION, OBJECT_NAME
+from hooks.component.names import KEY_SECRET, operator_names
+from hooks.component.settings import Settings
+
+
+async def serves_kinds(cluster: ApiClient) -> bool:
+    """Other operators of SAP have kinds in the same API group."""
+    resources = dig(await cluster.get(f"/apis/{API_VERSION}"), "resources") or ()
+    return any(dig(resource, "kind") == "Component" for resource in resources)
+
+
+async def check_operator(cluster: ApiClient, http: AsyncClient, namespace: str = "") -> AsyncIterator[Finding]:
+    """Runs all checks. `http` sends requests to URLs outside the cluster's API."""
+    expected = ExpectedManifests(COMPONENT, operator_names(), current_crds())
+    findings, installed = await check_installation(cluster, http, expected, namespace)
+    for finding in findings:
+        yield finding
+    if installed is None:
+        return
+    loaded, findings = await check_settings(cluster, installed.setup)
+    settings = loaded or Settings(namespace=installed.namespace)
+    with cluster.progress.display():
+        listed = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
+    items = listed if isinstance(listed, list) else []
+    findings += await _check_own_permissions(cluster, installed, settings)
+    if installed.account:
+        findings += await check_flux_access(cluster, installed.workloads, installed.workload)
+        findings += await _check_impersonation(
+            cluster, installed.account, items, settings.default_service_account, installed.setup
+        )
+        if loaded:
+            findings += await check_teams(cluster, loaded, installed.account, items, installed.setup)
+        if loaded and not loaded.default_service_account:
+            findings += await _check_without_default_account(cluster, installed.account, items)
+    is_key_used = isinstance(listed, KubeFailure) or any(dig(item, "status", "keyFingerprint") for item in items)
+    findings.append(await _check_random_key(cluster, settings.namespace, is_unused=not is_key_used))
+    is_managing = bool(installed.controllers.base_urls) and settings.mode == "manage"
+    findings += check_sap_operator(installed.workloads, items, is_managing)
+    if isinstance(listed, KubeFailure):
+        findings.append(not_checked("Components", listed))
+    else:
+        findings += installed.explain_progress(check_components(items, cluster.now()))
+    for finding in (*findings, *installed.check_rate_limits({"Component": len(items)})):
+        yield finding
+
+
+async def _check_own_permissions(cluster: ApiClient, installed: InstalledOperator, settings: Settings) -> list[Finding]:
+    """Checks the minimal permissions of the webhooks, and that Metacontroller may watch what they ask for."""
+    names = installed.expected.names
+    rules = narrow_rules(names)
+    key_role = {"rules": rules["key"], "metadata": {"namespace": settings.namespace}}
+    roles: list[Raw] = [{"rules": rules["cluster"]}, key_role]
+    watch_rbac = metacontroller_watch_rbac(names)
+    findings = await installed.check_rbac(cluster, permissions_in(roles), permissions_in(watch_rbac))
+    if (metacontroller := installed.metacontroller.workload) and settings.watched:
+        account = (metacontroller.namespace, metacontroller.account)
+        subject = "Metacontroller (for the setting watched)"
+        fix = "add them to its ClusterRole, or remove the kinds from watched. Until then, no Component is reconciled"
+        findings += await check_permissions(cluster, subject, account, list(_watch_permissions(settings)), fix)
+    return findings
+
+
+def _watch_permissions(settings: Settings) -> Iterator[Permission]:
+    for name in settings.watched:
+        plural, _, group = name.partition(".")
+        yield from (Permission(group, plural, verb) for verb in ("list", "watch"))
+
+
+async def _check_impersonation(
+    cluster: ApiClient, account: tuple[str, str], items: list[Raw], default: str, setup: OperatorSetup
+) -> list[Finding]:
+    """Checks the ServiceAccounts that Components use in this cluster."""
+    leaving = await _find_deleting_namespaces(cluster, items)  # nobody can create an account or a role there
+    local = [item for item in items if not dig(item, "spec", "kubeConfig") and meta(item)["namespace"] not in leaving]
+    used = {(meta(item)["namespace"], dig(item, "spec", "serviceAccountName") or default) for item in local}
+    accounts = sorted(item for item in used if OBJECT_NAME.fullmatch(item[1]))
+    if not accounts:
+        return []
+    required = [Permission("", "serviceaccounts", "impersonate", name, namespace) for namespace, name in accounts]
+    fix = _allow_namespaces(setup, sorted({namespace for namespace, _ in accounts}))
+    findings = await check_permissions(cluster, "the operator (for impersonation)", account, required, fix)
+    path = "/api/v1/namespaces/{}/serviceaccounts/{}"
+    live = await run_concurrently(cluster.get(path.format(*item)) for item in accounts)
+    if absent := ["/".join(item) for item, raw in zip(accounts, live, strict=True) if raw is None]:
+        message = f"Components use ServiceAccounts that do not exist: {list_first(absent)}"
+        findings.append(warn(message, "create them with their roles, or correct spec.serviceAccountName"))
+    return findings
+
+
+async def _find_deleting_namespaces(cluster: ApiClient, components: list[Raw]) -> set[str]:
+    names = sorted({meta(item)["namespace"] for item in components if meta(item).get("deletionTimestamp")})
+    live = await run_concurrently(cluster.get(f"/api/v1/namespaces/{name}") for name in names)
+    return {name for name, raw in zip(names, live, strict=True) if dig(raw, "metadata", "deletionTimestamp")}
+
+
+def _allow_namespaces(setup: OperatorSetup, used: list[str]) -> Step:
+    """Returns the step that lets the operator act in Namespaces. The value is a list, so it must repeat the others."""
+    if setup.release is None:
+        return (
+            "if these Namespaces may have Components, add them to rbac.namespaces of the chart, or bind its role there"
+        )
+    allowed = dig(setup.release.values, "rbac", "namespaces") or []
+    if not allowed or not (added := [name for name in used if name not in allowed]):
+        return setup.restore_roles()
+    return setup.change(
+        f"To allow Components in {', '.join(added)}", {"rbac.namespaces": as_list([*allowed, *added])}, ""
+    )
+
+
+async def _check_without_default_account(
+    cluster: ApiClient, account: tuple[str, str], items: list[Raw]
+) -> list[Finding]:
+    """Names the Components that get the permissions of an operator which is no administrator."""
+    identity_fields = ("serviceAccountName", "kubeConfig")
+    no_account = [path_name(item) for item in items if not any(dig(item, "spec", field) for field in identity_fields)]
+    if not no_account or await review_access(cluster, account, Permission("*", "*", "*")) is not False:
+        return []
+    text = f"Components without a ServiceAccount have only the operator's limited permissions: {list_first(no_account)}"
+    return [warn(text, "set default-service-account (docs/operate/teams-components.md)")]
+
+
+async def _check_random_key(cluster: ApiClient, namespace: str, *, is_unused: bool) -> Finding:
+    name = f"Secret {namespace}/{KEY_SECRET}"
+    raw = await cluster.get(f"/api/v1/namespaces/{namespace}/secrets/{KEY_SECRET}")
+    if isinstance(raw, KubeFailure):
+        return not_checked(name, raw)
+    if raw is None and is_unused:
+        return ok(f"{name} is created when a template first uses a random function")
+    if raw is None:
+        fix = "if a template has used a random function, restore the Secret: its Component is blocked until then"
+        return warn(f"{name} with the key for random functions does not exist", fix)
+    if len(b64decode(dig(raw, "data", "key") or "")) < 32:
+        return fail(f"{name} has fewer than 32 bytes in data.key", "restore it from a backup")
+    return ok(f"{name} has the key for random functions")

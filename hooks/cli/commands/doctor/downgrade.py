@@ -1,0 +1,97 @@
+"""Checks whether an older version could read the objects, by the schemas of its CRDs, and whether any is waiting."""
+
+from collections.abc import AsyncIterator, Iterator, Sequence
+from typing import Any
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.catalog import Catalog
+from hooks.cli.commands.doctor.downgrade_hooks import check_repeated_hooks, runs_hooks_as_waves
+from hooks.cli.commands.doctor.downgrade_releases import check_stored_releases, lacks_stored_releases
+from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.inspection.finding import Finding, fail, not_checked, ok
+from hooks.cli.inspection.protections import find_unpruned_data
+from hooks.cli.objects.consents import is_waiting
+from hooks.cli.objects.views import ObjectKey, parse_object
+from hooks.common.advice.remedies import CONFIRM
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+
+
+def shares_any_crd(crds: Sequence[Raw], older: Sequence[Raw]) -> bool:
+    """Whether the older files have any CRD of this operator."""
+    return any(crd["metadata"]["name"] in _crds_by_name(older) for crd in crds)
+
+
+async def check_downgrade(cluster: ApiClient, crds: Sequence[Raw], older: Sequence[Raw]) -> AsyncIterator[Finding]:
+    """Yields a failure for each object that the older version does not know or would misread."""
+    older_by_name = _crds_by_name(older)
+    if not shares_any_crd(crds, older):
+        yield fail("--back-to has no CRD of this operator", "specify the checkout of the older version")
+        return
+    findings: list[Finding] = []
+    catalog = discover()
+    for crd in crds:
+        spec, old = crd["spec"], older_by_name.get(crd["metadata"]["name"])
+        kind = spec["names"]["kind"]
+        path = f"/apis/{spec['group']}/{spec['versions'][0]['name']}/{spec['names']['plural']}"
+        with cluster.progress.display():
+            items = await cluster.list_items(path)
+        if isinstance(items, KubeFailure):
+            findings.append(not_checked(f"{kind} objects", items))
+            continue
+        findings += (finding for item in items or () for finding in _check_object(item, crd, old, catalog))
+        if old and runs_hooks_as_waves(old):
+            findings += [finding async for finding in check_repeated_hooks(cluster, items or ())]
+        if old and lacks_stored_releases(old):
+            findings += [finding async for finding in check_stored_releases(cluster, items or ())]
+    for finding in findings or [ok("the older version can read all objects")]:
+        yield finding
+
+
+def _check_object(item: Raw, crd: Raw, old: Raw | None, catalog: Catalog) -> Iterator[Finding]:
+    key = ObjectKey(crd["spec"]["names"]["kind"], meta(item)["namespace"], meta(item)["name"], crd["spec"]["group"])
+    if (key.is_component or catalog.get(key.kind)) and is_waiting(parse_object(catalog, key, item)):
+        yield fail(f"{key} waits for a confirmation, which the older version may skip", key.advise(CONFIRM))
+    elif key.is_component and (pending := list_first(list(map(str, find_unpruned_data(item))))):
+        fix = "wait until the Component has pruned them or handed them over, or restore their manifests"
+        yield fail(f"{key} still keeps removed objects, which the older version may delete at once: {pending}", fix)
+    if old is None:
+        fix = "release or delete it first: the older version neither manages nor protects it"
+        yield fail(f"the older version does not know {key}", fix)
+    elif errors := list(_find_incompatibilities(item.get("spec"), _spec_schema(crd), _spec_schema(old), "spec")):
+        yield fail(f"{key}: in the older version, {'; '.join(errors)}", "change the object before you downgrade")
+
+
+def _crds_by_name(files: Sequence[Raw]) -> dict[str, Raw]:
+    return {dig(crd, "metadata", "name"): crd for crd in files if crd.get("kind") == "CustomResourceDefinition"}
+
+
+def _spec_schema(crd: Raw) -> Any:
+    return dig(crd, "spec", "versions", 0, "schema", "openAPIV3Schema", "properties", "spec")
+
+
+def _find_incompatibilities(value: Any, schema: Any, old: Any, path: str) -> Iterator[str]:
+    """Yields what the old schema rejects or ignores. A new field is accepted while it has its default value."""
+    if isinstance(value, list):
+        for index, item in enumerate(value):
+            yield from _find_incompatibilities(item, dig(schema, "items"), dig(old, "items"), f"{path}[{index}]")
+    elif isinstance(value, dict):
+        fields = dig(old, "properties") or {}
+        required = dig(old, "required") or ()
+        missing = (name for name in required if name not in value and dig(fields, name, "default") is None)
+        yield from (f"{path}.{name} is required" for name in missing)
+        for name, item in value.items() if fields else ():
+            if name in fields:
+                field_schema = dig(schema, "properties", name)
+                yield from _find_incompatibilities(item, field_schema, fields[name], f"{path}.{name}")
+            elif item != dig(schema, "properties", name, "default"):
+                yield f"{path}.{name} is unknown"
+    elif dig(old, "type") == "string" and not isinstance(value, str):
+        yield f"{path} must be a string"
+    elif value not in (dig(old, "enum") or [value]) or _is_below(value, dig(old, "minimum")):
+        yield f"{path} cannot be {value!r}"
+
+
+def _is_below(value: Any, minimum: float | None) -> bool:
+    return minimum is not None and isinstance(value, int | float) and value < minimum

@@ -1,0 +1,83 @@
+"""Checks that CRDs, CompositeControllers and the setting `kind-groups` agree on the groups of kinds."""
+
+from collections.abc import AsyncIterator, Iterator
+
+from hooks.aruba.manifests.secrets import POLICY
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.groups import parse_groups
+from hooks.aruba.model.marks import SECRETS_ROLE
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.commands.doctor.installation import InstalledOperator
+from hooks.cli.connection.cluster import METACONTROLLER_API, ApiClient
+from hooks.cli.inspection.finding import Finding, fail, merge_by_fix, not_checked, ok, warn
+from hooks.cli.inspection.settings_sources import read_sources
+from hooks.cli.installation.setup import OperatorSetup
+from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import KubeFailure
+
+SECRET_ACCESS_OBJECTS = (
+    ("ClusterRole", "rbac.authorization.k8s.io/v1/clusterroles", SECRETS_ROLE),
+    ("admission policy", "admissionregistration.k8s.io/v1/validatingadmissionpolicies", POLICY),
+    ("admission policy binding", "admissionregistration.k8s.io/v1/validatingadmissionpolicybindings", POLICY),
+)
+
+
+async def find_enabled_kinds(cluster: ApiClient, catalog: Catalog) -> Catalog:
+    """Returns the kinds of the groups that have a CompositeController or, if none can be listed, a CRD."""
+    found = await cluster.list_items(f"{METACONTROLLER_API}/compositecontrollers")
+    if not isinstance(found, list):
+        return await cluster.served_kinds(catalog)
+    controller_names = {dig(item, "metadata", "name") for item in found}
+    return catalog.only({kind.group for kind in catalog if f"{kind.names.plural}.{GROUP}" in controller_names})
+
+
+async def check_kind_groups(
+    cluster: ApiClient, catalog: Catalog, enabled_groups: tuple[str, ...], installed: InstalledOperator
+) -> AsyncIterator[Finding]:
+    """Reports groups that are enabled in only some places. `enabled_groups` are those with CompositeControllers."""
+    setting = await _read_groups_setting(cluster, installed)
+    disabled = [kind for kind in await cluster.served_kinds(catalog) if kind.group and kind.group not in enabled_groups]
+    in_use = {catalog[kind].group for kind, items in (await cluster.list_kinds(disabled)).items() if dig(items, 0)}
+    setup = installed.setup
+    for group in catalog.groups:
+        if group in enabled_groups and setting is not None and group not in setting:
+            text = f"the group {group} has CompositeControllers, but the operator does not serve it"
+        elif group not in enabled_groups and group in (setting or ()):
+            text = f"the setting kind-groups includes {group}, but the group has no CompositeControllers"
+        elif group in in_use:
+            text = f"the group {group} is disabled, so its objects are not reconciled"
+        else:
+            text = ""
+        if text:
+            yield fail(text, *setup.enable_group(group))
+        elif group in enabled_groups:
+            yield ok(f"the group {group} is enabled")
+    if enabled_groups and installed.workload is not None:
+        for finding in await _check_secret_access(cluster, setup):
+            yield finding
+
+
+async def _check_secret_access(cluster: ApiClient, setup: OperatorSetup) -> Iterator[Finding]:
+    values, edit = {"admission.connectionSecrets.enabled": "true"}, "add the resource metacontroller/secrets"
+    problems = {}
+    for text, path, name in SECRET_ACCESS_OBJECTS:
+        live, title = await cluster.get(f"/apis/{path}/{name}"), f"{text} {name}"
+        if isinstance(live, KubeFailure):
+            problems[title] = not_checked(title, live)
+        elif live is None:
+            fix = setup.change("To install it", values, edit)
+            problems[title] = warn(f"the {title} for connection Secrets is missing", fix)
+    return merge_by_fix(problems)
+
+
+async def _read_groups_setting(cluster: ApiClient, installed: InstalledOperator) -> tuple[str, ...] | None:
+    """Returns the setting `kind-groups`, or None if it is unknown. The check of the settings reports why."""
+    if installed.workload is None:
+        return None
+    sources, problems = await read_sources(cluster, installed.namespace, installed.workload)
+    if sources is None or "kind-groups" in sources.unreadable or (problems and not sources.value("kind-groups")):
+        return None
+    try:
+        return parse_groups(sources.value("kind-groups"))
+    except ValueError:
+        return None

@@ -1,0 +1,114 @@
+"""Reads Flux's objects from a cluster, with all that their translation needs."""
+
+from __future__ import annotations
+
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.finding import Level
+from hooks.cli.inspection.flux_access import check_flux_access
+from hooks.cli.installation import operators
+from hooks.cli.installation.setup import find_setup
+from hooks.cli.installation.setup.detection import find_webhooks_workload
+from hooks.cli.installation.workloads import list_workloads
+from hooks.cli.output.formatting import print_stderr
+from hooks.common.advice import Message
+from hooks.common.kube_types.api_resources import ApiResource, ApiResources
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.importing.conversions import optional_references
+from hooks.component.importing.flux_setup import ALERT, ARTIFACT_GENERATOR, IMAGE_AUTOMATION, RECEIVER, FluxSetup
+from hooks.component.model.flux import APPLIED_KINDS, KUSTOMIZATION, FluxObject
+from hooks.component.model.names import OWNER_ID
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Key
+from hooks.component.sources import flux as sources
+from hooks.component.sources.secrets import KINDS
+from hooks.kube.transport import path_of
+
+_DEPLOYMENT = "apps", "Deployment"
+_CONTROLLERS = f"app.kubernetes.io/component in ({','.join(kind.controller for kind in APPLIED_KINDS.values())})"
+_NEEDED = (*APPLIED_KINDS, (COMPONENT.group, COMPONENT.kind))
+_HELPFUL = (_DEPLOYMENT, ARTIFACT_GENERATOR, (sources.GROUP, "OCIRepository"), (sources.GROUP, "HelmChart"))
+_ONLY_FOR_NOTES = {
+    ALERT: "check yourself whether one selects an object that you switch",
+    RECEIVER: "check yourself whether one selects an object that you switch",
+    IMAGE_AUTOMATION: "check yourself whether your manifests have $imagepolicy markers, which the Components lack",
+}
+"""The kinds without which the import continues, and what the user must then do."""
+_AT_RISK = {
+    _DEPLOYMENT: "the Components lack the --default-service-account of Flux's controllers",
+    **dict.fromkeys(APPLIED_KINDS, "objects in other namespaces may depend on those that you switch"),
+}
+"""What a user must check who cannot list a kind in all Namespaces."""
+
+
+async def read_cluster(cluster: ApiClient, namespace: str) -> FluxSetup | str:
+    """Returns the setup, or why it cannot be read. Objects outside `namespace` matter as dependents and parents."""
+    if isinstance(objects := await _list_all(cluster, namespace), str):
+        return objects
+    applied = {key: raw for key, raw in objects.items() if key[:2] in APPLIED_KINDS}
+    parents = {key: parent for key, raw in applied.items() if (parent := _parent_of(raw))}
+    optional = {key for raw in applied.values() for key in optional_references(FluxObject(raw))}
+    absent = [key for key in optional if namespace in ("", key.namespace) and await _is_absent(cluster, key)]
+    return FluxSetup(objects, parents, frozenset(absent))
+
+
+async def check_downloads(cluster: ApiClient) -> list[Message]:
+    """Returns why the operator may be unable to download the sources, which would show only after Flux is suspended."""
+    setup = await find_setup(cluster, operators.COMPONENT)
+    workloads = await list_workloads(cluster)
+    operator = find_webhooks_workload(workloads, setup) if isinstance(workloads, list) else None
+    findings = await check_flux_access(cluster, workloads, operator)
+    return [finding.message for finding in findings if finding.level is Level.WARN]
+
+
+async def _list_all(cluster: ApiClient, namespace: str) -> dict[Key, Raw] | str:
+    resources = await cluster.discover_resources()
+    if isinstance(resources, KubeFailure):
+        return f"cannot read the cluster: {resources.text}"
+    objects: dict[Key, Raw] = {}
+    for kind in (*_NEEDED, *_HELPFUL):
+        resource = resources.find(*kind)
+        if resource is None and kind[0] in resources.unavailable:
+            return f"the API group {kind[0]} is down: repair it, and run the command again"
+        listed = await _list(cluster, resource, "") if resource else []
+        if resource and namespace and isinstance(listed, KubeFailure) and listed.code == 403:
+            if kind in _AT_RISK:
+                print_stderr("import", f"warning: you may not list all {resource.plural}, so {_AT_RISK[kind]}")
+            listed = await _list(cluster, resource, namespace)
+        if isinstance(listed, KubeFailure) and (kind in _NEEDED or not namespace or listed.code != 403):
+            return f"cannot list the objects of the kind {kind[1]}: {listed.text}"
+        objects |= {} if isinstance(listed, KubeFailure) else {Key.of(raw): raw for raw in listed}
+    return objects | await _list_for_notes(cluster, resources, namespace)
+
+
+async def _list_for_notes(cluster: ApiClient, resources: ApiResources, namespace: str) -> dict[Key, Raw]:
+    objects: dict[Key, Raw] = {}
+    for kind, step in _ONLY_FOR_NOTES.items():
+        resource = resources.find(*kind)
+        listed = await _list(cluster, resource, "") if resource else []
+        if isinstance(listed, KubeFailure) or kind[0] in resources.unavailable:
+            print_stderr("import", f"warning: cannot list all objects of the kind {kind[1]}: {step}")
+        if resource and namespace and isinstance(listed, KubeFailure):
+            listed = await _list(cluster, resource, namespace)
+        if not isinstance(listed, KubeFailure):
+            objects |= {Key.of(raw): raw for raw in listed}
+    return objects
+
+
+def _parent_of(live: Raw) -> Key | None:
+    """Returns the Kustomization that applies an object, also if a Component with its name has replaced it."""
+    match (live["metadata"].get("annotations") or {}).get(OWNER_ID, "").split("/"):
+        case [_, namespace, name]:
+            return KUSTOMIZATION.applier_of(live) or Key(KUSTOMIZATION.group, KUSTOMIZATION.kind, namespace, name)
+    return KUSTOMIZATION.applier_of(live)
+
+
+async def _list(cluster: ApiClient, resource: ApiResource, namespace: str) -> list[Raw] | KubeFailure:
+    selector = _CONTROLLERS if (resource.group, resource.kind) == _DEPLOYMENT else ""
+    found = await cluster.list_items(path_of(f"/apis/{resource.api_version}", resource.plural, namespace), selector)
+    head = {"apiVersion": resource.api_version, "kind": resource.kind}
+    return found if isinstance(found, KubeFailure) else [head | raw for raw in found or ()]
+
+
+async def _is_absent(cluster: ApiClient, key: Key) -> bool:
+    return await cluster.get(path_of("/api/v1", KINDS[key.kind].plural, key.namespace, key.name)) is None

@@ -1,0 +1,146 @@
+"""Compares the restrictions before and after an installation, for both operators together."""
+
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple, Self
+
+from hooks.aruba.model.phases import GROUP as CLOUD_GROUP
+from hooks.cli.commands.install import team_namespaces
+from hooks.cli.commands.install.stopped import StopsObjectsError
+from hooks.cli.commands.install.stopped_cloud_access import find_components_without_cloud_role
+from hooks.cli.commands.install.stopped_components import (
+    Restriction,
+    find_components_in_removed_namespaces,
+    find_stopped_components,
+)
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.protections import ValuePair, find_dropped_protections, list_objects_of
+from hooks.cli.installation.missing_consents import Stopped, find_stopped_cloud_objects
+from hooks.cli.installation.operators import ARUBA, COMPONENT, OperatorChart
+from hooks.cli.installation.releases.helm import effective_values
+from hooks.cli.installation.releases.installations import ChartInstallation
+from hooks.cli.installation.releases.strict import cloud_needs_binding
+from hooks.cli.installation.releases.values import Choices
+from hooks.cli.objects.consents import is_waiting
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.text import list_first
+from hooks.component.model.names import GROUP as COMPONENT_GROUP
+
+Account = tuple[str, str]
+"""The Namespace and the name of a ServiceAccount."""
+_END_DELETIONS = "Confirm each of these deletions first, or keep its data (docs/operate/protect-data.md)"
+
+
+class ValueChange(NamedTuple):
+    """The values of an operator before and after this run, with the chart's defaults."""
+
+    before: Raw
+    after: Raw
+    is_planned: bool
+    """Whether this run installs or upgrades the operator."""
+    was_installed: bool
+    has_crds: bool
+    """Without them, `before` has only the chart's defaults, which nobody has ever used."""
+
+    @classmethod
+    def of(cls, installation: ChartInstallation, planned: Raw | None) -> Self:
+        before = effective_values(installation.chart, installation.values)
+        after = before if planned is None else effective_values(installation.chart, planned)
+        return cls(before, after, planned is not None, installation.release is not None, installation.has_crds)
+
+    @property
+    def is_present(self) -> bool:
+        return self.is_planned or self.was_installed
+
+
+Changes = Mapping[OperatorChart, ValueChange]
+
+
+async def find_cloud_accounts(cluster: ApiClient, changes: Changes, restrict_to: Sequence[str]) -> list[Account]:
+    """Returns the default ServiceAccounts that need a binding for cloud objects, because admin lacks those kinds.
+
+    An administrator may have removed that binding. A Namespace that was allowed before therefore gets it only when it
+    loses the cloud kinds of the role admin, or when it is named while the Aruba operator is added.
+    """
+    aruba, component = changes[ARUBA], changes[COMPONENT]
+    if not (aruba.is_present and cloud_needs_binding(aruba.after)):
+        return []
+    account, teams = component.after["options"]["defaultServiceAccount"], component.after["rbac"]["namespaces"]
+    begins = not cloud_needs_binding(aruba.before)
+    had_cloud_kinds = aruba.was_installed or aruba.has_crds
+    found = []
+    for team in teams:
+        is_listed = team in component.before["rbac"]["namespaces"]
+        is_new = team in restrict_to and not (is_listed and await team_namespaces.has_account(cluster, team, account))
+        is_due = begins and (had_cloud_kinds or team in restrict_to)
+        if is_new or (is_due and await team_namespaces.is_administrator(cluster, team, account)):
+            found.append((team, account))
+    return found
+
+
+async def check_restrictions(
+    cluster: ApiClient, changes: Changes, choices: Choices, cloud_accounts: Sequence[Account]
+) -> None:
+    """Raises `StopsObjectsError` if `--strict`, `--restrict-to` or a shorter list of Namespaces would stop objects."""
+    aruba, component = changes[ARUBA], changes[COMPONENT]
+    stopped = []
+    if component.is_planned and (choices.strict or choices.restrict_to):
+        groups = {CLOUD_GROUP: aruba, COMPONENT_GROUP: component}
+        granted = [group for group, item in groups.items() if item.is_present and item.after["rbac"]["aggregate"]]
+        stopped += await find_stopped_components(cluster, Restriction(component.before, component.after, granted))
+    elif component.is_planned:
+        stopped += await find_components_in_removed_namespaces(cluster, Restriction(component.before, component.after))
+    if aruba.is_planned and choices.strict:
+        stopped += await find_stopped_cloud_objects(cluster, _changed_settings(aruba))
+        if cloud_needs_binding(aruba.after) and not cloud_needs_binding(aruba.before):
+            account = component.after["options"]["defaultServiceAccount"]
+            stopped += await find_components_without_cloud_role(cluster, account, [team for team, _ in cloud_accounts])
+    if stopped:
+        other_cause = "--restrict-to" if choices.restrict_to else "rbac.namespaces"
+        raise StopsObjectsError("--strict" if choices.strict else other_cause, stopped)
+
+
+async def check_dropped_protections(cluster: ApiClient, changes: Changes) -> list[str]:
+    """Returns what the values drop. Raises `StopsObjectsError` if that would release a deletion of data."""
+    notes, released = [], []
+    for chart, change in changes.items():
+        values = ValuePair(change.before, change.after)
+        for value, objects, guards_data in await find_dropped_protections(cluster, chart, values):
+            names = [str(obj.key) for obj in objects]
+            if names and guards_data:
+                released.append(Stopped(tuple(names), f"only the value {value} keeps their data", _END_DELETIONS))
+            effect = f", which holds back {list_first(names)}" if names else ""
+            notes.append(f"drop the {chart.title}'s protection {value}{effect}")
+    if released:
+        raise StopsObjectsError("these values", released, "would let waiting deletions continue")
+    return notes
+
+
+async def check_nothing_waits(cluster: ApiClient, chart: OperatorChart) -> None:
+    """Raises `StopsObjectsError` if objects wait for a confirmation that an unknown build might not ask for."""
+    if names := tuple(str(obj.key) for obj in await list_objects_of(cluster, chart) if is_waiting(obj)):
+        cause = "they wait for a confirmation, and the tag of the last image was deleted with the Helm release"
+        waiting = Stopped(names, cause, "Pass the tag of your newest build in --image-tag")
+        raise StopsObjectsError("the default tag", [waiting], "may name an older build that does not ask")
+
+
+async def check_default_tenant_policy(
+    cluster: ApiClient, installation: ChartInstallation, values: Raw, rendered: Sequence[Raw]
+) -> None:
+    """Raises `StopsObjectsError` if the chart begins to separate the tenants by itself, and that stops objects.
+
+    This happens when a strict installation is upgraded from an older chart, or is switched to Vault.
+    """
+    installed = installation.release.objects if installation.release else ()
+    if dig(values, "settings", "tenant-policy") or _separates_tenants(installed) or not _separates_tenants(rendered):
+        return
+    if stopped := await find_stopped_cloud_objects(cluster, {"tenant-policy": "namespace"}):
+        raise StopsObjectsError("a strict installation with Vault separates the tenants, which", stopped)
+
+
+def _separates_tenants(objects: Sequence[Raw]) -> bool:
+    return any(item["kind"] == "ConfigMap" and dig(item, "data", "tenant-policy") == "namespace" for item in objects)
+
+
+def _changed_settings(change: ValueChange) -> dict[str, str]:
+    before, after = (values.get("settings") or {} for values in (change.before, change.after))
+    return {key: str(value).lower() for key, value in after.items() if before.get(key) != value}

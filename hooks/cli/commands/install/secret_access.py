@@ -1,0 +1,64 @@
+"""Lets the Aruba operator use the Secrets of the Namespaces that `--databases-in` names.
+
+The RoleBindings are not part of the Helm release. An upgrade therefore keeps them, and does not fail when one of the
+Namespaces has been deleted.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from hooks.aruba.model.marks import SECRETS_ROLE
+from hooks.cli.connection.cluster import ApiClient, path_name
+from hooks.cli.installation.releases import api
+from hooks.cli.objects.object_client import CommandError
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure, Patched
+
+_RBAC = "rbac.authorization.k8s.io"
+
+
+def check_secret_namespaces(namespaces: Iterable[str], protected: Iterable[str]) -> None:
+    """Raises `CommandError` for kube-system and the operators' Namespaces."""
+    if unsafe := sorted({"kube-system", *protected} & set(namespaces)):
+        raise CommandError(
+            f"--databases-in {unsafe[0]}: the Aruba operator could read the credentials of an operator or of "
+            "Kubernetes itself. Choose another Namespace"
+        )
+
+
+def access_objects(namespaces: Sequence[str], release_namespace: str, rendered: Iterable[Raw]) -> list[Raw]:
+    """Returns each Namespace and its RoleBinding. `rendered` are the objects of the Aruba chart."""
+    if not namespaces:
+        return []
+    webhooks = next(
+        item
+        for item in rendered
+        if item["kind"] == "Deployment" and dig(item, "metadata", "labels", "app.kubernetes.io/component") == "hooks"
+    )
+    account = dig(webhooks, "spec", "template", "spec", "serviceAccountName")
+    binding = {
+        "apiVersion": f"{_RBAC}/v1",
+        "kind": "RoleBinding",
+        "roleRef": {"apiGroup": _RBAC, "kind": "ClusterRole", "name": SECRETS_ROLE},
+        "subjects": [{"kind": "ServiceAccount", "name": account, "namespace": release_namespace}],
+    }
+    return [
+        item
+        for name in namespaces
+        for item in (
+            {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}},
+            binding | {"metadata": {"name": SECRETS_ROLE, "namespace": name}},
+        )
+    ]
+
+
+async def add_missing_subject(cluster: ApiClient, binding: Raw) -> bool:
+    """Adds the operator to an existing RoleBinding, such as that of an installation in another Namespace."""
+    path = api.object_path(binding)
+    subjects = (await api.read(cluster, path) or {}).get("subjects") or []
+    if binding["subjects"][0] in subjects:
+        return False
+    patched = await cluster.patch(path, {"subjects": [*subjects, *binding["subjects"]]}, api.MANAGER)
+    if not isinstance(patched, Patched):
+        cause = patched.text if isinstance(patched, KubeFailure) else "it was deleted in the meantime"
+        raise CommandError(f"cannot change the RoleBinding {path_name(binding)}: {cause}")
+    return True

@@ -1,0 +1,180 @@
+"""Finds the existing Components that new restrictions would stop."""
+
+from collections import defaultdict
+from collections.abc import AsyncIterator, Collection, Iterator, Sequence
+from typing import NamedTuple
+
+from hooks.cli.commands.install.team_namespaces import has_account
+from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.inspection.teams import GUIDE, RBAC_API, TEAM_OPTIONS
+from hooks.cli.installation.missing_consents import Stopped, advise_consent
+from hooks.cli.installation.releases import api
+from hooks.common.advice import Advice, Subject
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.model.names import API_VERSION, GROUP, SOURCE_USERS
+from hooks.component.sources import flux
+from hooks.component.sources.untrusted_http import is_allowed
+
+ADMIN_ROLE = f"{RBAC_API}/clusterroles/admin"
+_USE_ACCOUNT = f"Set their spec.serviceAccountName to an account that may manage those objects ({GUIDE})"
+
+
+class Restriction(NamedTuple):
+    """The chart's values before and after the installation, both with their defaults."""
+
+    before: Raw
+    after: Raw
+    granted_groups: Collection[str] = ()
+    """The API groups whose kinds the planned charts give to the default ServiceAccounts."""
+
+    def changes(self, option: str) -> bool:
+        return bool(self.before["options"][option] != self.after["options"][option])
+
+
+async def find_stopped_components(cluster: ApiClient, restriction: Restriction) -> list[Stopped]:
+    components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
+    found = []
+    if (
+        restriction.after["options"]["defaultServiceAccount"]
+        and not restriction.before["options"]["defaultServiceAccount"]
+    ):
+        found += [item async for item in _lose_operators_permissions(cluster, components, restriction)]
+    if allowed := restriction.after["rbac"]["namespaces"]:
+        outside = [item for item in components if meta(item)["namespace"] not in allowed]
+        found.append(_stopped(outside, "their Namespaces are not allowed", "Add them with --restrict-to"))
+    found += [item async for item in _use_closed_options(cluster, components, restriction)]
+    found += _use_other_servers(components, restriction)
+    return [item for item in found if item.names]
+
+
+async def find_components_in_removed_namespaces(cluster: ApiClient, restriction: Restriction) -> list[Stopped]:
+    """An empty list allows all Namespaces. A Component that is being deleted does not count."""
+    before, after = (values["rbac"]["namespaces"] for values in (restriction.before, restriction.after))
+    if not after or before == after:
+        return []
+    components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
+    remaining = (item for item in components if not meta(item).get("deletionTimestamp"))
+    allowed_so_far = (item for item in remaining if not before or meta(item)["namespace"] in before)
+    outside = [item for item in allowed_so_far if meta(item)["namespace"] not in after]
+    step = "Keep their Namespaces in the list, or delete the Components first"
+    return [_stopped(outside, "their Namespaces would no longer be allowed", step)] if outside else []
+
+
+def _stopped(components: Sequence[Raw], cause: str, step: Advice | str) -> Stopped:
+    return Stopped(tuple(f"Component {path_name(item)}" for item in components), cause, step)
+
+
+async def _lose_operators_permissions(
+    cluster: ApiClient, components: Sequence[Raw], restriction: Restriction
+) -> AsyncIterator[Stopped]:
+    """Checks the Components without a ServiceAccount, which have had the operator's permissions so far."""
+    deleted = [item for item in components if meta(item).get("deletionTimestamp")]
+    yield _stopped(deleted, "they are being deleted", "Wait until that has ended")
+    affected = [item for item in components if not _has_own_identity(item)]
+    elsewhere = [item for item in affected if _has_objects_elsewhere(item)]
+    yield _stopped(elsewhere, "they have objects outside their Namespace", _USE_ACCOUNT)
+    if not restriction.after["rbac"]["namespaces"]:
+        account = restriction.after["options"]["defaultServiceAccount"]
+        lacking = [item for item in affected if not await has_account(cluster, meta(item)["namespace"], account)]
+        step = "To create it, add --restrict-to for each Namespace with Components"
+        yield _stopped(lacking, f"their Namespaces have no ServiceAccount {account}", step)
+    async for group, kind, users in _kinds_beyond_admin(cluster, affected):
+        if group not in restriction.granted_groups:
+            option = ", or add --set component.rbac.aggregate=true" if group == GROUP else ""
+            yield _stopped(users, f"the role admin cannot write the kind {kind}", _USE_ACCOUNT + option)
+
+
+def _has_own_identity(component: Raw) -> bool:
+    return bool(dig(component, "spec", "serviceAccountName") or dig(component, "spec", "kubeConfig"))
+
+
+def _inventory(component: Raw) -> Sequence[Raw]:
+    return dig(component, "status", "inventory") or ()
+
+
+def _has_objects_elsewhere(component: Raw) -> bool:
+    return any(item.get("namespace") != meta(component)["namespace"] for item in _inventory(component))
+
+
+async def _kinds_beyond_admin(
+    cluster: ApiClient, components: Sequence[Raw]
+) -> AsyncIterator[tuple[str, str, list[Raw]]]:
+    """Yields the group, the name and the users of each kind that the role admin cannot write today."""
+    users: dict[tuple[str, str, str], list[Raw]] = defaultdict(list)
+    for component in components:
+        kinds = {(item.get("group", ""), item.get("version", ""), item["kind"]) for item in _inventory(component)}
+        for key in sorted(kinds):
+            users[key].append(component)
+    role = await api.read(cluster, ADMIN_ROLE) if users else None
+    if role is None:
+        return
+    writable = [rule for rule in role.get("rules") or () if {"*", "patch"} & set(rule["verbs"])]
+    for (group, version, kind), found in users.items():
+        served = await api.read(cluster, f"/apis/{group}/{version}" if group else api.CORE_API)
+        plurals = {item["name"] for item in dig(served, "resources") or () if item["kind"] == kind}
+        of_group = (rule for rule in writable if {"*", group} & set(rule.get("apiGroups", ())))
+        if plurals and not any({"*", *plurals} & set(rule["resources"]) for rule in of_group):
+            yield group, kind, found
+
+
+async def _use_closed_options(
+    cluster: ApiClient, components: Sequence[Raw], restriction: Restriction
+) -> AsyncIterator[Stopped]:
+    options = restriction.after["options"]
+    for option in TEAM_OPTIONS:
+        if not restriction.changes(option.name) or options[option.name] != option.closed:
+            continue
+        users = [item for item in components if option.is_used_by(item)]
+        if option.name == "crossNamespaceSources" and options["sharedSources"]:
+            for stopped in await _use_unshared_sources(cluster, list(filter(_flux_source, users))):
+                yield stopped
+            users = [item for item in users if not _flux_source(item)]
+        step = f"Change them first, or set the Component operator's value options.{option.name} yourself ({GUIDE})"
+        yield _stopped(users, f"they {option.feature}", step)
+
+
+def _flux_source(component: Raw) -> tuple[flux.FluxKind, Raw] | None:
+    references = dig(component, "spec", "sourceRef") or {}
+    return next(((kind, references[kind.field]) for kind in flux.KINDS if kind.field in references), None)
+
+
+async def _use_unshared_sources(cluster: ApiClient, components: Sequence[Raw]) -> list[Stopped]:
+    """Checks Components whose Flux source is in another Namespace."""
+    users: dict[tuple[flux.FluxKind, str, str], list[Raw]] = defaultdict(list)
+    for item in components:
+        if found := _flux_source(item):
+            kind, ref = found
+            users[kind, ref["namespace"], ref["name"]].append(item)
+    stopped = []
+    for (kind, namespace, name), all_users in users.items():
+        source = await _read_source(cluster, kind, namespace, name)
+        if source is None:
+            stopped.append(_stopped(all_users, f"their source {namespace}/{name} does not exist", "Create it first"))
+            continue
+        refused = [item for item in all_users if not flux.is_shared_with(source, meta(item)["namespace"])]
+        subject = Subject.of(flux.GROUP, source["kind"], meta(source))
+        step = advise_consent(subject, SOURCE_USERS, [meta(item)["namespace"] for item in refused])
+        stopped.append(_stopped(refused, f"they use {subject.key}", step))
+    return stopped
+
+
+async def _read_source(cluster: ApiClient, kind: flux.FluxKind, namespace: str, name: str) -> Raw | None:
+    for version in dig(await api.read(cluster, f"/apis/{flux.GROUP}"), "versions") or ():
+        path = f"/apis/{version['groupVersion']}/namespaces/{namespace}/{kind.plural}/{name}"
+        if source := await api.read(cluster, path):
+            return source
+    return None
+
+
+def _use_other_servers(components: Sequence[Raw], restriction: Restriction) -> Iterator[Stopped]:
+    if not restriction.changes("artifactServers"):
+        return
+    allowed = tuple(restriction.after["options"]["artifactServers"])
+    users: dict[str, list[Raw]] = defaultdict(list)
+    for item in filter(_flux_source, components):
+        url = dig(item, "status", "sourceRef", "artifact", "url")
+        if url and not is_allowed(url, allowed):
+            users[flux.server_of(url)].append(item)
+    for server, found in users.items():
+        step = f"If that is Flux's source controller, add --set 'component.options.artifactServers={{{server}}}'"
+        yield _stopped(found, f"their artifacts are at {server}", step)

@@ -1,0 +1,96 @@
+"""Prepares the Namespaces of restricted Components, so that the state of one of them does not fail the release."""
+
+from collections.abc import Sequence
+
+from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS, ALLOWED_TENANTS
+from hooks.aruba.model.annotations import REFERENCE_GRANTS
+from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.inspection.teams import RBAC_API
+from hooks.cli.installation.operators import DEPLOYER
+from hooks.cli.installation.releases import api
+from hooks.cli.objects.object_client import CommandError
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.model.names import API_VERSION
+
+_CONTENT_FIELDS = frozenset({"f:rules", "f:subjects", "f:roleRef"})
+
+
+async def check_namespaces_usable(cluster: ApiClient, listed: Sequence[str], created: Sequence[str]) -> None:
+    """Raises `CommandError` if the chart would put a Role into a Namespace that is being deleted, or is gone.
+
+    The command itself creates the missing Namespaces in `created`.
+    """
+    found = {name: await api.read(cluster, _namespace_path(name)) for name in listed}
+    deleting = [name for name, live in found.items() if live and meta(live).get("deletionTimestamp")]
+    missing = [name for name, live in found.items() if not live and name not in created]
+    if not (deleting or missing):
+        return
+    problem = f"{deleting[0]}, which is being deleted" if deleting else f"{missing[0]}, which does not exist"
+    steps = [] if deleting else [f"To create it, add --restrict-to {missing[0]}"]
+    # An empty list would give the operator permissions in all Namespaces.
+    remaining = ",".join(name for name in listed if name not in (*deleting, *missing))
+    if remaining:
+        value = f"--set 'component.rbac.namespaces={{{remaining}}}'"
+        steps.append(f"To remove it from the list, leave it out of --restrict-to, and add {value}")
+    else:
+        steps.append("To replace it, set the Component operator's value rbac.namespaces to another Namespace")
+    raise CommandError(f"the value rbac.namespaces lists the Namespace {problem}. {'. '.join(steps)}")
+
+
+async def check_no_restriction_is_lost(cluster: ApiClient) -> None:
+    """Raises `CommandError` if a Namespace with Components has the ServiceAccount that `--restrict-to` creates.
+
+    `helm uninstall` deletes the values. Without them, a new release would give those Components all permissions.
+    """
+    components = await api.read_all(cluster, f"/apis/{API_VERSION}/components")
+    namespaces = sorted({meta(item)["namespace"] for item in components})
+    if teams := [name for name in namespaces if await has_account(cluster, name, DEPLOYER)]:
+        options = " ".join(f"--restrict-to {name}" for name in teams)
+        raise CommandError(
+            f"the Namespace {teams[0]} has Components and the ServiceAccount {DEPLOYER}, so an earlier release may "
+            f"have restricted them. Its values are gone. To restrict them again, add {options}. To give all Components "
+            "the permissions of a cluster administrator, add --set component.options.defaultServiceAccount="
+        )
+
+
+async def check_no_consent_is_lost(cluster: ApiClient) -> None:
+    """Raises `CommandError` if a Namespace has an annotation that suggests an earlier separation of cloud objects."""
+    for item in await api.read_all(cluster, f"{api.CORE_API}/namespaces"):
+        if keys := sorted(
+            {ALLOWED_TENANTS, REFERENCE_GRANTS, ADOPTION_GRANTS} & {*(meta(item).get("annotations") or ())}
+        ):
+            raise CommandError(
+                f"the Namespace {meta(item)['name']} has the annotation {keys[0]}, so an earlier release may have "
+                "separated the cloud objects of teams. Its values are gone. To separate them again, add --strict. To "
+                "let each Namespace use the objects of all others, add --set aruba.settings.reference-policy=any"
+            )
+
+
+async def is_administrator(cluster: ApiClient, namespace: str, account: str) -> bool:
+    """Whether a ServiceAccount still has the binding that `--restrict-to` has created."""
+    binding = await api.read(cluster, f"{RBAC_API}/namespaces/{namespace}/rolebindings/{account}")
+    return bool(dig(binding, "roleRef", "name") == "admin")
+
+
+async def has_account(cluster: ApiClient, namespace: str, account: str) -> bool:
+    return await api.read(cluster, f"{_namespace_path(namespace)}/serviceaccounts/{account}") is not None
+
+
+async def delete_changed_roles(cluster: ApiClient, rendered: Sequence[Raw], namespaces: Sequence[str]) -> list[str]:
+    """Deletes the chart's Roles and bindings that a team has changed, and returns their names. Helm creates them again.
+
+    A team with the role admin can change them. Helm would then report a conflict, and upgrade for no team.
+    """
+    deleted = []
+    for item in rendered:
+        if item["kind"] in ("Role", "RoleBinding") and meta(item).get("namespace") in namespaces:
+            live = await api.read(cluster, api.object_path(item)) or {}
+            others = (entry for entry in meta(live).get("managedFields") or () if entry.get("manager") != "helm")
+            if any(_CONTENT_FIELDS & (entry.get("fieldsV1") or {}).keys() for entry in others):
+                await api.delete(cluster, api.object_path(item), f"{item['kind']} {path_name(item)}")
+                deleted.append(f"{item['kind']} {path_name(item)}")
+    return deleted
+
+
+def _namespace_path(name: str) -> str:
+    return f"{api.CORE_API}/namespaces/{name}"

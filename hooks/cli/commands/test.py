@@ -1,0 +1,145 @@
+"""`test`: asks the operator to run the tests of a Component's chart, and prints their results and logs."""
+
+from argparse import Namespace
+
+from hooks.cli import remedies
+from hooks.cli.connection.cluster import ApiClient, meta
+from hooks.cli.installation.setup.remedies import READ_LOG
+from hooks.cli.objects.arguments import run_with_objects
+from hooks.cli.objects.component_lookup import annotate_component, component_path, find_component
+from hooks.cli.objects.object_client import CommandError, ObjectClient
+from hooks.cli.objects.views import component_key, message_of
+from hooks.cli.output.formatting import print_message, wrap_message
+from hooks.common.advice import Message, Subject
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.times import format_precise
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.model.kinds import POD, RUN_KINDS
+from hooks.component.model.names import TEST_AT
+from hooks.component.model.status import HookResult, Item, Phase, State
+from hooks.kube.transport import path_of
+
+POLL_INTERVAL = 0.5
+MAX_LOG_BYTES = 2**20
+
+
+def run(args: Namespace) -> int:
+    return run_with_objects("test", args, run_tests, only_components=True)
+
+
+async def run_tests(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    """Removes its request in any case. Only then does the operator apply the delete policies of the tests."""
+    cluster = objects.cluster
+    component = _require_ready(await find_component(cluster, args.names, namespace))
+    request = format_precise(cluster.now())
+    await annotate_component(cluster, component, TEST_AT, request)
+    try:
+        live = await _wait_for_result(cluster, component, request, args.timeout)
+        tests = live.status.tests if _has_accepted(live, request) else None
+        runs = [item for item in live.hooks if tests and item.is_test and item.key[:2] in RUN_KINDS]
+        for item in sorted(runs, key=lambda item: (item.applyOrder, item.name)):
+            print(f"{item.key}: {_describe_run(item)}")
+            if args.tail > 0 and item.phase is not Phase.SCHEDULED_FOR_APPLICATION:
+                await _print_logs(cluster, live, item, args.tail)
+    finally:
+        await _withdraw(cluster, component, request)
+    if tests is None:
+        cause = f"the operator did not start the tests within {args.timeout:g} s"
+        raise CommandError(cause, remedies.CHECK_OPERATOR.advise(plugin="component"))
+    if tests.result is None:
+        raise CommandError(f"the tests did not finish within {args.timeout:g} s: pass a longer --timeout")
+    if tests.result is HookResult.FAILED:
+        raise CommandError(tests.message or "a test failed")
+    print(f"All tests passed ({len(runs)})" if runs else f"Component {live.namespace}/{live.name} has no tests")
+    return 0
+
+
+def _require_ready(raw: Raw) -> Component:
+    component, key = read_component(raw), component_key(meta(raw)["namespace"], meta(raw)["name"])
+    is_current = dig(raw, "status", "observedGeneration") == meta(raw).get("generation")
+    if not isinstance(component, Component) or component.status.state is not State.READY or not is_current:
+        raise CommandError(f"{key} is not Ready, so its tests cannot run", key.advise(remedies.EXPLAIN))
+    if component.spec and component.spec.skipHooks:
+        raise CommandError(f"{key} has spec.skipHooks, which also skips its tests: remove that field")
+    return component
+
+
+async def _wait_for_result(cluster: ApiClient, component: Component, request: str, limit: float) -> Component:
+    """Returns the Component when it has the result, or as it is after the timeout."""
+    deadline, live = cluster.clock.monotonic() + limit, component
+    while not (_has_accepted(live, request) and live.status.tests and live.status.tests.result):
+        if cluster.clock.monotonic() >= deadline:
+            break
+        await cluster.clock.sleep(POLL_INTERVAL)
+        raw = await cluster.get(component_path(component.namespace, component.name))
+        if raw is None or (isinstance(raw, KubeFailure) and raw.permanent):
+            raise CommandError(f"cannot follow the Component: {raw.text if raw else 'it was deleted'}")
+        if isinstance(raw, dict) and isinstance(found := read_component(raw), Component):
+            live = found
+            _check_progress(live, component, request)
+    return live
+
+
+def _check_progress(live: Component, first: Component, request: str) -> None:
+    """Raises `CommandError` if the result will not come."""
+    if live.test_request != request:
+        raise CommandError("somebody else has started or stopped the tests: run the command again")
+    if live.status.revision != first.status.revision and not _has_accepted(live, request):
+        raise CommandError(
+            "the Component has changed, or its operator is too old to run tests: run the command again, and if this "
+            "message returns, upgrade the operator"
+        )
+    if live.status.state is State.ERROR:
+        raise CommandError(message_of(live.raw))
+
+
+def _has_accepted(component: Component, request: str) -> bool:
+    return component.status.tests is not None and component.status.tests.request == request
+
+
+def _describe_run(item: Item) -> str:
+    if item.hook and item.hook.result:
+        return "passed" if item.hook.result is HookResult.SUCCEEDED else "failed"
+    return "not started" if item.phase is Phase.SCHEDULED_FOR_APPLICATION else "not finished"
+
+
+async def _print_logs(cluster: ApiClient, component: Component, item: Item, tail: int) -> None:
+    if component.spec and component.spec.kubeConfig:
+        subject = Subject(item.key.object_name, cluster="the target cluster")
+        print(*wrap_message(Message("", (READ_LOG.advise(subject, flags=()),))), sep="\n")
+        return
+    pods = await _find_pods(cluster, item)
+    if isinstance(pods, KubeFailure):
+        print_message(f"  Its log cannot be read: {pods.text}")
+        return
+    for pod in pods:
+        containers = [*(dig(pod, "spec", "initContainers") or ()), *(dig(pod, "spec", "containers") or ())]
+        for container in containers:
+            prefix = f"  [{container['name']}] " if containers[1:] else "  "
+            for line in await _read_log(cluster, item.namespace, meta(pod)["name"], container["name"], tail):
+                print(prefix + "".join(char if char.isprintable() or char == "\t" else "?" for char in line))
+
+
+async def _find_pods(cluster: ApiClient, item: Item) -> list[Raw] | KubeFailure:
+    """Returns the test's Pod, or the newest Pod of its Job."""
+    if item.key[:2] == POD:
+        found = await cluster.get(path_of("/api/v1", "pods", item.namespace, item.name))
+        return found if isinstance(found, KubeFailure) else [found] if found else []
+    listed = await cluster.list_items(path_of("/api/v1", "pods", item.namespace), f"job-name={item.name}") or []
+    if isinstance(listed, KubeFailure):
+        return listed
+    return sorted(listed, key=lambda pod: meta(pod).get("creationTimestamp", ""))[-1:]
+
+
+async def _read_log(cluster: ApiClient, namespace: str, pod: str, container: str, tail: int) -> list[str]:
+    query = {"container": container, "tailLines": str(tail), "limitBytes": str(MAX_LOG_BYTES)}
+    log = await cluster.send("GET", f"{path_of('/api/v1', 'pods', namespace, pod)}/log", query=query)
+    return [f"Its log cannot be read: {log.text}"] if isinstance(log, KubeFailure) else log.text.splitlines()
+
+
+async def _withdraw(cluster: ApiClient, component: Component, request: str) -> None:
+    """Removes the annotation, unless somebody else has set it since."""
+    raw = await cluster.get(component_path(component.namespace, component.name))
+    if isinstance(raw, dict) and dig(raw, "metadata", "annotations", TEST_AT) == request:
+        await annotate_component(cluster, component, TEST_AT, None)

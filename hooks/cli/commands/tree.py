@@ -1,0 +1,268 @@
+"""`tree`: prints objects with their state and facts, dependents below their owners, and what is billable."""
+
+import json
+from argparse import Namespace
+from collections import Counter
+from collections.abc import Iterator
+
+from hooks.aruba.engine.decide.failures import WRITE_RULES
+from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.phases import GROUP
+from hooks.cli import remedies
+from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
+from hooks.cli.connection.cluster_flags import for_cluster
+from hooks.cli.objects.arguments import describe_scope, is_component_plugin, run_with_objects
+from hooks.cli.objects.billable import summarize_billable
+from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.facts import ObjectFacts, read_facts, with_last_backups
+from hooks.cli.objects.inventory import inventory_of
+from hooks.cli.objects.lookup import find_named_objects, list_installed
+from hooks.cli.objects.object_client import CommandError, ObjectClient
+from hooks.cli.objects.object_tree import ObjectTree, TreeNode
+from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.output.colours import Colour, colour_of_state
+from hooks.cli.output.formatting import format_table, print_message, print_stderr
+from hooks.common.advice import Message
+from hooks.common.advice.responses import split_response
+from hooks.common.kube_types.conditions import condition_of
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.text import list_first, one_line
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Phase, Readiness
+
+MAX_HISTORIES = 20
+"""With more Components, their histories are not read, because each needs a request."""
+_UNCUT_REASONS = frozenset(
+    WRITE_RULES[cause].reason for cause in (Cause.CREDENTIALS, Cause.SEMANTIC, Cause.FORBIDDEN, Cause.ACCOUNT)
+)
+"""The cloud's refusals that a person must resolve. A row of the usual width has no room for their next step."""
+GAP = 2
+
+
+def run(args: Namespace) -> int:
+    return run_with_objects("tree", args, print_tree)
+
+
+async def print_tree(objects: ObjectClient, namespace: str, args: Namespace) -> int:
+    with objects.cluster.progress.display():
+        reader = CachedReader(objects)
+        listing = await list_installed(reader, namespace)
+        roots = await find_named_objects(reader, namespace, args) if args.names else None
+        if roots is None and is_component_plugin(args):
+            if failure := listing.failures.get(COMPONENT.kind):
+                raise CommandError(f"cannot list the kind {COMPONENT.kind}: {failure.text}")
+            roots = [obj for obj in listing.by_key.values() if obj.key.is_component]
+        views = await _add_inventory_objects(reader, listing.by_key, roots)
+        nodes = _build_nodes(views, roots)
+        views |= await _read_last_copies(reader, views)
+        elsewhere = await _count_in_other_namespaces(objects, nodes, namespace)
+        edits = await _find_live_edits(objects, nodes)
+    # The inventory of a Component tells enough about the objects that cannot be read.
+    problems = [] if roots is not None and all(obj.key.is_component for obj in roots) else listing.problems
+    facts = with_last_backups({key: read_facts(obj) for key, obj in views.items()})
+    if args.output == "json":
+        report = {
+            "objects": [_node_as_json(node, _facts_of(node, facts), edits.get(node.item.key)) for node in nodes],
+            "elsewhere": elsewhere,
+            "unread": problems,
+        }
+        print(json.dumps(report, indent=2))
+    elif nodes:
+        print(*_format_rows(_mark_dropped(_mark_edited(nodes, edits)), facts, namespace), "", sep="\n")
+        for message in (*_summarize(nodes, elsewhere), *_describe_attempts(nodes), *_describe_edits(edits)):
+            print_message(for_cluster(message, args))
+        for sentence in _summarize_billable(nodes, facts, has_failed_lists=bool(problems and listing.incomplete)):
+            print_message(sentence)
+    elif not (problems and listing.incomplete):
+        noun = "Components" if is_component_plugin(args) else "readable objects" if problems else "objects"
+        print(f"No {noun} {describe_scope(namespace)}.")
+    for line in problems:
+        print_stderr("tree", f"cannot list {line}")
+    return 1 if problems and listing.incomplete else 0
+
+
+async def _add_inventory_objects(
+    reader: CachedReader, listed: dict[ObjectKey, ObjectView], roots: list[ObjectView] | None
+) -> dict[ObjectKey, ObjectView]:
+    """Adds the cloud objects and Components that Components have in other namespaces."""
+    views = listed | {obj.key: obj for obj in roots or ()}
+    todo = [obj for obj in (views.values() if roots is None else roots) if obj.key.is_component]
+    visited = {obj.key for obj in todo}
+    while todo:
+        entries = inventory_of(todo.pop())
+        for key in (obj.key for obj in entries if reader.objects.supports(obj.key) and obj.key not in visited):
+            visited.add(key)
+            if isinstance(found := views.get(key) or await reader.get_view(key), ObjectView):
+                views[key] = found
+                todo += [found] * key.is_component
+    return views
+
+
+async def _read_last_copies(reader: CachedReader, views: dict[ObjectKey, ObjectView]) -> dict[ObjectKey, ObjectView]:
+    """Reads the newest complete copy of each schedule. In another namespace, no list and no inventory has it."""
+    copies = {}
+    for schedule in (obj for obj in views.values() if obj.key.is_schedule):
+        kind = dig(schedule.raw, "spec", "template", "kind")
+        name = dig(schedule.raw, "status", "lastCompleteCopy")
+        key = schedule.key._replace(kind=kind, name=name)
+        is_missing = name and key not in views and reader.objects.supports(key)
+        if is_missing and isinstance(copy := await reader.get_view(key), ObjectView):
+            copies[key] = copy
+    return copies
+
+
+def _build_nodes(views: dict[ObjectKey, ObjectView], roots: list[ObjectView] | None) -> list[TreeNode]:
+    """Returns the rows of the tree. A named cloud object has all its dependents below it, also those of Components."""
+    tree = ObjectTree(views.values())
+    if roots is None:
+        return list(tree.walk())
+    nodes = list(tree.walk(obj for obj in roots if obj.key.is_component))
+    visible = {node.item.key for node in nodes}
+    cloud = ObjectTree(obj for obj in views.values() if not obj.key.is_component)
+    return [*nodes, *cloud.walk(obj for obj in roots if obj.key not in visible)]
+
+
+async def _count_in_other_namespaces(
+    objects: ObjectClient, nodes: list[TreeNode], namespace: str
+) -> dict[str, int] | None:
+    """Counts by namespace the cloud objects that would be deleted with the shown ones. None if that is unknown."""
+    items = (node.item for node in nodes)
+    visible = {item.key: item for item in items if isinstance(item, ObjectView) and not item.key.is_component}
+    if not (namespace and visible):
+        return {}
+    try:
+        below = ObjectTree((await objects.list_cloud_objects("", slim=True)).by_key.values()).walk(visible.values())
+    except CommandError:
+        return None
+    unlisted = {node.item.key for node in below} - visible.keys()
+    return dict(sorted(Counter(key.namespace for key in unlisted if key.namespace != namespace).items()))
+
+
+async def _find_live_edits(objects: ObjectClient, nodes: list[TreeNode]) -> dict[ObjectKey, LiveEdits]:
+    components = [node.item for node in nodes if isinstance(node.item, ObjectView) and node.item.key.is_component]
+    finder = LiveEditFinder(objects.cluster, reads_history=len(components) <= MAX_HISTORIES)
+    return {obj.key: await finder.find(obj.raw) for obj in components}
+
+
+def _mark_edited(nodes: list[TreeNode], edits: dict[ObjectKey, LiveEdits]) -> list[TreeNode]:
+    """Gives edited and deleted objects a reason that says so, unless they are not ready for another reason."""
+    reasons = {edit.key: "Deleted" if edit.deleted else "Edited" for found in edits.values() for edit in found.edits}
+    return [
+        node._replace(item=obj._replace(reason=reasons[obj.key])) if obj.ready and obj.key in reasons else node
+        for node in nodes
+        for obj in [node.item]
+    ]
+
+
+def _mark_dropped(nodes: list[TreeNode]) -> list[TreeNode]:
+    """Gives a reason to the Components and cloud objects that look healthy, but that their Component has dropped."""
+    components = (node.item for node in nodes if isinstance(node.item, ObjectView) and node.item.key.is_component)
+    dropped = {entry.key for obj in components for entry in inventory_of(obj) if entry.is_dropped}
+    return [
+        node._replace(item=node.item._replace(reason=Phase.SCHEDULED_FOR_DELETION))
+        if node.item.ready and node.item.key in dropped
+        else node
+        for node in nodes
+    ]
+
+
+def _describe_attempts(nodes: list[TreeNode]) -> Iterator[Message]:
+    """Names the versions of sources that are not applied yet. A row has no room for two versions."""
+    names: dict[str, list[str]] = {}
+    for obj in (node.item for node in nodes if isinstance(node.item, ObjectView)):
+        if attempted := obj.revisions.shortened().attempted:
+            names.setdefault(attempted, []).append(str(obj.key))
+    for revision, keys in names.items():
+        yield Message(f"The source {revision} is attempted, but not yet applied, by {list_first(keys)}.")
+
+
+def _describe_edits(edits: dict[ObjectKey, LiveEdits]) -> Iterator[Message]:
+    for key, found in edits.items():
+        if found.edits:
+            *first, last = (Message(f"  {paragraph}") for paragraph in found.describe())
+            yield from (Message(f"Live edits of {key}:"), *first, last.with_advice(*found.advice))
+    if unread := [f"{key.namespace}/{key.name}" for key, found in edits.items() if found.unread]:
+        yield Message(f"Live edits are unknown for objects of these Components: {list_first(unread)}.")
+
+
+def _facts_of(node: TreeNode, facts: dict[ObjectKey, ObjectFacts]) -> ObjectFacts:
+    return facts[node.item.key] if isinstance(node.item, ObjectView) else ObjectFacts()
+
+
+def _summarize_billable(
+    nodes: list[TreeNode], facts: dict[ObjectKey, ObjectFacts], *, has_failed_lists: bool
+) -> Iterator[str]:
+    keys = [node.item.key for node in nodes]
+    has_unread = any(key.group == GROUP and key not in facts for key in keys)
+    shown = {key: facts[key] for key in keys if key in facts}
+    return summarize_billable(shown, is_complete=not (has_unread or has_failed_lists))
+
+
+def _node_as_json(node: TreeNode, facts: ObjectFacts, edits: LiveEdits | None) -> Raw:
+    obj = node.item
+    state: Raw = {"phase": obj.phase, "ready": obj.ready, "reason": obj.reason, "message": str(obj.message)}
+    if isinstance(obj, ObjectView) and obj.key.is_component:
+        state["revisions"] = obj.revisions._asdict()
+    state["facts"] = facts.as_json()
+    state |= {"liveEdits": edits.as_json()} if edits else {}
+    return obj.key.as_json() | state | {"parent": node.parent and node.parent.as_json(), "depth": node.depth}
+
+
+def _format_rows(nodes: list[TreeNode], facts: dict[ObjectKey, ObjectFacts], namespace: str) -> Iterator[str]:
+    lines = [_facts_of(node, facts).line for node in nodes]
+    rows = [("NAMESPACE", "NAME", "PHASE", "READY", "REASON", "MESSAGE"), *map(_format_row, nodes, lines)]
+    in_one_namespace = namespace and all(node.item.key.namespace in ("", namespace) for node in nodes)
+    ready = {index for index, node in enumerate(nodes, 1) if node.item.ready}
+    margin = "" if in_one_namespace else " " * (max(len(row[0]) for row in rows) + GAP)
+    parents = {node.parent for node in nodes}
+    indents = {
+        index: margin + _draw_lines_below(node, has_children=node.item.key in parents)
+        for index, node in enumerate(nodes, 1)
+        if node.item.ready and lines[index - 1]
+    }
+    uncut = {index: "    " for index, node in enumerate(nodes, 1) if node.item.reason in _UNCUT_REASONS} | indents
+    shown = [row[1:] if in_one_namespace else row for row in rows]
+    state_columns = [shown[0].index(name) for name in ("PHASE", "READY")]
+    colours = {index: dict.fromkeys(state_columns, _colour_of(node)) for index, node in enumerate(nodes, 1)}
+    brief = ready - indents.keys()
+    return format_table(shown, gap=GAP, movable=2, brief=brief, cut=True, uncut=uncut, colours=colours)
+
+
+def _colour_of(node: TreeNode) -> Colour:
+    obj = node.item
+    failing = obj.failing if isinstance(obj, ObjectView) else obj.phase == Readiness.FAILED
+    return colour_of_state(ready=obj.ready, failing=failing)
+
+
+def _draw_lines_below(node: TreeNode, *, has_children: bool) -> str:
+    """Continues the lines of the tree in front of facts that do not fit into their row."""
+    trunks = "".join("   " if last else "│  " for last in node.is_last)
+    return trunks + ("│ " if has_children else "  ")
+
+
+def _summarize(nodes: list[TreeNode], elsewhere: dict[str, int] | None) -> Iterator[Message]:
+    waiting = [node.item for node in nodes if not node.item.ready]
+    advice = [obj.key.advise(remedies.EXPLAIN) for obj in waiting if isinstance(obj, ObjectView)]
+    yield Message(f"{len(nodes) - len(waiting)} of {len(nodes)} Ready.", tuple(advice[:1]))
+    if elsewhere is None:
+        yield Message("Other Namespaces cannot be listed, and may have more dependents.")
+    elif elsewhere:
+        counts = list_first([f"{count} more in {other}" for other, count in elsewhere.items()])
+        yield Message(f"Dependents in other Namespaces: {counts}. To see them, add -A.")
+
+
+def _format_row(node: TreeNode, facts: str) -> tuple[str, ...]:
+    obj, key = node.item, node.item.key
+    trunks = ["   " if last else "│  " for last in node.is_last[:-1]]
+    lines = "".join([*trunks, *("└─ " if last else "├─ " for last in node.is_last[-1:])])
+    message = split_response(obj.message.cause)[0] or (f"in the cluster {key.cluster}" if key.cluster else "")
+    if isinstance(obj, ObjectView) and (applied := obj.revisions.shortened().applied):
+        message = f"[{applied}] {message}"  # in the last column, so that the others keep their positions
+    if facts and obj.ready:
+        message = f"[{facts}] {message}" if message else facts
+    elif facts:  # the problem comes first, because the row may be cut
+        message = f"{message} [{facts}]"
+    name = lines + one_line(f"{key.kind}/{key.name}")
+    is_unknown = isinstance(obj, ObjectView) and condition_of(obj.raw.get("status"), "Ready").get("status") == "Unknown"
+    ready = "Unknown" if is_unknown and not obj.key.is_component else str(obj.ready)
+    return one_line(key.namespace), name, one_line(obj.phase), ready, one_line(obj.reason), message

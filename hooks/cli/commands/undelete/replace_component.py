@@ -1,0 +1,139 @@
+"""Replaces a Component that is being deleted by a new one with the same spec and status. Each step can be repeated."""
+
+from __future__ import annotations
+
+from hooks.cli.commands.undelete.component_secrets import hand_over_secrets, release_secrets
+from hooks.cli.commands.undelete.component_status import read_saved, status_before_deletion
+from hooks.cli.commands.undelete.requests import write
+from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.inventory import inventory_of, source_of
+from hooks.cli.objects.object_client import MAX_ATTEMPTS, CommandError, ObjectClient
+from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.output.formatting import print_message
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.tool_keys import BACK_IN_SOURCE
+from hooks.common.times import format_precise
+from hooks.component.model.names import SAP_OPERATOR_NAME, UNDELETE
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Reason
+
+KUBERNETES_FINALIZERS = ("orphan", "foregroundDeletion")
+"""They record how the deletion was requested."""
+SOURCE_TIMEOUT = 15
+"""Seconds for which the deletion of the source is awaited. A Blueprint checks its users every ten seconds."""
+
+
+async def check_replaceable(objects: ObjectClient, old: ObjectView) -> None:
+    """Checks with dry runs that RBAC, schema and admission allow each step."""
+    await _create(objects, old, dry_run=True)
+    await _write_status(objects, old, old.raw.get("status") or {}, dry_run=True)
+    await release_secrets(objects.cluster, read_saved(old), dry_run=True)
+
+
+async def pause(objects: ObjectClient, obj: ObjectView) -> ObjectView | None:
+    """Returns the Component once the operator has stopped working on it, or None if it is gone."""
+    await objects.annotate(obj, {UNDELETE: format_precise(objects.cluster.clock.now())})
+    live = await objects.wait_until(obj.key, lambda live: live.uid != obj.uid or live.reason == Reason.UNDELETING)
+    return live if live and live.uid == obj.uid else None
+
+
+async def replace_component(objects: ObjectClient, old: ObjectView) -> ObjectView:
+    """Returns the new Component, which is paused. A parent Component or a GitOps tool may have created it first."""
+    saved, new = read_saved(old), await objects.get(old.key)
+    if new is not None and new.deleting and (new.uid == old.uid or not _continues(new, old)):
+        if new.uid != old.uid:
+            await pause(objects, new)
+        await release_secrets(objects.cluster, saved)
+        await _wait_for_source_deletion(objects, old)
+        await objects.patch_metadata(new, _without_finalizers)
+        new = None
+    if new is None:
+        await _create(objects, old)
+        new = await objects.get(old.key)
+    if new is None or new.uid == old.uid:
+        raise CommandError(f"{old.key} changed while it was being replaced")
+    if not _continues(new, old) and dig(new.raw, "status", "appliedGeneration"):
+        print_message(f"{old.key} was installed again in the meantime, so it keeps its new status.")
+    elif UNDELETE in new.annotations or not _continues(new, old):
+        new = await _copy_status(objects, old, new)
+    await hand_over_secrets(objects.cluster, saved, read_saved(new))
+    return new
+
+
+async def resume(objects: ObjectClient, old: ObjectView, new: ObjectView) -> None:
+    """Ends the pause. With the earlier field managers, the next server-side apply has no conflict with this command."""
+    managers = [entry for entry in old.raw["metadata"].get("managedFields") or () if not entry.get("subresource")]
+
+    def resumed(live: ObjectView) -> Raw:
+        is_copy = live.raw["spec"] == old.raw["spec"] and managers
+        metadata = {"annotations": {UNDELETE: None}} | ({"managedFields": managers} if is_copy else {})
+        return metadata if UNDELETE in live.annotations else {}
+
+    await objects.patch_metadata(new, resumed)
+
+
+def _continues(new: ObjectView, old: ObjectView) -> bool:
+    """Whether the Component has the status of the deleted one."""
+    return new.raw.get("status", {}).get("createdAt") is not None and read_saved(new).created == read_saved(old).created
+
+
+def _without_finalizers(live: ObjectView) -> Raw:
+    if UNDELETE not in live.annotations:
+        raise CommandError(f"someone removed {UNDELETE} from {live.key}, so its deletion continues")
+    return {"finalizers": []}
+
+
+async def _wait_for_source_deletion(objects: ObjectClient, old: ObjectView) -> None:
+    """The new Component would block the deletion of its Blueprint, which could then not be applied again."""
+    source = source_of(old)
+    for _ in range(SOURCE_TIMEOUT):
+        if source is None or not dig(await CachedReader(objects).get(source), "metadata", "deletionTimestamp"):
+            return
+        await objects.cluster.clock.sleep(1)
+
+
+async def _create(objects: ObjectClient, old: ObjectView, *, dry_run: bool = False) -> None:
+    """Creates the new Component, paused, unless the name is taken. The API server checks that last."""
+    data, dropped = old.raw["metadata"], (*KUBERNETES_FINALIZERS, SAP_OPERATOR_NAME)
+    annotations = {name: value for name, value in old.annotations.items() if name != BACK_IN_SOURCE}
+    metadata = {name: data[name] for name in ("name", "namespace", "labels") if name in data} | {
+        "annotations": {UNDELETE: "", **annotations},
+        "finalizers": [name for name in data.get("finalizers") or () if name not in dropped],
+        "ownerReferences": [ref for ref in data.get("ownerReferences") or () if await _remains(objects, old, ref)],
+    }
+    content = {"apiVersion": COMPONENT.api_version, "kind": COMPONENT.kind, "metadata": metadata}
+    path, purpose = objects.path(old.key._replace(name="")), f"create {old.key} again"
+    await write(objects.cluster, "POST", path, content | {"spec": old.raw["spec"]}, purpose, dry_run=dry_run)
+
+
+async def _remains(objects: ObjectClient, old: ObjectView, owner: Raw) -> bool:
+    """Whether an owner is certain to exist. Otherwise Kubernetes could delete the new Component at once."""
+    key = ObjectKey(owner["kind"], old.key.namespace, owner["name"], owner["apiVersion"].rpartition("/")[0])
+    found = await CachedReader(objects).get(key)
+    return dig(found, "metadata", "uid") == owner["uid"] and not dig(found, "metadata", "deletionTimestamp")
+
+
+async def _copy_status(objects: ObjectClient, old: ObjectView, new: ObjectView) -> ObjectView:
+    """Writes the status until a pass has kept it. The reply of a pass that was already running replaces it."""
+    status = status_before_deletion(read_saved(old))
+    for _ in range(MAX_ATTEMPTS):
+        live = await pause(objects, new)
+        if live is None:
+            break
+        if _continues(live, old):
+            return live
+        # A Component that a tool has created first may have created objects, which must not lose their records.
+        known = {entry.key for entry in inventory_of(old._replace(raw={"status": status}))}
+        records = zip(inventory_of(live), live.raw["status"].get("inventory") or (), strict=True)
+        added = [record for entry, record in records if entry.key not in known and not record.get("hook")]
+        await _write_status(objects, live, status | {"inventory": [*status.get("inventory", ()), *added]})
+    raise CommandError(f"cannot write the status of {new.key}")
+
+
+async def _write_status(objects: ObjectClient, obj: ObjectView, status: Raw, *, dry_run: bool = False) -> None:
+    patch: list[Raw] = [
+        {"op": "test", "path": "/metadata/uid", "value": obj.uid},
+        {"op": "add", "path": "/status", "value": status},
+    ]
+    path, purpose = f"{objects.path(obj.key)}/status", f"write the status of {obj.key}, which may need an administrator"
+    await write(objects.cluster, "PATCH", path, patch, purpose, dry_run=dry_run)

@@ -1,0 +1,59 @@
+"""The history of a Component, for the commands `history`, `rollback` and `deploy`."""
+
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.object_client import CommandError
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure
+from hooks.component.engine.decide.rollback.history import find_revision, valid_entries
+from hooks.component.engine.read.component import Component, keeps_history, read_component
+from hooks.component.model.faults import Fault, refused
+from hooks.component.model.status import Revision
+from hooks.component.stored import StoredManifests, read_value_digests, unpack_manifests, verified_content
+from hooks.kube.transport import path_of
+
+
+def require_history(raw: Raw) -> Component:
+    """Parses a Component. Raises `CommandError` if it has no history and asks for none."""
+    component, name = read_component(raw), f"Component {raw['metadata']['namespace']}/{raw['metadata']['name']}"
+    if not isinstance(component, Component):
+        raise CommandError(f"{name}: {component.text}")
+    if not component.status.history and not keeps_history(raw):
+        raise CommandError(
+            f"{name} keeps no history. To return to an earlier version, deploy the previous files and values again. "
+            "With Git, revert the commit. To keep revisions from now on, set spec.rollback.history, or add "
+            "--history 5 --no-auto-rollback to the command deploy"
+        )
+    return component
+
+
+def list_revisions(component: Component) -> list[Revision]:
+    """Returns the entries of the history, the oldest revision first."""
+    return sorted(valid_entries(component.status.history), key=lambda entry: entry.revision)
+
+
+def current_revision(component: Component) -> Revision | None:
+    """Returns the revision that is in use, or None during an upgrade."""
+    operation = component.status.operation
+    if operation is None:
+        return None
+    return find_revision(component.status.history, operation.rollback.to if operation.rollback else operation.revision)
+
+
+async def read_revision(
+    cluster: ApiClient, component: Component, entry: Revision
+) -> StoredManifests | Fault | KubeFailure:
+    """Reads the manifests of a revision from its Secret. The Component's redactor learns the secrets in them."""
+    if not entry.secret:
+        return refused(f"revision {entry.revision} was not stored: {entry.message}")
+    found = await cluster.get(path_of("/api/v1", "secrets", component.namespace, entry.secret))
+    packed = found if isinstance(found, KubeFailure) else verified_content(found, entry)
+    return unpack_manifests(packed, component.redactor) if isinstance(packed, bytes) else packed
+
+
+async def read_revision_values(cluster: ApiClient, component: Component, entry: Revision) -> dict[str, str] | None:
+    """Returns the digests of a revision's values, or None if they are not stored or cannot be read."""
+    path = entry.secret and path_of("/api/v1", "secrets", component.namespace, entry.secret)
+    found = await cluster.get(path) if path else None
+    if not isinstance(found, dict) or not isinstance(verified_content(found, entry), bytes):
+        return None
+    return read_value_digests(found)

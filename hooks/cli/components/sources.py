@@ -1,0 +1,104 @@
+"""Reads the sources of Components, and makes Flux fetch them now."""
+
+from hooks.cli.components.fetching import SourceState, fetch_state
+from hooks.cli.connection.cluster import path_if_served
+from hooks.cli.objects.inventory import source_of
+from hooks.cli.objects.object_client import FIELD_MANAGER, POLL_INTERVAL, CommandError, ObjectClient, require
+from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.output.formatting import print_message
+from hooks.common.advice import Message
+from hooks.common.kube_types.api_resources import ApiResources
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.times import format_precise
+from hooks.component.model.source_revisions import matches_revision, short_revision
+from hooks.component.sources import flux
+from hooks.component.sources.blueprints import revision_of
+from hooks.kube.client import METADATA_ONLY
+
+
+class SourceClient:
+    def __init__(self, objects: ObjectClient) -> None:
+        self._objects = objects
+        self._cluster = objects.cluster
+        self._resources: ApiResources | None = None
+
+    async def fetch(self, key: ObjectKey) -> SourceState:
+        """Makes Flux fetch a source, and a HelmChart's repository before it. Raises `CommandError`."""
+        live = await self._require(key)
+        repository = repository_of(key, live)
+        # Flux keeps no index of an OCI registry, and does not answer a request for one.
+        if repository and dig(await self._require(repository), "spec", "type") != "oci":
+            await self.fetch(repository)
+        if not dig(live, "spec", "suspend") and (refusal := await self.request_fetch(key)):
+            raise CommandError(refusal)
+        clock = self._cluster.clock
+        deadline = clock.monotonic() + self._objects.timeout
+        while (state := fetch_state(await self._require(key))).message:
+            if state.failed:
+                raise CommandError(state.message)
+            if clock.monotonic() >= deadline:
+                raise CommandError(f"{state.message} after {self._objects.timeout:g}s: check that it is running")
+            await clock.sleep(POLL_INTERVAL)
+        return state
+
+    async def request_fetch(self, key: ObjectKey) -> str:
+        """Returns why the request could not be made, or an empty text."""
+        change = {"metadata": {"annotations": {flux.FETCH_REQUEST: format_precise(self._cluster.now())}}}
+        path = await self._path(key)
+        assert isinstance(path, str), "the source was just read"
+        result = await self._cluster.patch(path, change, FIELD_MANAGER)
+        return "" if isinstance(result, Patched) else f"cannot ask Flux to fetch {key}: {result.text}"
+
+    async def _require(self, key: ObjectKey) -> Raw:
+        live = require(await self.get(key), f"cannot read {key}")
+        if live is None:
+            raise CommandError(f"{key} does not exist")
+        return live
+
+    async def get(self, key: ObjectKey) -> Raw | KubeFailure | None:
+        """Reads only the metadata of a Blueprint, because its files can be large."""
+        path = await self._path(key)
+        headers = None if key.group == flux.GROUP else METADATA_ONLY
+        return await self._cluster.get(path, headers) if isinstance(path, str) else path
+
+    async def _path(self, key: ObjectKey) -> str | KubeFailure | None:
+        resources = self._resources or await self._cluster.discover_resources()
+        if isinstance(resources, KubeFailure):
+            return resources
+        self._resources = resources
+        return path_if_served(resources, key.group, resources.find(key.group, key.kind), key.namespace, key.name)
+
+
+def describe_source(key: ObjectKey, live: Raw | KubeFailure | None) -> SourceState | None:
+    """Returns the version that a source has now, or None if the user may not read the source."""
+    if isinstance(live, KubeFailure):
+        return None if live.permanent else SourceState(message=Message(f"cannot read {key}: {live.text}"))
+    if live is None:
+        return SourceState(message=Message(f"{key} does not exist"))
+    if key.group != flux.GROUP:
+        return SourceState(revision=revision_of(live["metadata"]["generation"]))
+    # A suspended source still has its last version.
+    if dig(live, "spec", "suspend") and (revision := dig(live, "status", "artifact", "revision")):
+        return SourceState(revision=str(revision))
+    return fetch_state(live)
+
+
+def repository_of(key: ObjectKey, live: Raw) -> ObjectKey | None:
+    """Returns the source from which a HelmChart is built."""
+    if key.kind != "HelmChart":
+        return None
+    reference = live["spec"]["sourceRef"]
+    return key._replace(kind=reference["kind"], name=reference["name"])
+
+
+async def fetch_sources(sources: SourceClient, components: list[ObjectView], wanted: str | None = None) -> None:
+    """Only Flux has to be asked: the operator reads the other types of source in each pass."""
+    for key in dict.fromkeys(key for key in map(source_of, components) if key and key.group == flux.GROUP):
+        revision = (await sources.fetch(key)).revision
+        print_message(f"{key} is at {short_revision(revision)}")
+        if wanted and not matches_revision(revision, wanted):
+            raise CommandError(
+                f"{key} is not at {wanted}. Either a newer version has replaced it, or it is not on the "
+                "branch or tag that this source follows"
+            )

@@ -1,0 +1,1 @@
+"""Selects the cluster and the cloud account, and connects to them. Start with `cluster`."""

@@ -1,0 +1,74 @@
+"""Finds the failures below an object that does not report a problem itself."""
+
+from typing import NamedTuple
+
+from hooks.cli.objects.cached_reader import CachedReader
+from hooks.cli.objects.inventory import inventory_of
+from hooks.cli.objects.views import ObjectKey, ObjectView, parse_object
+from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import KubeFailure
+
+
+def last_copy_of(schedule: ObjectView) -> list[ObjectKey]:
+    """Returns the newest copy, if there is one."""
+    kind, name = dig(schedule.raw, "spec", "template", "kind"), dig(schedule.raw, "status", "lastCopy")
+    return [schedule.key._replace(kind=kind, name=name)] if kind and name else []
+
+
+def _needs_person(obj: ObjectView) -> bool:
+    """Whether a Component is suspended or asks for a confirmation. Its parent can be Ready meanwhile."""
+    return obj.key.is_component and bool(dig(obj.raw, "spec", "suspend") or dig(obj.raw, "status", "unconfirmed"))
+
+
+class Findings(NamedTuple):
+    failing: list[ObjectView]
+    """The highest objects that are failing, or that wait for a person."""
+    unread: list[str]
+    """What could not be read, and so may be failing too."""
+
+
+class FailureFinder:
+    """Follows inventories, the newest copy of a schedule, the children in any Namespace, and what is awaited."""
+
+    def __init__(self, reader: CachedReader) -> None:
+        self._reader = reader
+        self._by_owner: dict[ObjectKey, dict[ObjectKey | None, list[ObjectKey]] | None] = {}
+
+    async def find(self, top: ObjectView) -> Findings:
+        failing: list[ObjectView] = []
+        unread: list[str] = []
+        visited, todo = {top.key}, [top]
+        while todo:
+            for key in await self._keys_below(todo.pop(), unread):
+                if key not in visited and self._reader.objects.supports(key):
+                    visited.add(key)
+                    if isinstance(found := await self._reader.get_view(key), ObjectView):
+                        (failing if found.failing or _needs_person(found) else todo).append(found)
+                    elif found is not None:
+                        unread.append(str(key))
+        return Findings(sorted(failing, key=lambda obj: obj.key), list(dict.fromkeys(unread)))
+
+    async def _keys_below(self, obj: ObjectView, unread: list[str]) -> list[ObjectKey]:
+        keys = [] if obj.ready else [ObjectKey(*name) for name in obj.message.objects]
+        if obj.key.is_component:
+            return [*keys, *(entry.key for entry in inventory_of(obj))]
+        if obj.key.is_schedule:
+            return [*keys, *last_copy_of(obj)]
+        catalog = self._reader.objects.catalog
+        for kind in catalog.children(catalog[obj.key.kind]):
+            by_owner = await self._list_by_owner(ObjectKey(str(kind), "", ""))
+            if by_owner is None:
+                by_owner = await self._list_by_owner(ObjectKey(str(kind), obj.key.namespace, ""))
+                unread.append(f"the kind {kind}" if by_owner is None else "other Namespaces")
+            keys += (by_owner or {}).get(obj.key, ())
+        return keys
+
+    async def _list_by_owner(self, collection: ObjectKey) -> dict[ObjectKey | None, list[ObjectKey]] | None:
+        """Returns None if the collection cannot be listed."""
+        if collection not in self._by_owner:
+            listed = await self._reader.list_collection(collection)
+            by_owner: dict[ObjectKey | None, list[ObjectKey]] = {}
+            for key, raw in listed.items() if isinstance(listed, dict) else ():
+                by_owner.setdefault(parse_object(self._reader.objects.catalog, key, raw).owner, []).append(key)
+            self._by_owner[collection] = None if isinstance(listed, KubeFailure) else by_owner
+        return self._by_owner[collection]

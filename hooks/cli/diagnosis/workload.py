@@ -1,0 +1,219 @@
+"""Examines any other object. From a workload, it continues with the Pods and to what they need."""
+
+import re
+
+from hooks.cli.connection.cluster import meta
+from hooks.cli.diagnosis import finalizers, remedies
+from hooks.cli.diagnosis.diagnosis import (
+    NOT_FOUND,
+    NOT_READY,
+    OUTDATED,
+    Candidate,
+    Cause,
+    Diagnosis,
+    SearchContext,
+)
+from hooks.cli.installation.setup.remedies import READ_LOG
+from hooks.cli.objects.views import ObjectKey
+from hooks.common.advice import Message
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import capitalize
+from hooks.component.engine.observe.kstatus import ReadinessResult, in_progress
+from hooks.component.engine.observe.ownership import is_deleting
+from hooks.component.engine.observe.pods import (
+    NOT_CREATED_REASONS,
+    PULL_ERRORS,
+    blocks_workload,
+    event_time,
+    find_problem,
+    pull_secrets,
+    pvcs,
+    required_config,
+)
+from hooks.component.engine.observe.readiness import assess_status
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.model.status import Readiness
+from hooks.component.sources import flux
+
+POD, PVC, JOB = ("", "Pod"), ("", "PersistentVolumeClaim"), ("batch", "Job")
+DEPLOYMENT, REPLICA_SET = ("apps", "Deployment"), ("apps", "ReplicaSet")
+STATEFUL_SET, DAEMON_SET = ("apps", "StatefulSet"), ("apps", "DaemonSet")
+POD_OWNERS = (REPLICA_SET, STATEFUL_SET, DAEMON_SET, JOB)
+REVISION_ANNOTATION = "deployment.kubernetes.io/revision"
+_DENIED = re.compile(r"\b40[13]\b|authoriz|denied", re.IGNORECASE)
+
+
+def readiness_of(context: SearchContext, obj: Candidate) -> ReadinessResult:
+    """Returns the readiness as the operator computes it without `always-ready`. Listed items may lack their kind."""
+    typed = {"apiVersion": f"{obj.key.group}/v1", "kind": obj.key.kind, **obj.raw}
+    result = assess_status(typed, context.reader.objects.cluster.now())
+    return result if isinstance(result, ReadinessResult) else in_progress(result.text)
+
+
+async def diagnose(context: SearchContext, obj: Candidate) -> Diagnosis:
+    key, raw = obj
+    kind = (key.group, key.kind)
+    if kind == POD:
+        return await _diagnose_pod(context, obj, [])
+    result = readiness_of(context, obj)
+    phase = "Failed" if result.readiness is Readiness.FAILED else NOT_READY
+    text = capitalize(result.text)
+    diagnosis = Diagnosis(key, phase, _true_condition(raw, "Failed").get("reason", ""), Message(text))
+    if meta(raw).get("deletionTimestamp"):
+        return await finalizers.diagnose(context, obj)
+    if kind == REPLICA_SET and (refusal := _true_condition(raw, "ReplicaFailure")):  # the others only record an Event
+        return diagnosis._replace(reason=refusal.get("reason", ""), message=Message(refusal.get("message", "")))
+    if kind == DEPLOYMENT and dig(raw, "spec", "paused"):
+        return diagnosis._replace(reason="Paused", steps=Message("", (remedies.RESUME_ROLLOUT.advise(obj.subject),)))
+    causes = await _find_causes(context, obj)
+    if isinstance(causes, KubeFailure):
+        return diagnosis._replace(message=Message(f"{text}. Cannot look for further causes: {causes.text}"))
+    diagnosis = await _with_manual_update(context, obj, diagnosis)
+    if causes or diagnosis.steps:
+        return diagnosis._replace(causes=tuple(causes))
+    # The volume controller reports a PVC without a volume in Events of the type Normal.
+    events = await _list_events(context, obj, only_warnings=kind != PVC)
+    events = [event for event in events if str(event.get("message")) not in text]  # such as that of a Job's deadline
+    message = Message(". ".join([text, *(f"Last Event: {event.get('message')}" for event in events[:1])]))
+    return diagnosis._replace(message=message, steps=Message("", (remedies.DESCRIBE.advise(obj.subject),)))
+
+
+def waits_for_pod_deletion(daemon_set: Raw) -> bool:
+    updated, wanted = (dig(daemon_set, "status", f"{name}NumberScheduled") or 0 for name in ("updated", "desired"))
+    return bool(dig(daemon_set, "spec", "updateStrategy", "type") == "OnDelete" and updated < wanted)
+
+
+async def _with_manual_update(context: SearchContext, obj: Candidate, diagnosis: Diagnosis) -> Diagnosis:
+    """Adds advice if Kubernetes does not replace an outdated Pod of a DaemonSet or StatefulSet by itself."""
+    kind, status = (obj.key.group, obj.key.kind), obj.raw.get("status") or {}
+    if kind not in (DAEMON_SET, STATEFUL_SET):
+        return diagnosis
+    collection = ObjectKey("Pod", obj.key.namespace, "", "")
+    owned = await context.reader.list_related(collection, obj.raw)
+    pods = sorted(owned if isinstance(owned, list) else (), key=lambda raw: meta(raw).get("creationTimestamp") or "")
+    if kind == DAEMON_SET:
+        if not waits_for_pod_deletion(obj.raw):
+            return diagnosis
+        if readiness_of(context, obj).ready:
+            diagnosis = diagnosis._replace(
+                phase=OUTDATED, message=Message("Some of its Pods still have the old template")
+            )
+        reason = "OnDelete"
+        remark = "With the update strategy OnDelete, a Pod is updated only when you delete it. Replace one at a time."
+    else:
+        revision = status.get("updateRevision")
+        outdated = (raw for raw in pods if dig(raw, "metadata", "labels", "controller-revision-hash") != revision)
+        pods = [raw for raw in outdated if blocks_workload(raw, job=False) and not is_deleting(raw)]
+        # Below a partition, a deleted Pod would come back with the same revision.
+        if not revision or not pods or dig(obj.raw, "spec", "updateStrategy", "rollingUpdate", "partition"):
+            return diagnosis
+        reason = "OutdatedPod"
+        remark = "A StatefulSet does not replace a Pod that is not ready."
+    advice = (remedies.REPLACE_POD.advise(collection._replace(name=meta(raw)["name"]).subject) for raw in pods[:1])
+    return diagnosis._replace(reason=reason, steps=Message(remark, tuple(advice)))
+
+
+def _true_condition(raw: Raw, name: str) -> Raw:
+    """Returns a condition if it is True."""
+    condition = dict(conditions_by_type(dig(raw, "status", "conditions")).get(name, {}))
+    return condition if condition.get("status") == "True" else {}
+
+
+async def _find_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
+    kind = (obj.key.group, obj.key.kind)
+    if kind == DEPLOYMENT:
+        return await _replica_set_causes(context, obj)
+    if kind in POD_OWNERS:
+        return await _pod_causes(context, obj)
+    if kind == (flux.GROUP, "HelmChart") and isinstance(ref := dig(obj.raw, "spec", "sourceRef"), dict):
+        key = obj.key._replace(kind=ref.get("kind", ""), name=ref.get("name", ""))
+        found = await context.reader.get(key)
+        if found is None:
+            return [await context.diagnose_missing(key, "spec.sourceRef", obj.subject)]
+        if isinstance(found, dict) and not readiness_of(context, Candidate(key, found)).ready:
+            return [Candidate(key, found)]
+    return []
+
+
+async def _replica_set_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
+    """Returns the newest ReplicaSet that is not ready. The problems of older ones end when they are scaled down."""
+    collection = obj.key._replace(kind="ReplicaSet", name="")
+    owned = await context.reader.list_related(collection, obj.raw)
+    if isinstance(owned, KubeFailure):
+        return owned
+    owned = sorted(owned, key=lambda raw: str(dig(raw, "metadata", "annotations", REVISION_ANNOTATION) or "").zfill(20))
+    sets = (Candidate(collection._replace(name=meta(raw)["name"]), raw) for raw in reversed(owned))
+    newest = next((item for item in sets if not readiness_of(context, item).ready), None)
+    return [newest] if newest else []
+
+
+async def _pod_causes(context: SearchContext, obj: Candidate) -> list[Cause] | KubeFailure:
+    owned = await context.reader.list_related(ObjectKey("Pod", obj.key.namespace, "", ""), obj.raw)
+    if isinstance(owned, KubeFailure):
+        return owned
+    return await diagnose_unready_pods(context, obj.key.namespace, owned, job=(obj.key.group, obj.key.kind) == JOB)
+
+
+async def diagnose_unready_pods(context: SearchContext, namespace: str, pods: list[Raw], *, job: bool) -> list[Cause]:
+    """Returns the newest Pod for each kind of problem."""
+    similar: dict[tuple[str, str], list[Candidate]] = {}
+    for raw in sorted(pods, key=lambda raw: meta(raw).get("creationTimestamp") or "", reverse=True):
+        if blocks_workload(raw, job=job):
+            problem = find_problem(raw)
+            candidate = Candidate(ObjectKey("Pod", namespace, meta(raw)["name"], ""), raw)
+            similar.setdefault((problem.reason, problem.container), []).append(candidate)
+    return [await _diagnose_pod(context, first, others) for first, *others in similar.values()]
+
+
+async def _diagnose_pod(context: SearchContext, obj: Candidate, similar: list[Candidate]) -> Diagnosis:
+    key, problem = obj.key, find_problem(obj.raw)
+    texts = [problem.text]
+    if problem.event_pattern:
+        messages = (str(event.get("message")) for event in await _list_events(context, obj))
+        texts += [f"Last Event: {text}" for text in messages if re.search(problem.event_pattern, text)][:1]
+    causes = await _reference_causes(context, obj, problem.reason, " ".join(texts))
+    if similar:
+        texts.append(f"{len(similar)} more {'Pods are' if similar[1:] else 'Pod is'} in this state")
+    steps = Message(problem.remark)
+    if problem.log_flags is not None:
+        steps = steps.with_advice(
+            READ_LOG.advise(key.subject, flags=("-c", problem.container, *problem.log_flags.split()))
+        )
+    phase, message = dig(obj.raw, "status", "phase") or "Pending", ". ".join(text.rstrip(".") for text in texts)
+    return Diagnosis(
+        key, phase, problem.reason, Message(message), Message() if causes else steps, tuple(causes), summary=message
+    )
+
+
+async def _reference_causes(context: SearchContext, obj: Candidate, reason: str, message: str) -> list[Cause]:
+    """Returns the Pod's missing or unready references, as far as they can explain its state."""
+    if reason in PULL_ERRORS:
+        refs = pull_secrets(obj.raw) if _DENIED.search(message) else []
+    elif reason == "Unschedulable":
+        refs = pvcs(obj.raw) if "persistentvolumeclaim" in message.lower() else []
+    else:
+        refs = required_config(obj.raw) if reason in NOT_CREATED_REASONS else []
+    causes: list[Cause] = []
+    for kind, name in dict.fromkeys(refs):
+        key = ObjectKey(kind, obj.key.namespace, name, "")
+        found = await context.reader.get(key)
+        if found is None:
+            steps = Message("Create it, or correct its name in the Pod template.")
+            causes.append(Diagnosis(key, NOT_FOUND, steps=steps))
+        elif isinstance(found, dict) and ("", kind) == PVC and not readiness_of(context, Candidate(key, found)).ready:
+            causes.append(Candidate(key, found))
+    return causes
+
+
+async def _list_events(context: SearchContext, obj: Candidate, *, only_warnings: bool = True) -> list[Raw]:
+    """Returns the Events about an object, the newest first. They only add detail, so a failed list is ignored.
+
+    The operator's own Events are left out. They may be about an earlier commit, and a Component shows its current
+    error.
+    """
+    found = await context.reader.list_related(ObjectKey("Event", obj.key.namespace or "default", "", ""), obj.raw)
+    listed = [] if isinstance(found, KubeFailure) else found
+    events = (event for event in listed if event.get("reportingComponent") != SAP_OPERATOR_NAME)
+    return sorted((obj for obj in events if obj.get("type") == "Warning" or not only_warnings), key=event_time)[::-1]

@@ -1,0 +1,1 @@
+"""Inspects the settings, permissions and protections of an installation. Each check returns a `finding`."""

@@ -1,0 +1,184 @@
+"""The chart values that protect data or restrict users, and the objects that each of them holds back right now.
+
+`install` and `doctor --back-to` name these objects before a protection is dropped.
+"""
+
+from collections.abc import Callable, Sequence
+from typing import NamedTuple
+
+from hooks.aruba.engine.decide.objections import DELAYED
+from hooks.aruba.engine.observe.deletion.dependents import CONFIRMATION_REQUIRED
+from hooks.aruba.engine.read.remembered import BLOCKED
+from hooks.aruba.engine.read.tenancy import ADOPTION_NOT_ALLOWED, NOT_ALLOWED, NOT_PERMITTED
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.annotations import ALLOW_DELETE, DELETE_POLICY, PROTECTION
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.inspection.teams import TEAM_OPTIONS, TeamOption
+from hooks.cli.installation.operators import OperatorChart
+from hooks.cli.objects.object_client import require
+from hooks.cli.objects.views import ObjectView, parse_cloud_object, parse_component
+from hooks.common.advice import Tool
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.tool_keys import DELETION_CONFIRMED
+from hooks.component.engine.read.component import Component, read_component
+from hooks.component.engine.read.confirmation import is_deletion_confirmed
+from hooks.component.model.descriptions import may_hold_data
+from hooks.component.model.names import API_VERSION
+from hooks.component.model.status import Key, Phase
+from hooks.component.sources.untrusted_http import is_allowed
+
+
+class ValuePair(NamedTuple):
+    """The values of a chart before and after a change. A value that is missing has its default."""
+
+    before: Raw
+    after: Raw
+
+
+class Protection(NamedTuple):
+    section: str
+    name: str
+    levels: tuple[str, ...]
+    """Values as text, from the default, which protects nothing, upwards. Any other value is stricter than these."""
+    holds: Callable[[ObjectView, ValuePair], bool] = lambda _obj, _change: False
+    """Whether the object is held back before the change, and no longer afterwards."""
+    guards_data: bool = False
+    """What it holds back is the deletion of data."""
+
+    def is_weakened(self, change: ValuePair) -> bool:
+        return self._level(change.after) < self._level(change.before)
+
+    def describe(self, values: Raw) -> str:
+        return f"{self.section}.{self.name}={as_text(dig(values, self.section, self.name))}"
+
+    def _level(self, values: Raw) -> int:
+        text = as_text(dig(values, self.section, self.name)) or self.levels[0]
+        return self.levels.index(text) if text in self.levels else len(self.levels)
+
+
+class DroppedProtection(NamedTuple):
+    value: str
+    """The value that is dropped, such as `settings.confirm-deletion=true`."""
+    objects: Sequence[ObjectView]
+    guards_data: bool
+
+
+async def find_dropped_protections(
+    cluster: ApiClient, chart: OperatorChart, change: ValuePair
+) -> list[DroppedProtection]:
+    """Raises `CommandError` if the objects cannot be listed."""
+    weakened = [item for item in (_OF_COMPONENTS if chart.has_team_accounts else _OF_CLOUD) if item.is_weakened(change)]
+    objects = await list_objects_of(cluster, chart) if weakened else []
+    return [
+        DroppedProtection(
+            item.describe(change.before), [obj for obj in objects if item.holds(obj, change)], item.guards_data
+        )
+        for item in weakened
+    ]
+
+
+async def list_objects_of(cluster: ApiClient, chart: OperatorChart) -> list[ObjectView]:
+    """Returns the Components or the cloud objects of all Namespaces."""
+    if chart.has_team_accounts:
+        items = await cluster.list_items(f"/apis/{API_VERSION}/components", slim=True)
+        return list(map(parse_component, require(items, "cannot list the Components") or ()))
+    catalog = discover()
+    return [
+        parse_cloud_object(catalog[kind], item)
+        for kind, items in (await cluster.list_kinds(catalog, slim=True)).items()
+        for item in require(items, f"cannot list the {kind} objects") or ()
+    ]
+
+
+def as_text(value: object) -> str:
+    """Returns a value as the chart passes it to the operator."""
+    if isinstance(value, list | tuple):
+        return ",".join(map(as_text, value))
+    if isinstance(value, bool):
+        return str(value).lower()
+    return "" if value is None else str(value)
+
+
+def _has_unconfirmed_data(obj: ObjectView, _change: ValuePair) -> bool:
+    """A deletion that waits for something else, such as a server that uses the volume, would ask afterwards."""
+    kind = discover().get(obj.key.kind) if obj.deleting and not obj.deletion_sent else None
+    if not (kind and kind.may_contain_data):
+        return False
+    is_confirmed = ALLOW_DELETE in obj.annotations or obj.annotations.get(DELETION_CONFIRMED) == obj.uid
+    is_kept = obj.annotations.get(DELETE_POLICY) == "orphan"
+    return obj.reason == CONFIRMATION_REQUIRED or not (is_confirmed or is_kept)
+
+
+def _is_blocked_prune(obj: ObjectView, change: ValuePair) -> bool:
+    is_pruned = obj.subject.applier.tool not in (Tool.HAND, Tool.COMPONENT) and obj.reason in (BLOCKED, DELAYED)
+    asks_anyway = as_text(dig(change.after, "settings", "confirm-deletion")) == "true"
+    return is_pruned and not asks_anyway and _has_unconfirmed_data(obj, change)
+
+
+def _is_protected_by_default(obj: ObjectView, _change: ValuePair) -> bool:
+    return obj.deleting and not obj.deletion_sent and PROTECTION not in obj.annotations
+
+
+def _has_reason(reason: str) -> Callable[[ObjectView, ValuePair], bool]:
+    return lambda obj, _change: obj.reason == reason
+
+
+def _would_stop_asking(obj: ObjectView, change: ValuePair) -> bool:
+    component = read_component(obj.raw)
+    if not isinstance(component, Component):
+        return bool(dig(obj.raw, "status", "unconfirmed"))
+    before, after = (component._replace(default_prune=dig(values, "options", "prune") or "") for values in change)
+    if component.deleting:
+        stops_asking = before.confirms_deletion and not (after.confirms_deletion or is_deletion_confirmed(component))
+        has_data = any(may_hold_data(item.key) for item in component.status.inventory)
+    else:
+        stops_asking = before.confirms_pruning and not after.confirms_pruning
+        has_data = bool(find_unpruned_data(obj.raw))
+    return stops_asking and (has_data or bool(component.status.unconfirmed))
+
+
+def find_unpruned_data(raw: Raw) -> list[Key]:
+    """Returns the objects that may hold data, that a Component's manifests lack, and whose deletion has not begun."""
+    component = read_component(raw)
+    inventory = component.status.inventory if isinstance(component, Component) else ()
+    waiting = (item for item in inventory if not item.is_needed and item.phase is not Phase.DELETING)
+    return [item.key for item in waiting if may_hold_data(item.key)]
+
+
+def _lacks_own_identity(obj: ObjectView, _change: ValuePair) -> bool:
+    return not (dig(obj.raw, "spec", "serviceAccountName") or dig(obj.raw, "spec", "kubeConfig"))
+
+
+def _is_in_unlisted_namespace(obj: ObjectView, change: ValuePair) -> bool:
+    return obj.key.namespace not in change.before["rbac"]["namespaces"]
+
+
+def _uses_other_server(obj: ObjectView, change: ValuePair) -> bool:
+    url = dig(obj.raw, "status", "sourceRef", "artifact", "url")
+    allowed = as_text(change.before["options"]["artifactServers"]).split(",")
+    return bool(url) and not is_allowed(url, tuple(allowed))
+
+
+def _as_protection(option: TeamOption) -> Protection:
+    levels = ("any",) if isinstance(option.closed, list) else ("true",)
+    return Protection("options", option.name, levels, lambda obj, _change: option.is_used_by(obj.raw))
+
+
+_OF_CLOUD = (
+    Protection("settings", "confirm-deletion", ("false",), _has_unconfirmed_data, guards_data=True),
+    Protection("settings", "blocked-prune-policy", ("resume",), _is_blocked_prune, guards_data=True),
+    Protection("settings", "deletion-protection", ("false",), _is_protected_by_default, guards_data=True),
+    Protection("settings", "reference-policy", ("any", "same-tenant"), _has_reason(NOT_PERMITTED)),
+    Protection("settings", "database-consent", ("false",), _has_reason(NOT_PERMITTED)),
+    Protection("settings", "adoption-scope", ("any", "namespace"), _has_reason(ADOPTION_NOT_ALLOWED)),
+    Protection("settings", "tenant-policy", ("any",), _has_reason(NOT_ALLOWED)),
+    Protection("config", "separateTenants", ("false",), _has_reason(NOT_ALLOWED)),
+    Protection("rbac", "aggregateToEdit", ("true",)),
+)
+_OF_COMPONENTS = (
+    Protection("options", "prune", ("automatic", "confirm-data"), _would_stop_asking, guards_data=True),
+    Protection("options", "defaultServiceAccount", ("",), _lacks_own_identity),
+    Protection("options", "artifactServers", ("any",), _uses_other_server),
+    *map(_as_protection, TEAM_OPTIONS),
+    Protection("rbac", "namespaces", ("",), _is_in_unlisted_namespace),
+)

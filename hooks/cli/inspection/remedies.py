@@ -1,0 +1,41 @@
+"""The advice of `doctor` that does not depend on how the operator was installed. `installation.setup` has the rest."""
+
+from hooks.common.advice import Remedy
+
+DELETE_DUPLICATE = Remedy(
+    "delete-duplicate-controller",
+    "`doctor` finds two CompositeControllers for the same kind.",
+    "To delete the second controller",
+    "kubectl delete compositecontroller {name}",
+    first="{source}",
+)
+SUSPEND = Remedy(
+    "suspend-for-downgrade",
+    "`doctor --back-to` finds a Component whose Helm hooks the older operator would run.",
+    "To suspend it before the downgrade",
+    "kubectl component suspend {name} -n {namespace}",
+)
+ADD_QUOTA = Remedy(
+    "add-quota",
+    "`doctor` finds a team's Namespace in which no quota limits the number of Components.",
+    "To add one in {namespace}",
+    "kubectl create quota components -n {namespace} --hard={resource}=200",
+)
+TRY_STRICT = Remedy(
+    "try-strict",
+    "`doctor` finds that everybody with the role `edit` can create cloud objects, and can therefore use the API key.",
+    "To see what a strict installation would change",
+    "aruba-hooks install --strict --dry-run",
+)
+RESTRICT = Remedy(
+    "restrict-components",
+    "`doctor` finds that Components are not restricted to their own Namespaces.",
+    "To allow Components only in {namespaces}, with no permissions outside their Namespace",
+    "aruba-hooks install --operator component {flags}",
+)
+ADMIT_TO_FLUX = Remedy(
+    "admit-operator-to-flux",
+    "`doctor` finds that Flux's NetworkPolicies prevent the operator from downloading sources.",
+    "To admit the operator",
+    "aruba-hooks manifests flux-policy --namespace {namespace} --flux-namespace {flux_namespace} | kubectl apply -f -",
+)

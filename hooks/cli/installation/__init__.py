@@ -1,0 +1,1 @@
+"""Knows the operators, and how they are installed in a cluster. Start with `operators`, and then `setup`."""

@@ -1,0 +1,92 @@
+"""Reads and writes the few objects that an installation needs besides its Helm release."""
+
+import json
+from base64 import b64decode, b64encode
+from collections.abc import Mapping
+
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.object_client import CommandError, require
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.kube.transport import path_of
+
+CORE_API = "/api/v1"
+MANAGER = "aruba-hooks"
+
+
+async def read(cluster: ApiClient, path: str) -> Raw | None:
+    """Returns an object, or None only if it certainly does not exist."""
+    return require(await cluster.get(path), f"cannot read {path}")
+
+
+async def read_all(cluster: ApiClient, path: str, selector: str = "") -> list[Raw]:
+    return require(await cluster.list_items(path, selector, slim=True), f"cannot list {path}") or []
+
+
+def object_path(item: Raw) -> str:
+    """Returns the path of an object whose plural is its kind with an s."""
+    api = CORE_API if item["apiVersion"] == "v1" else f"/apis/{item['apiVersion']}"
+    collection = path_of(api, f"{item['kind'].lower()}s", item["metadata"].get("namespace", ""))
+    return f"{collection}/{item['metadata']['name']}"
+
+
+async def create_if_missing(cluster: ApiClient, item: Raw) -> bool:
+    """Creates an object and returns True, unless it exists. It never changes an existing object."""
+    collection, _, name = object_path(item).rpartition("/")
+    if await read(cluster, f"{collection}/{name}") is not None:
+        return False
+    created = await cluster.post(collection, item)
+    if created is None or isinstance(created, KubeFailure):
+        cause = created.text if created else "its Namespace does not exist"
+        raise CommandError(f"cannot create the {item['kind']} {name}: {cause}")
+    return True
+
+
+async def read_secret(cluster: ApiClient, namespace: str, name: str) -> dict[str, bytes] | None:
+    found = await read(cluster, secret_path(namespace, name))
+    return None if found is None else {key: b64decode(value) for key, value in (found.get("data") or {}).items()}
+
+
+async def write_secret(cluster: ApiClient, namespace: str, name: str, data: Mapping[str, bytes]) -> None:
+    """Creates a Secret, or sets these keys of an existing one."""
+    item = secret(namespace, name, data)
+    if not await create_if_missing(cluster, item):
+        patched = await cluster.patch(secret_path(namespace, name), {"data": item["data"]}, MANAGER)
+        if not isinstance(patched, Patched):
+            cause = patched.text if isinstance(patched, KubeFailure) else "it was deleted in the meantime"
+            raise CommandError(f"cannot write the Secret {namespace}/{name}: {cause}")
+
+
+async def delete_secret(cluster: ApiClient, namespace: str, name: str) -> None:
+    await delete(cluster, secret_path(namespace, name), f"Secret {namespace}/{name}")
+
+
+async def delete(cluster: ApiClient, path: str, title: str) -> None:
+    response = await cluster.request("DELETE", path)
+    if isinstance(response, KubeFailure) or not (response.is_success or response.status_code == 404):
+        raise CommandError(f"cannot delete the {title}: run the command again")
+
+
+async def is_allowed(cluster: ApiClient, verb: str, resource: str, user: Raw | None = None) -> bool:
+    """Whether the caller, or `user`, has a permission in all Namespaces. `resource` is `plural` or `plural.group`."""
+    plural, _, group = resource.partition(".")
+    kind = "SubjectAccessReview" if user else "SelfSubjectAccessReview"
+    spec = {"resourceAttributes": {"verb": verb, "resource": plural, "group": group}, **(user or {})}
+    review = {"apiVersion": "authorization.k8s.io/v1", "kind": kind, "spec": spec}
+    result = await cluster.post(f"/apis/authorization.k8s.io/v1/{kind.lower()}s", review)
+    if not isinstance(result, dict):
+        cause = result.text if result else "the API server does not serve access reviews"
+        raise CommandError(f"cannot check the permission to {verb} {resource}: {cause}")
+    return bool(result["status"].get("allowed"))
+
+
+def secret(namespace: str, name: str, data: Mapping[str, bytes]) -> Raw:
+    encoded = {key: b64encode(value).decode() for key, value in data.items()}
+    return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": namespace}, "data": encoded}
+
+
+def secret_path(namespace: str, name: str) -> str:
+    try:
+        return path_of(CORE_API, "secrets", namespace, name)
+    except ValueError:
+        raise CommandError(f"{json.dumps(name)} is not a valid name for a Secret: correct the values") from None

@@ -1,0 +1,91 @@
+"""Reads all Deployments and StatefulSets of the cluster."""
+
+import re
+from typing import NamedTuple
+
+from hooks.cli.connection.cluster import ApiClient, meta, path_name
+from hooks.cli.installation.operators import OperatorChart
+from hooks.common.advice import Subject
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+
+
+class Workload(NamedTuple):
+    """A Deployment or StatefulSet."""
+
+    kind: str
+    raw: Raw
+
+    @property
+    def namespaced_name(self) -> str:
+        return path_name(self.raw)
+
+    @property
+    def namespace(self) -> str:
+        return str(dig(self.raw, "metadata", "namespace") or "")
+
+    @property
+    def name(self) -> str:
+        return str(dig(self.raw, "metadata", "name") or "")
+
+    @property
+    def labels(self) -> Raw:
+        """Labels of its pods."""
+        found = dig(self.raw, "spec", "template", "metadata", "labels")
+        return found if isinstance(found, dict) else {}
+
+    @property
+    def containers(self) -> list[Raw]:
+        found = dig(self.raw, "spec", "template", "spec", "containers")
+        return [item for item in found if isinstance(item, dict)] if isinstance(found, list) else []
+
+    @property
+    def images(self) -> list[str]:
+        return [str(container.get("image", "")) for container in self.containers]
+
+    @property
+    def account(self) -> str:
+        """Service account of its pods."""
+        return str(dig(self.raw, "spec", "template", "spec", "serviceAccountName") or "default")
+
+    @property
+    def replicas(self) -> int:
+        """The desired number of replicas."""
+        replicas = dig(self.raw, "spec", "replicas")
+        return replicas if isinstance(replicas, int) else 1
+
+    @property
+    def ready_replicas(self) -> int:
+        replicas = dig(self.raw, "status", "readyReplicas")
+        return replicas if isinstance(replicas, int) else 0
+
+    @property
+    def is_running(self) -> bool:
+        return bool(self.replicas and self.ready_replicas)
+
+    @property
+    def subject(self) -> Subject:
+        return Subject.of("", self.kind, meta(self.raw))
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespaced_name}"
+
+
+async def list_workloads(cluster: ApiClient) -> list[Workload] | KubeFailure | None:
+    """Returns all workloads, or None if the API server does not serve these kinds, as in local mode."""
+    found: list[Workload] = []
+    for kind in ("Deployment", "StatefulSet"):
+        items = await cluster.list_items(f"/apis/apps/v1/{kind.lower()}s")
+        if not isinstance(items, list):
+            return items
+        found += [Workload(kind, item) for item in items]
+    return found
+
+
+def find_predecessors(chart: OperatorChart, workloads: list[Workload]) -> list[Workload]:
+    """Returns the workloads of the operator that this chart replaces, including those scaled to 0."""
+    found = [item for item in workloads if any(re.search(chart.predecessor_image, image) for image in item.images)]
+    if chart.predecessor_label is None:
+        return found
+    label, value = chart.predecessor_label
+    return [item for item in found if value in (item.labels.get(label), dig(item.raw, "metadata", "labels", label))]

@@ -1,0 +1,1 @@
+"""The live page of `dashboard` and `local --live`. Start with `server`."""

@@ -1,0 +1,158 @@
+"""The rows of the dashboard: a tree of objects as a flat list, in which each row follows its owner. No I/O."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import dropwhile, islice, takewhile
+from types import MappingProxyType
+from typing import NamedTuple
+
+from hooks.cli.diagnosis.output import WithFlags
+from hooks.cli.objects.facts import ObjectFacts
+from hooks.cli.objects.inventory import InventoryEntry, summary_of
+from hooks.cli.objects.object_tree import TreeNode
+from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.cli.output.formatting import introduce
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.text import list_first
+from hooks.component.model.status import Phase
+
+STYLE_BY_PHASE = MappingProxyType(
+    {"Failed": "bad", "Error": "bad", "Pending": "idle", "Active": "warn"}
+    | dict.fromkeys(("Deleting", "Deleted", "DeletionPending"), "leaving")
+)
+"""The style of an object that is not ready, by its phase."""
+_RANK_BY_STYLE = MappingProxyType({"bad": 0, "warn": 1})
+"""Objects that are merely in progress keep their place, so that the rows do not move during a rollout."""
+
+
+class BoardRow(NamedTuple):
+    """An object in the tree. Of the spec, which can contain secrets, it has only what its facts show."""
+
+    depth: int
+    key: ObjectKey
+    phase: str
+    ready: bool
+    message: str
+    component: str = ""
+    """`NAMESPACE/NAME` if the object is a Component that has its own view."""
+    advice: tuple[Advice, ...] = ()
+    failing: bool = False
+    """Whether the object has a problem of its own, by the rule of `why`. This is possible in any phase."""
+    revision: str = ""
+    """The applied revision of a Component's source, and the attempted one if it differs."""
+    facts: ObjectFacts = ObjectFacts()
+    listed_by: ObjectKey | None = None
+    """Set for an object that is only known from the inventory of this Component."""
+
+    @property
+    def id(self) -> str:
+        """Names the object in the page's address."""
+        kind, namespace, name, group, cluster = self.key
+        return "/".join(filter(None, (f"{kind}.{group}" if group else kind, namespace, name, cluster)))
+
+    @property
+    def style(self) -> str:
+        style = "good" if self.ready else STYLE_BY_PHASE.get(self.phase, "busy")
+        return "warn" if self.failing and style != "bad" else style
+
+    @property
+    def readiness_note(self) -> str:
+        """A note for a problem that the phase alone does not show, such as a create that the cloud refuses."""
+        return "" if self.style != "warn" else "not ready" if self.phase == "Active" else "failing"
+
+    @property
+    def text(self) -> str:
+        return str(Message(self.message, self.advice))
+
+    @property
+    def searchable(self) -> tuple[object, ...]:
+        """The values in which the filter looks for its words."""
+        state = (self.phase, self.ready, self.text, self.readiness_note)
+        return (*self.key[:3], *state, self.component, self.facts.line)
+
+    def as_json(self, with_flags: WithFlags) -> Raw:
+        """Omits empty facts and marks, because the page reads all rows twice a second."""
+        row: Raw = {
+            "id": self.id,
+            "depth": self.depth,
+            "kind": self.key.kind,
+            "namespace": self.key.namespace,
+            "name": self.key.name,
+            "phase": self.phase,
+            "ready": self.ready,
+            "message": self.message,
+            "component": self.component,
+            "advice": advice_for_page(map(with_flags, self.advice)),
+            "failing": self.failing,
+            "revision": self.revision,
+            "tone": self.style,
+            "words": self.readiness_note,
+        }
+        optional = {"facts": self.facts.texts, "marks": self.facts.marks}
+        return row | {name: texts for name, texts in optional.items() if texts}
+
+
+def advice_for_page(advice: Iterable[Advice]) -> list[Raw]:
+    return [
+        {"text": introduce(item), "command": item.command_line, "destroysData": item.destroys_data} for item in advice
+    ]
+
+
+def build_rows(tree: Iterable[TreeNode], facts: Mapping[ObjectKey, ObjectFacts]) -> list[BoardRow]:
+    """Returns the rows of a tree. Among siblings, those that have failed or contain a failure come first."""
+    nodes = list(tree)
+    deleting = {node.item.key[:4] for node in nodes if isinstance(node.item, ObjectView) and node.item.deleting}
+    nodes = [_without_expected_wait(node, deleting) for node in nodes]
+    rows = [_to_row(nodes, index, facts) for index in range(len(nodes))]
+    paths: list[tuple[int, ...]] = []  # for each row, the indexes of its owners and its own index
+    ranks = [len(_RANK_BY_STYLE)] * len(rows)
+    for index, row in enumerate(rows):
+        paths.append((*(paths[-1][: row.depth] if paths else ()), index))
+        for member in paths[-1] if row.style in _RANK_BY_STYLE else ():
+            ranks[member] = min(ranks[member], _RANK_BY_STYLE[row.style])
+    paths.sort(key=lambda path: [(ranks[member], member) for member in path])
+    return [rows[path[-1]] for path in paths]
+
+
+def select_component(rows: list[BoardRow], component: str) -> list[BoardRow]:
+    """Returns a Component as the root, with everything below it. The list is empty if there is no such Component."""
+    rest = dropwhile(lambda row: row.component != component, rows)
+    if (root := next(rest, None)) is None:
+        return []
+    below = takewhile(lambda row: row.depth > root.depth, rest)
+    return [row._replace(depth=row.depth - root.depth) for row in (root, *below)]
+
+
+def _without_expected_wait(node: TreeNode, deleting: set[tuple[str, str, str, str]]) -> TreeNode:
+    """Clears `failing` if a deletion only waits for users that are being deleted too. Any problem is then theirs."""
+    obj = node.item
+    if not isinstance(obj, ObjectView) or obj.reason != "InUse":
+        return node
+    users = set(obj.message.objects)
+    return node._replace(item=obj._replace(failing=False)) if users and users <= deleting else node
+
+
+def _to_row(nodes: Sequence[TreeNode], index: int, facts: Mapping[ObjectKey, ObjectFacts]) -> BoardRow:
+    obj, depth = nodes[index].item, nodes[index].depth
+    row = BoardRow(depth, obj.key, obj.phase, obj.ready, obj.message.cause, advice=obj.message.advice)
+    if not isinstance(obj, ObjectView):
+        return row._replace(listed_by=nodes[index].parent)
+    row = row._replace(failing=obj.failing, facts=facts.get(obj.key, ObjectFacts()))
+    if not obj.key.is_component:
+        return row
+    if obj.deleting and dig(obj.raw, "status", "waits"):
+        below = takewhile(lambda node: node.depth > depth, islice(nodes, index + 1, None))
+        row = row._replace(message=_describe_deletion(obj, [node.item for node in below]) or row.message)
+    applied, attempted = obj.revisions.shortened()
+    revision = ", ".join(filter(None, (applied, attempted and f"attempted {attempted}")))
+    return row._replace(component=f"{obj.key.namespace}/{obj.key.name}", revision=revision)
+
+
+def _describe_deletion(component: ObjectView, below: Sequence[ObjectView | InventoryEntry]) -> str:
+    """Says what a deletion waits for. The status lists finalizers, but the objects below have the cause."""
+    blocked = [f"{obj.key}: {obj.message.cause}" for obj in below if isinstance(obj, ObjectView) and obj.failing]
+    deleting = [str(obj.key) for obj in below if obj.phase == Phase.DELETING]
+    if not (blocked or deleting):
+        return ""
+    cause = f"The deletion waits for {blocked[0] if blocked else list_first(deleting)}"
+    return ". ".join(filter(None, (cause.removesuffix("."), summary_of(component))))

@@ -1,0 +1,1 @@
+"""What the commands use of the machine that they run on. Start with `host`."""

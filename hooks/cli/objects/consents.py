@@ -1,0 +1,79 @@
+"""Finds, in the status of an object, the annotations with which a person gives a consent or keeps the data instead.
+
+The operators decide what needs a consent, and put the `kubectl annotate` command for it into `status.details`. So
+`confirm` has no rules of its own, and also works with the messages of older releases.
+"""
+
+from collections.abc import Container, Iterable, Iterator
+from typing import NamedTuple
+
+from hooks.aruba.engine.observe.deletion.dependents import WAITING_FOR_OWNER
+from hooks.aruba.engine.read.remembered import WAITING_FOR_SOURCE
+from hooks.aruba.model import annotations as cloud_keys
+from hooks.aruba.model.remedies import KEEP_RESOURCE
+from hooks.cli.objects.views import ObjectKey, ObjectView
+from hooks.common.advice import Advice
+from hooks.common.advice.remedies import CONFIRM
+from hooks.component.model import names as component_keys
+from hooks.component.model.remedies import KEEP_DATA
+
+_CONSENT_KEYS = frozenset(
+    {
+        cloud_keys.ALLOW_DELETE,
+        cloud_keys.ALLOW_FLAVOR,
+        cloud_keys.ALLOW_RESTORE,
+        cloud_keys.INSTALLATION,
+        component_keys.CLUSTER,
+        component_keys.CONFIRM,
+    }
+)
+_KEEPING_KEYS = frozenset({cloud_keys.DELETE_POLICY, component_keys.CONFIRM})
+_KEEPING_ADVICE = (KEEP_RESOURCE.name, KEEP_DATA.name)
+
+
+class Annotation(NamedTuple):
+    """An annotation that a piece of advice sets. `resource` is the kind and the group, as kubectl takes them."""
+
+    resource: str
+    namespace: str
+    name: str
+    key: str
+    value: str
+
+
+def is_waiting(obj: ObjectView) -> bool:
+    """Whether the object needs a consent. An object that waits for the deletion of another object does not."""
+    waits_for_other = obj.reason in (WAITING_FOR_OWNER, WAITING_FOR_SOURCE) and bool(obj.message.objects)
+    return not waits_for_other and any(map(consent_annotations, obj.message.advice))
+
+
+def consent_annotations(advice: Advice) -> list[Annotation]:
+    """Returns the annotations of advice that gives a consent, and nothing for other advice."""
+    return [] if advice.name in _KEEPING_ADVICE else list(_read_annotations(advice, _CONSENT_KEYS))
+
+
+def keeping_annotations(all_advice: Iterable[Advice]) -> list[Annotation]:
+    """Returns the annotations that end a waiting deletion without deleting its data."""
+    keeping = (advice for advice in all_advice if advice.name in _KEEPING_ADVICE)
+    return [annotation for advice in keeping for annotation in _read_annotations(advice, _KEEPING_KEYS)]
+
+
+def with_confirm_command(all_advice: Iterable[Advice], key: ObjectKey) -> Iterator[Advice]:
+    """Yields the advice in the status of an object, with `confirm` in place of each command that writes a consent."""
+    confirm = key.advise(CONFIRM)
+    for advice in all_advice:
+        if consent_annotations(advice):
+            yield advice._replace(command=confirm.command)
+        elif advice.name == KEEP_DATA.name:
+            yield advice._replace(command=(*confirm.command, "--keep"))
+        elif advice != confirm:
+            yield advice
+
+
+def _read_annotations(advice: Advice, keys: Container[str]) -> Iterator[Annotation]:
+    match advice.command:
+        case ("kubectl", "annotate", target, "-n", namespace, *words):
+            resource, _, name = target.partition("/")
+            for key, _, value in (word.partition("=") for word in words):
+                if key in keys and value:
+                    yield Annotation(resource, namespace, name, key, value)

@@ -1,0 +1,75 @@
+"""Reads what a Component says about other objects: its source, its dependencies and its inventory. No I/O."""
+
+from typing import NamedTuple
+
+from hooks.cli.objects.views import ObjectKey, ObjectView, component_key
+from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.component.engine.decide.other_components.dependencies import dependency_names
+from hooks.component.engine.read.location import LOCAL
+from hooks.component.model.status import HookResult, Phase, Readiness
+from hooks.component.sources.registry import SOURCE_TYPES
+
+
+class InventoryEntry(NamedTuple):
+    """One object of a Component, as the operator saw it last."""
+
+    key: ObjectKey
+    phase: str
+    ready: bool
+    reason: str
+    message: Message
+    started: bool
+    """Whether the operator has written or deleted the object. Otherwise it waits for its wave."""
+    is_dropped: bool = False
+    """The manifests no longer have the object."""
+
+
+def inventory_of(component: ObjectView) -> list[InventoryEntry]:
+    """Returns the objects and Helm hooks. In the keys of those in another cluster, `cluster` is set."""
+    cluster = dig(component.raw, "status", "cluster") or ("unknown" if dig(component.raw, "spec", "kubeConfig") else "")
+    waits = dig(component.raw, "status", "waits", "objects") or ()
+    messages = {_key_of(item): str(item.get("message") or "") for item in waits}
+    items = dig(component.raw, "status", "inventory") or ()
+    return [_parse_entry(item, "" if cluster == LOCAL else cluster, messages) for item in items]
+
+
+def _key_of(item: Raw) -> ObjectKey:
+    return ObjectKey(*(str(item.get(part) or "") for part in ("kind", "namespace", "name", "group")))
+
+
+def _parse_entry(item: Raw, cluster: str, messages: dict[ObjectKey, str]) -> InventoryEntry:
+    key, phase, state = _key_of(item), str(item.get("phase") or ""), str(item.get("status") or "")
+    if phase == Phase.SCHEDULED_FOR_DELETION and state == Readiness.TERMINATING:  # somebody else has deleted it
+        phase = Phase.DELETING
+    # The phase remains Ready when the object fails later.
+    ready = phase == Phase.COMPLETED or (phase == Phase.READY and state in ("", Readiness.CURRENT))
+    ready = ready or dig(item, "hook", "result") == HookResult.SUCCEEDED
+    started = bool(phase) and not phase.startswith("Scheduled")
+    if not started:
+        phase = "Pending"
+    elif not ready and (phase == Phase.READY or state == Readiness.FAILED):
+        phase = state
+    message = "" if ready else dig(item, "hook", "message") or messages.get(key, "")
+    reason = "Hook" if item.get("hook") else "" if ready or state == phase else state if started else item.get("phase")
+    key, is_dropped = key._replace(cluster=cluster), bool(item.get("since"))
+    return InventoryEntry(key, phase, ready, reason or "", Message(message), started, is_dropped)
+
+
+def summary_of(component: ObjectView) -> str:
+    """Returns what the message of a Component says besides the state of its objects."""
+    waits = dig(component.raw, "status", "waits")
+    return str(waits.get("summary") or "") if waits else component.message.cause
+
+
+def dependencies_of(component: ObjectView) -> list[ObjectKey]:
+    return [component_key(*name) for name in dependency_names(component.raw)]
+
+
+def source_of(component: ObjectView) -> ObjectKey | None:
+    """Returns the object that has the files. An archive on a web server is none."""
+    for source in SOURCE_TYPES:
+        if source.kind and (ref := dig(component.raw, "spec", "sourceRef", source.field)):
+            namespace = ref.get("namespace") or component.key.namespace
+            return ObjectKey(source.kind, namespace, ref.get("name", ""), source.group)
+    return None

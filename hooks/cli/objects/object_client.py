@@ -1,0 +1,170 @@
+"""Reads, patches and awaits the objects of both operators. A failed request ends the command."""
+
+from collections.abc import Callable, Mapping
+from typing import Self, TypeVar
+
+from hooks.aruba.engine.decide.failures import WRITE_RULES
+from hooks.aruba.model.annotations import RECONCILE_AT
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Cause
+from hooks.aruba.model.phases import GROUP
+from hooks.aruba.schedules.model import SCHEDULE, has_schedules
+from hooks.cli import remedies
+from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.connection.permissions import Write, explain_refusal
+from hooks.cli.objects.views import ObjectKey, ObjectView, OwnerIndex, parse_object
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure, Patched
+from hooks.common.times import format_precise
+from hooks.component.model import names
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.status import Reason, State
+from hooks.kube.transport import path_of
+
+FIELD_MANAGER = "aruba-hooks"
+"""It must not begin with `kubectl`: Flux and a Component remove what such a manager has written."""
+POLL_INTERVAL = 0.25
+MAX_ATTEMPTS = 10
+ACCESS_FAILURE_GRACE = 5.0
+"""Seconds for which a failure to access the cloud is awaited. It may date from before the key was replaced."""
+_ACCESS_FAILURES = frozenset(
+    WRITE_RULES[cause].reason for cause in (Cause.CREDENTIALS, Cause.FORBIDDEN, Cause.NOT_VISIBLE, Cause.ACCOUNT)
+)
+
+
+Result = TypeVar("Result")
+
+
+class CommandError(Exception):
+    """Ends a command with this message and the exit code 1."""
+
+    def __init__(self, cause: Message | str, *advice: Advice) -> None:
+        self.message = (Message(cause) if isinstance(cause, str) else cause).with_advice(*advice)
+        super().__init__(str(self.message))
+
+    def followed_by(self, sentence: str) -> Self:
+        """Returns the error with another sentence in its cause."""
+        return type(self)(self.message.with_cause(f"{self.message.cause.removesuffix('.')}. {sentence}"))
+
+
+def require(result: Result | KubeFailure, problem: str) -> Result:
+    """Returns the result of a request. A failure ends the command with `problem` and the failure's text."""
+    if isinstance(result, KubeFailure):
+        raise CommandError(f"{problem}: {result.text}")
+    return result
+
+
+class ObjectClient:
+    """Reads and patches the objects of one cluster. `timeout` limits each wait for the operator, in seconds."""
+
+    def __init__(self, cluster: ApiClient, catalog: Catalog, timeout: float) -> None:
+        self.cluster = cluster
+        self.catalog = catalog
+        self.timeout = timeout
+
+    def supports(self, key: ObjectKey) -> bool:
+        """Whether the object belongs to one of our operators, in this cluster."""
+        if key.is_schedule:
+            return has_schedules(self.catalog)
+        return key.is_component or (key.group == GROUP and not key.cluster and self.catalog.get(key.kind) is not None)
+
+    def path(self, key: ObjectKey) -> str:
+        """Returns the path of an object or, for an empty name, of its collection."""
+        if key.is_component:
+            return path_of(f"/apis/{COMPONENT.api_version}", COMPONENT.plural, key.namespace, key.name or None)
+        plural = SCHEDULE.plural if key.is_schedule else self.catalog[key.kind].names.plural
+        return path_of(ARUBA_API, plural, key.namespace, key.name or None)
+
+    async def list_cloud_objects(self, namespace: str, *, slim: bool = False) -> OwnerIndex:
+        """Lists the cloud objects of one namespace, or of all."""
+        listed = await self.cluster.list_kinds(self.catalog, namespace, slim=slim)
+        if all(items is None for items in listed.values()):
+            raise CommandError(f"{self.cluster.server} has no CRDs of this operator: install it, or pass --context")
+        found: list[Raw] = []
+        for kind, items in listed.items():
+            found += [{**item, "kind": kind} for item in require(items, f"cannot list the kind {kind}") or ()]
+        return OwnerIndex(self.catalog, found)
+
+    async def get(self, key: ObjectKey) -> ObjectView | None:
+        try:
+            path = self.path(key)
+        except ValueError:  # a reference with a name that no object can have
+            return None
+        raw = require(await self.cluster.get(path), f"cannot read {key}")
+        return None if raw is None else parse_object(self.catalog, key, raw)
+
+    async def patch_metadata(self, obj: ObjectView, metadata: Callable[[ObjectView], Raw]) -> None:
+        await self.patch(obj, lambda live: {"metadata": desired} if (desired := metadata(live)) else {}, FIELD_MANAGER)
+
+    async def patch(self, obj: ObjectView, change: Callable[[ObjectView], Raw], manager: str) -> None:
+        """Sends what `change` returns for the live object as a fenced merge patch. Skips a deleted object."""
+        for _ in range(MAX_ATTEMPTS):
+            live = await self.get(obj.key)
+            if live is None or live.uid != obj.uid or not (desired := change(live)):
+                return
+            preconditions = {"uid": obj.uid, "resourceVersion": live.raw["metadata"]["resourceVersion"]}
+            response = await self.cluster.patch(
+                self.path(obj.key), desired | {"metadata": desired["metadata"] | preconditions}, manager
+            )
+            if isinstance(response, KubeFailure):
+                write = Write("patch", f"{obj.key.kind.lower()}.{obj.key.group}", obj.key.namespace)
+                raise CommandError(f"cannot change {obj.key}: {await explain_refusal(self.cluster, write, response)}")
+            if isinstance(response, Patched):
+                return
+        raise CommandError(f"another program keeps changing {obj.key}: run the command again")
+
+    async def annotate(self, obj: ObjectView, annotations: Mapping[str, str | None]) -> None:
+        await self.patch_metadata(obj, lambda _: {"annotations": dict(annotations)})
+
+    def reconcile_annotation(self, key: ObjectKey) -> dict[str, str]:
+        """Returns the annotation that asks for a new reading of the cloud, or to apply a Component's objects again."""
+        return {_reconcile_annotation_key(key): format_precise(self.cluster.clock.now())}
+
+    async def wait_until(self, key: ObjectKey, is_done: Callable[[ObjectView], bool]) -> ObjectView | None:
+        """Returns the object as soon as `is_done` is true for it, or None if it is deleted."""
+        clock = self.cluster.clock
+        started = clock.monotonic()
+        while (live := await self.get(key)) is not None and not is_done(live):
+            waited = clock.monotonic() - started
+            if waited >= ACCESS_FAILURE_GRACE and _lacks_access(live):
+                raise CommandError(live.message.with_cause(f"the operator cannot read {key}: {live.message.cause}"))
+            if waited >= self.timeout:
+                raise _timeout_error(live, f"the operator did not confirm {key} within {self.timeout:g}s")
+            await clock.sleep(POLL_INTERVAL)
+        return live
+
+
+def is_reconciled(obj: ObjectView) -> bool:
+    """Whether the status is from the pass that `reconcile_annotation` requested, or from a later pass.
+
+    A Component takes several passes. It is done when it is no longer Processing, or only waits for its objects.
+    """
+    if not is_request_handled(obj):
+        return False
+    busy = obj.key.is_component and obj.phase == State.PROCESSING
+    return not busy or (obj.reason != Reason.RESTARTING and bool(dig(obj.raw, "status", "processingSince")))
+
+
+def is_request_handled(obj: ObjectView) -> bool:
+    """Whether the operator has seen the last request for a reconcile, and for a Component also its current spec."""
+    handled = dig(obj.raw, "status", "lastHandledReconcileAt") or ""
+    requested = obj.annotations.get(_reconcile_annotation_key(obj.key), "")
+    return handled == requested and not (obj.key.is_component and obj.is_outdated)
+
+
+def _reconcile_annotation_key(key: ObjectKey) -> str:
+    return names.RECONCILE_AT if key.is_component else RECONCILE_AT
+
+
+def _lacks_access(obj: ObjectView) -> bool:
+    """Whether the operator cannot confirm a request, because it does so only after it has read the cloud."""
+    cannot_read = obj.reason in _ACCESS_FAILURES and bool(dig(obj.raw, "status", "readFailure"))
+    return cannot_read and not obj.is_outdated and not is_request_handled(obj)
+
+
+def _timeout_error(obj: ObjectView, cause: str) -> CommandError:
+    """An old message of a Component is left out: it does not explain the delay."""
+    if obj.message and (not obj.key.is_component or is_request_handled(obj)):
+        return CommandError(obj.message.with_cause(f"{cause}. Its status says: {obj.message.cause}"))
+    return CommandError(cause, obj.key.advise(remedies.CHECK_OPERATOR))

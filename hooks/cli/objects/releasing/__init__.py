@@ -1,0 +1,1 @@
+"""Removes the Aruba operator's finalizer and records from an object. Start with `metadata`."""

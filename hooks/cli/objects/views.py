@@ -1,0 +1,255 @@
+"""Reads the state of the operators' objects, and arranges cloud objects below their owners. No I/O."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
+
+from hooks.aruba.model.annotations import SUSPEND
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.kind import Kind
+from hooks.aruba.model.long_form import named_references
+from hooks.aruba.model.phases import GROUP, Phase, Reason
+from hooks.aruba.model.states import StateClass, States, classify_state
+from hooks.aruba.schedules.model import SCHEDULE, named_source
+from hooks.cli import remedies
+from hooks.common.advice import Advice, Message, ObjectName, Remedy, Subject, Tool
+from hooks.common.advice.details import read_message
+from hooks.common.kube_types.conditions import conditions_by_type
+from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.text import one_line
+from hooks.component.model.resources import COMPONENT
+from hooks.component.model.source_revisions import SourceRevisions, source_revisions
+from hooks.component.model.status import Reason as ComponentReason
+from hooks.component.model.status import State
+
+IN_PROGRESS_REASONS = frozenset({"Creating", "Created", "Provisioning", "Updating", "Resizing", "Deleting", "Deleted"})
+
+
+class ObjectKey(NamedTuple):
+    """Identifies an object. As text, it has the form that the operators' messages use."""
+
+    kind: str
+    namespace: str
+    name: str
+    group: str = GROUP
+    cluster: str = ""
+    """Set for an object that a Component has in another cluster."""
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
+
+    @property
+    def is_component(self) -> bool:
+        return (self.group, self.kind, self.cluster) == (COMPONENT.group, COMPONENT.kind, "")
+
+    @property
+    def is_schedule(self) -> bool:
+        return (self.group, self.kind, self.cluster) == (GROUP, SCHEDULE.kind, "")
+
+    @property
+    def words(self) -> tuple[str, ...]:
+        """The words that name an object of the operators in our commands."""
+        return (self.name if self.is_component else f"{self.kind.lower()}/{self.name}", "-n", self.namespace)
+
+    @property
+    def subject(self) -> Subject:
+        """The subject for advice that does not depend on who applies the object."""
+        return Subject(ObjectName(*self[:4]))
+
+    def advise(self, remedy: Remedy, subject: Subject | None = None, **values: object) -> Advice:
+        """Returns advice with one of our commands for this object."""
+        plugin = "component" if self.is_component else "aruba"
+        return remedy.advise(subject or self.subject, plugin=plugin, object=self.words, **values)
+
+    def as_json(self) -> Raw:
+        return {part: getattr(self, part) for part in ("group", "kind", "namespace", "name", "cluster")}
+
+
+def component_key(namespace: str, name: str) -> ObjectKey:
+    return ObjectKey(COMPONENT.kind, namespace, name, COMPONENT.group)
+
+
+class ObjectView(NamedTuple):
+    """One object: its state, and the objects that its spec names. Those may not exist."""
+
+    key: ObjectKey
+    phase: str
+    ready: bool
+    reason: str
+    """The reason of the condition Ready, or Suspended. Empty until the operator has written a status."""
+    message: Message
+    owner: ObjectKey | None
+    references: tuple[tuple[str, ObjectKey], ...]
+    """Each reference with its field, the owner included."""
+    raw: Raw
+    failing: bool
+    """Whether it has a problem of its own, rather than being ready, in progress, or waiting for another object."""
+
+    @property
+    def subject(self) -> Subject:
+        return Subject.of(self.key.group, self.key.kind, self.raw["metadata"])
+
+    def advise_resume(self, purpose: str = "To continue") -> tuple[Advice, ...]:
+        """Returns how to end the object's own suspension. The operator advises on a deletion, which destroys data."""
+        if not self.key.is_component and (self.deleting or SUSPEND not in self.annotations):
+            return ()
+        remedy = remedies.RESUME if self.subject.applier.tool is Tool.HAND else remedies.RESUME_APPLIED
+        field = "spec.suspend" if self.key.is_component else f"the annotation {SUSPEND}"
+        return (self.key.advise(remedy, self.subject, purpose=purpose, field=field),)
+
+    @property
+    def deleting(self) -> bool:
+        return bool(self.raw["metadata"].get("deletionTimestamp"))
+
+    @property
+    def deletion_sent(self) -> bool:
+        """Whether a DELETE may have reached the cloud, as far as the status tells."""
+        status = dict_at(self.raw.get("status"))
+        conditions = conditions_by_type(status.get("conditions"))
+        sent = conditions.get(Phase.DELETING, {}).get("reason") == Reason.SYNCHRONIZING
+        cloud_state = classify_state(States.SHOWN, str(status.get("cloudState") or ""))
+        return sent or self.phase == Phase.DELETED or cloud_state in (StateClass.DELETING, StateClass.GONE)
+
+    @property
+    def suspended(self) -> bool:
+        return self.reason == "Suspended"
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether the status describes an older generation of the spec."""
+        observed = dict_at(self.raw.get("status")).get("observedGeneration")
+        return bool(observed != self.raw["metadata"].get("generation"))
+
+    @property
+    def is_healthy(self) -> bool:
+        return self.ready and not (self.suspended or self.deleting or self.is_outdated)
+
+    @property
+    def revisions(self) -> SourceRevisions:
+        """The revisions of a Component's source. They are empty for a cloud object."""
+        return source_revisions(dict_at(self.raw.get("status")) if self.key.is_component else {})
+
+    @property
+    def uid(self) -> str:
+        return str(self.raw["metadata"].get("uid", ""))
+
+    @property
+    def annotations(self) -> dict[str, str]:
+        return dict_at(self.raw["metadata"].get("annotations"))
+
+    @property
+    def resource_id(self) -> str:
+        return str(dict_at(self.raw.get("status")).get("resourceID") or "")
+
+
+class OwnerIndex:
+    """Cloud objects by key and by owner. An object whose owner is absent is a root. Unknown kinds are skipped."""
+
+    def __init__(self, catalog: Catalog, objects: Iterable[Raw]) -> None:
+        found = [parse_cloud_object(kind, raw) for raw in objects if (kind := catalog.get(str(raw.get("kind"))))]
+        self.by_key = {obj.key: obj for obj in sorted(found, key=lambda obj: obj.key)}
+        self._children: dict[ObjectKey | None, list[ObjectView]] = defaultdict(list)
+        for obj in self.by_key.values():
+            self._children[obj.owner if obj.owner in self.by_key else None].append(obj)
+
+    def children(self, key: ObjectKey | None = None) -> list[ObjectView]:
+        """Returns the objects that this one owns; without a key, the roots."""
+        return self._children.get(key, [])
+
+    def owners(self, key: ObjectKey) -> Iterator[ObjectKey]:
+        """Yields the owner of an object, the owner's owner, and so on."""
+        while key in self.by_key and (owner := self.by_key[key].owner) is not None:
+            yield (key := owner)
+
+    def users(self, key: ObjectKey) -> list[ObjectView]:
+        """Returns the objects that refer to this one, those that it owns included."""
+        return [obj for obj in self.by_key.values() if any(key == target for _, target in obj.references)]
+
+
+def parse_cloud_object(kind: Kind, raw: Raw) -> ObjectView:
+    key, spec, status = _key_of(kind.names.kind, raw), dict_at(raw, "spec"), dict_at(raw, "status")
+    references = tuple(
+        (field.name, ObjectKey(field.to.kind, ref.namespace, ref.name))
+        for field, ref in named_references(kind, spec, key.namespace, status)
+        if field.to is not None
+    )
+    return _aruba_view(key, raw, references, dict(references).get(kind.owner.name) if kind.owner else None)
+
+
+def parse_schedule(raw: Raw) -> ObjectView:
+    key, source = _key_of(SCHEDULE.kind, raw), named_source(dict_at(raw, "spec"))
+    references = [(f"template.spec.{source.field}", key._replace(kind=source.kind, name=source.name))] if source else []
+    return _aruba_view(key, raw, tuple(references), None)
+
+
+def _key_of(kind: str, raw: Raw) -> ObjectKey:
+    data = dict_at(raw, "metadata")
+    return ObjectKey(kind, str(data.get("namespace", "")), str(data.get("name", "")))
+
+
+def _aruba_view(
+    key: ObjectKey, raw: Raw, references: tuple[tuple[str, ObjectKey], ...], owner: ObjectKey | None
+) -> ObjectView:
+    status = dict_at(raw, "status")
+    conditions = conditions_by_type(status.get("conditions"))
+    ready = conditions.get("Ready", {})
+    suspended = conditions.get("Suspended", {}).get("status") == "True"
+    return ObjectView(
+        key=key,
+        phase=str(status.get("phase") or Phase.PENDING),
+        ready=ready.get("status") == "True",
+        reason="Suspended" if suspended else str(ready.get("reason") or ""),
+        message=message_of(raw),
+        owner=owner,
+        references=references,
+        raw=raw,
+        failing=ready.get("status") != "True" and not suspended and _is_failing(status, conditions),
+    )
+
+
+def _is_failing(status: Raw, conditions: Mapping[str, Raw]) -> bool:
+    """Whether a cloud object that is not ready needs a person, or repeats a request that has failed."""
+    reason = conditions.get("Ready", {}).get("reason")
+    if reason in IN_PROGRESS_REASONS:
+        return False
+    needs_person = conditions.get("Stalled", {}).get("status") == "True" or reason in ("DeletionBlocked", "InUse")
+    is_repeated = bool(status.get("nextAttemptTime") or status.get("readFailure"))
+    return needs_person or is_repeated or status.get("phase") in (Phase.FAILED, Phase.ACTIVE)
+
+
+def message_of(raw: Raw) -> Message:
+    """Returns the message of an object of either operator. With an older operator, all of it is the cause."""
+    status = dict_at(raw, "status")
+    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    text = status.get("message") if "phase" in status else ready.get("message") or status.get("message")
+    return read_message(status, str(text or ""))
+
+
+def parse_component(raw: Raw) -> ObjectView:
+    data, status = raw["metadata"], dict_at(raw, "status")
+    ready = conditions_by_type(status.get("conditions")).get("Ready", {})
+    state = str(status.get("state") or State.PENDING)
+    key, reason = component_key(data["namespace"], data["name"]), str(ready.get("reason") or "")
+    failing = state == State.ERROR or reason == ComponentReason.DELETION_BLOCKED
+    return ObjectView(key, state, state == State.READY, reason, message_of(raw), None, (), raw, failing)
+
+
+def parse_object(catalog: Catalog, key: ObjectKey, raw: Raw) -> ObjectView:
+    """Reads an object of either operator."""
+    if key.is_schedule:
+        return parse_schedule(raw)
+    return parse_component(raw) if key.is_component else parse_cloud_object(catalog[key.kind], raw)
+
+
+def format_state(obj: ObjectView) -> str:
+    """Returns for example `VPC shop/main is Pending (WaitingForReferences)`."""
+    reason = "" if obj.reason == obj.phase else f" ({obj.reason or 'no status yet'})"
+    return one_line(f"{obj.key} is {obj.phase}{reason}")
+
+
+def format_revisions(revisions: SourceRevisions) -> str:
+    """Returns sentences with the applied source of a Component, and the attempted source if that differs."""
+    applied, attempted = revisions.shortened()
+    if attempted:
+        return f"Applied source: {applied or 'none'}. Attempted source: {attempted}."
+    return f"Applied source: {applied}." if applied else ""

@@ -1,0 +1,381 @@
+"""The part of `plan` for Aruba Cloud: runs the engine on copies of the cluster and the cloud (hooks.aruba.planning)."""
+
+import sys
+from argparse import Namespace
+from collections.abc import AsyncIterator, Callable, Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import asynccontextmanager
+from functools import partial
+from typing import NamedTuple, Protocol, Self
+
+from hooks.aruba import operator
+from hooks.aruba.engine.decide.failures import KEY_CHANGED
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.catalog import Catalog
+from hooks.aruba.model.failure import Cause, Failure
+from hooks.aruba.model.groups import missing_group_hint
+from hooks.aruba.model.likely_mistakes import find_likely_mistakes
+from hooks.aruba.model.long_form import named_references
+from hooks.aruba.model.phases import API_VERSION
+from hooks.aruba.model.published import unpublished
+from hooks.aruba.planning import CloudReader, ShadowCloud, ShadowObjects, simulate
+from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName
+from hooks.aruba.planning.simulation import FinalStatus, PlannedAction, PlanVerb, ShadowClock
+from hooks.aruba.schedules.model import SCHEDULE
+from hooks.aruba.settings import Settings
+from hooks.cli.connection.cloud import RetryingCloud, with_key_hints
+from hooks.cli.connection.cluster import ApiClient, path_name
+from hooks.cli.objects.cached_reader import MAX_NAMESPACED_REQUESTS
+from hooks.cli.output.formatting import terminal_width
+from hooks.cli.previews.admission import check_admission
+from hooks.cli.previews.cloud_report import build_report
+from hooks.cli.previews.manifests import CannotPlan, RefusedManifest, describe_refusal, validate_manifests
+from hooks.cli.previews.output import Highlight, PlanReport, Risk, as_text, with_cluster_flags, wrap_line
+from hooks.cli.previews.pending_deletions import find_pending_losses, highlight_pending_losses, note_pending_losses
+from hooks.cli.previews.renames import warn_of_renames, with_blocked_successors
+from hooks.cli.previews.rendered import NOTHING_RENDERED, RenderedObjects
+from hooks.cli.previews.schedules import SchedulePlanner, split_schedules
+from hooks.cli.previews.secrets import load_secrets, secrets_in_manifests
+from hooks.cli.previews.suspended import mark_suspended, note_suspended
+from hooks.common.advice import Message
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.settings import SettingsWatcher
+from hooks.common.text import list_first
+from hooks.common.times import format_time
+from hooks.component.model.names import OBJECT_NAME
+
+
+class CloudReaders(Protocol):
+    def for_tenant(self, tenant: str, /) -> CloudReader: ...
+
+
+class CloudPlan(NamedTuple):
+    actions: list[PlannedAction]
+    outcomes: list[FinalStatus]
+    notes: list[Message | str]
+    refusals: list[RefusedManifest]
+    objects: ShadowObjects
+
+
+class _UnreadableCloud(CannotPlan):
+    """Has the problems that are certain even without the cloud."""
+
+    def __init__(self, text: str, problems: list[FinalStatus], refusals: list[RefusedManifest]) -> None:
+        super().__init__(text)
+        self.problems, self.refusals = problems, refusals
+
+
+class _NoCloud(NamedTuple):
+    """Replaces the cloud for a user without its settings, so that the manifests are still checked."""
+
+    text: str
+
+    def for_tenant(self, _tenant: str) -> Self:
+        return self
+
+    async def list_resources(self, path: str) -> Failure:
+        return Failure(Cause.CREDENTIALS, self.text)
+
+    async def get_resource(self, path: str, resource_id: str) -> Failure:
+        return await self.list_resources(path)
+
+
+async def plan_files(
+    cluster: ApiClient,
+    settings: Settings,
+    documents: list[tuple[str, Raw]],
+    notes: list[str],
+    rendered: RenderedObjects,
+    args: Namespace,
+) -> PlanReport:
+    prune = args.selector if args.prune else None
+    async with _open_cloud(cluster, settings) as cloud:
+        return await plan_aruba(
+            documents, cluster, cloud, settings, notes, delete=args.delete, prune=prune, rendered=rendered
+        )
+
+
+async def check_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
+    """Returns the plan for the cloud objects of Components. What cannot be checked is a note, not an error."""
+    try:
+        return await _plan_rendered(rendered, args, cluster)
+    except CannotPlan as error:
+        problems, refusals = (error.problems, error.refusals) if isinstance(error, _UnreadableCloud) else ([], [])
+        report = build_report([], problems, [f"the cloud objects are not fully checked: {error.args[0]}"], refusals)
+        count = len(problems) + len(refusals)
+        summary = f"No plan for the cloud. Problems in its manifests: {count}."
+        unknown = Highlight(Risk.UNKNOWN, "what happens in Aruba Cloud")
+        return report._replace(summary=summary, has_changes=True, highlights=[unknown])
+
+
+async def _plan_rendered(rendered: RenderedObjects, args: Namespace, cluster: ApiClient) -> PlanReport:
+    try:
+        settings = read_settings(args, cluster.host.environ)
+    except CannotPlan as error:
+        return await plan_aruba([], cluster, _NoCloud(error.args[0]), Settings(), delete=False, rendered=rendered)
+    async with _open_cloud(cluster, settings) as cloud:
+        return await plan_aruba([], cluster, cloud, settings, delete=False, rendered=rendered)
+
+
+async def plan_writes(
+    cluster: ApiClient, applied: Iterable[Raw], deleted: Iterable[Raw], args: Namespace
+) -> PlanReport | None:
+    """Returns what these writes of a Component do in the cloud, or None if they do not concern it.
+
+    The plan does not succeed if the writes would wait for a suspended object.
+    """
+    rendered = RenderedObjects.of(applied, deleted)
+    if not rendered:
+        return None
+    report = await check_rendered(rendered, args, cluster)
+    return report._replace(succeeds=False) if report.waits_for_resume else report
+
+
+def print_cloud_plan(report: PlanReport | None, args: Namespace) -> None:
+    if report:
+        print("In Aruba Cloud:", as_text(with_cluster_flags(report, args)), sep="\n")
+
+
+def read_settings(args: Namespace, environ: Mapping[str, str]) -> Settings:
+    """Only `plan` has options for the folders."""
+    settings = SettingsWatcher(Settings, getattr(args, "config_dir", None), getattr(args, "secret_dir", None), environ)
+    if settings.current is None or settings.faults:
+        raise CannotPlan(*with_key_hints(settings.faults))
+    return settings.current
+
+
+@asynccontextmanager
+async def _open_cloud(cluster: ApiClient, settings: Settings) -> AsyncIterator[RetryingCloud]:
+    async with cluster.host.open_http() as http, RetryingCloud(settings, http, cluster.clock, "", log) as cloud:
+        with cluster.progress.display():
+            yield cloud
+
+
+def _is_certain(outcome: FinalStatus, objects: ShadowObjects, catalog: Catalog) -> bool:
+    """Says whether an object has a problem that does not depend on what the cloud has."""
+    named = ((catalog.get(other.kind), other) for other in outcome.message.objects)
+    is_missing = any(kind and not objects.get((kind.names.plural, *other[1:3])) for kind, other in named)
+    return not outcome.done and (outcome.is_invalid or is_missing or outcome.kind == SCHEDULE.kind)
+
+
+async def plan_aruba(
+    documents: list[tuple[str, Raw]],
+    cluster: ApiClient,
+    cloud: CloudReaders,
+    settings: Settings,
+    earlier_notes: Sequence[str] = (),
+    *,
+    delete: bool,
+    prune: str | None = None,
+    rendered: RenderedObjects = NOTHING_RENDERED,
+) -> PlanReport:
+    plan = await simulate_manifests(documents, cluster, cloud, settings, delete=delete, prune=prune, rendered=rendered)
+    pending = find_pending_losses(plan.objects, plan.outcomes)
+    notes = [*earlier_notes, *plan.notes, *note_pending_losses(pending, plan.outcomes)]
+    report = build_report(plan.actions, plan.outcomes, notes, plan.refusals)
+    return report._replace(highlights=[*report.highlights, *highlight_pending_losses(pending)])
+
+
+async def simulate_manifests(
+    documents: list[tuple[str, Raw]],
+    cluster: ApiClient,
+    cloud: CloudReaders,
+    settings: Settings,
+    *,
+    delete: bool = False,
+    prune: str | None = None,
+    rendered: RenderedObjects = NOTHING_RENDERED,
+) -> CloudPlan:
+    """Returns the plan for objects, each with the name of its file. Raises `CannotPlan`.
+
+    `prune` is the label selector of the other objects that are deleted; an empty one selects all. The API server has
+    checked the `rendered` objects already.
+    """
+    manifests, refusals, foreign = _read_documents(documents, rendered, cluster.namespace, delete=delete)
+    in_files, whole = [*manifests, *(refusal.manifest for refusal in refusals)], rendered.names
+    (schedules, manifests), (pruned_schedules, pruned) = split_schedules(manifests), split_schedules(rendered.deleted)
+    catalog, unserved = await _find_kinds(cluster, in_files)
+    namespaces = {str(dig(item, "metadata", "name")) for item in foreign if item.get("kind") == "Namespace"}
+    unread: list[str] = []
+    objects = await copy_objects(catalog, cluster, [*manifests, *schedules, *pruned], unread.append)
+    admissible = _without_checked(manifests, unserved, whole)
+    notes, refused = await check_admission(cluster, objects, admissible, namespaces, delete=delete)
+    refusals, manifests = [*refusals, *refused], _without(manifests, refused)
+    notes = [*unread, *notes, *_note_kinds(catalog, unserved, foreign)]
+    clock, absent = ShadowClock(cluster.now()), [] if delete else objects.prune_candidates(in_files, prune or "")
+    planner = SchedulePlanner(catalog, cluster, objects, settings)
+    secrets = secrets_in_manifests(foreign, cluster.namespace)
+    keys = [] if delete else _apply_all(objects, manifests, whole, secrets, format_time(clock.now()))
+    resumed = objects.resume_all(settings.policies)
+    if delete:
+        keys = objects.delete_all(manifests, namespaces)
+    else:
+        notes += await load_secrets(cluster, objects, keys, secrets)
+        await planner.apply(schedules)
+        keys += objects.delete_all([*planner.surplus, *pruned], ())
+    await planner.delete(schedules if delete else pruned_schedules)
+    if prune is not None:
+        prune_notes, refused = await check_admission(cluster, objects, absent, namespaces, delete=True)
+        notes, refusals, absent = [*notes, *prune_notes], [*refusals, *refused], _without(absent, refused)
+        keys += objects.delete_all(absent, ())
+        await planner.prune(in_files, prune)
+    resources = ShadowCloud(catalog, cloud.for_tenant, clock)
+    count_pass, engine = partial(cluster.progress.count, "Passes simulated"), operator.engine_settings(settings)
+    planned, outcomes = await simulate(catalog, objects, resources, clock, engine, keys, count_pass)
+    _check_cloud_reads(resources, [*outcomes, *planner.outcomes], refusals, objects, catalog)
+    outcomes = with_blocked_successors(catalog, planned, outcomes, rendered)
+    notes += _warn_of_rejections(manifests, planned, objects)
+    if not settings.vault_enabled and any(KEY_CHANGED in outcome.message.cause for outcome in outcomes):
+        notes.append("this plan has used the API key in your ARUBA_CLIENT_ID, so check that it is the operator's key")
+    notes += _note_likely_mistakes(catalog, () if delete else manifests)
+    all_notes = [*notes, *(warn_of_renames(catalog, planned, manifests, absent) if documents else ()), *planner.notes]
+    plan = CloudPlan(planned + planner.actions, outcomes + planner.outcomes, all_notes, refusals, objects)
+    return _with_suspensions(plan, resumed, planner, rendered)
+
+
+def _with_suspensions(
+    plan: CloudPlan, resumed: Iterable[Raw], planner: SchedulePlanner, rendered: RenderedObjects
+) -> CloudPlan:
+    """Says what happens only after a resume. `resumed` are the cloud objects whose suspension the plan has ignored."""
+    suspended = {(item["kind"], path_name(item)): item for item in (*resumed, *planner.suspended)}
+    delayed = [*rendered.delayed, *planner.find_delayed(suspended)]
+    actions, outcomes = mark_suspended(plan.actions, plan.outcomes, suspended, delayed)
+    notes = [*plan.notes, *note_suspended(actions, outcomes, suspended)]
+    return plan._replace(actions=actions, outcomes=outcomes, notes=notes)
+
+
+def _read_documents(
+    documents: list[tuple[str, Raw]], rendered: RenderedObjects, namespace: str, *, delete: bool
+) -> tuple[list[Raw], list[RefusedManifest], list[Raw]]:
+    """Returns the valid cloud objects, the invalid ones, and the objects of other API groups."""
+    everything = [*documents, *(("a Component", item) for item in rendered.applied)]
+    manifests, refusals = validate_manifests(discover(), everything, namespace)
+    if delete and refusals:  # kubectl would delete them all the same
+        raise CannotPlan(*map(describe_refusal, refusals))
+    return manifests, refusals, [item for _, item in everything if item.get("apiVersion") != API_VERSION]
+
+
+def _without_checked(manifests: list[Raw], unserved: Container[str], checked: Container[tuple[str, str]]) -> list[Raw]:
+    """Returns the manifests that the API server can check, and has not checked yet."""
+    return [
+        item for item in manifests if item["kind"] not in unserved and (item["kind"], path_name(item)) not in checked
+    ]
+
+
+def _check_cloud_reads(
+    resources: ShadowCloud,
+    outcomes: Iterable[FinalStatus],
+    refusals: list[RefusedManifest],
+    objects: ShadowObjects,
+    catalog: Catalog,
+) -> None:
+    if failures := resources.read_failures():
+        certain = [outcome for outcome in outcomes if _is_certain(outcome, objects, catalog)]
+        raise _UnreadableCloud(f"cannot read the cloud: {failures[0].text}", certain, refusals)
+
+
+async def _find_kinds(cluster: ApiClient, manifests: list[Raw]) -> tuple[Catalog, list[str]]:
+    """Returns the served kinds with those that the files need, as if their groups were enabled, and the latter."""
+    served = await cluster.served_kinds(all_kinds := discover())
+    unserved = sorted({item["kind"] for item in manifests if served.get(item["kind"]) is None} - {SCHEDULE.kind})
+    wanted = all_kinds.only({*served.groups, *(all_kinds[kind].group for kind in unserved)})
+    return wanted.installed({*map(str, served), *unserved}), unserved
+
+
+def _note_kinds(catalog: Catalog, unserved: Iterable[str], foreign: list[Raw]) -> Iterator[str]:
+    yield from (f"the cluster has no kind {kind}: {missing_group_hint(catalog[kind].group)}" for kind in unserved)
+    if lookalikes := [f"{obj.get('apiVersion')} {obj['kind']}" for obj in foreign if catalog.get(str(obj.get("kind")))]:
+        yield f"left out, because the apiVersion is not {API_VERSION}: {list_first(lookalikes)}"
+
+
+def _note_likely_mistakes(catalog: Catalog, manifests: Iterable[Raw]) -> Iterator[str]:
+    for item in manifests:
+        yield from (f"{item['kind']} {path_name(item)}: {text}" for _, text in find_likely_mistakes(catalog, item))
+
+
+def _apply_all(
+    objects: ShadowObjects,
+    manifests: list[Raw],
+    whole: Container[tuple[str, str]],
+    secrets: Iterable[SecretName],
+    now: str,
+) -> list[ObjectKey]:
+    """Applies the manifests. Returns the objects that they or these Secrets affect."""
+    applied = [objects.apply(item, now, replaces=(item["kind"], path_name(item)) in whole) for item in manifests]
+    watched = objects.followed_secrets()
+    return objects.with_referrers([*applied, *(key for name in secrets for key in watched.get(name, ()))])
+
+
+def _without(manifests: list[Raw], refusals: list[RefusedManifest]) -> list[Raw]:
+    refused = {id(refusal.manifest) for refusal in refusals}
+    return [item for item in manifests if id(item) not in refused]
+
+
+def _warn_of_rejections(manifests: list[Raw], planned: list[PlannedAction], objects: ShadowObjects) -> Iterator[str]:
+    """Yields the reasons why the real cloud may reject a request that its in-memory copy has accepted."""
+    verbs = {(step.kind, step.path, step.verb) for step in planned}
+    for item in manifests:
+        kind, path = item["kind"], path_name(item)
+        added = (kind, path, PlanVerb.ADD) in verbs
+        if added:
+            yield from (f"{kind} {path}: {text}" for _, text in unpublished(item.get("spec") or {}))
+        if objects.key(item) in objects.refused and (added or (kind, path, PlanVerb.CHANGE) in verbs):
+            yield f"{kind} {path}: the cloud refused the previous spec, and only the cloud can check the new spec"
+
+
+async def copy_objects(
+    catalog: Catalog, cluster: ApiClient, manifests: list[Raw], note: Callable[[str], None] = lambda _: None
+) -> ShadowObjects:
+    """Copies the objects of the cluster. Kinds that are not installed yet have none."""
+    served = await cluster.served_kinds(catalog)
+    found = await _list_objects(served, cluster, "")
+    if isinstance(found, KubeFailure) and found.code == 403:
+        found = await _list_related_namespaces(served, cluster, manifests)
+        note("you cannot list the cloud objects of all Namespaces, so objects that depend on these may be missing")
+    if isinstance(found, KubeFailure):
+        raise CannotPlan(found.text)
+    namespaces = {str(item["metadata"].get("namespace")) for item in (*found, *manifests)}
+    listed = await cluster.list_items("/api/v1/namespaces") if len(namespaces) > MAX_NAMESPACED_REQUESTS else None
+    if isinstance(listed, list):
+        return ShadowObjects(catalog, found, {path_name(raw): raw for raw in listed})
+    by_name = {name: await cluster.get(f"/api/v1/namespaces/{name}") for name in sorted(namespaces)}
+    return ShadowObjects(catalog, found, {name: raw for name, raw in by_name.items() if isinstance(raw, dict)})
+
+
+async def _list_objects(catalog: Catalog, cluster: ApiClient, namespace: str) -> list[Raw] | KubeFailure:
+    found: list[Raw] = []
+    for name, items in (await cluster.list_kinds(catalog, namespace, slim=True)).items():
+        if isinstance(items, KubeFailure):
+            return items._replace(text=f"{name}: {items.text}")
+        found += [{"apiVersion": API_VERSION, "kind": name, **item} for item in items or ()]
+    return found
+
+
+async def _list_related_namespaces(
+    catalog: Catalog, cluster: ApiClient, manifests: list[Raw]
+) -> list[Raw] | KubeFailure:
+    """Lists the Namespaces of the manifests, and all that objects refer to. Otherwise targets would seem missing."""
+    found: list[Raw] = []
+    listed: set[str] = set()
+    while pending := _named_namespaces(catalog, [*manifests, *found]) - listed:
+        namespace = min(pending)
+        items = await _list_objects(catalog, cluster, namespace)
+        if isinstance(items, KubeFailure):
+            return items
+        listed.add(namespace)
+        found += items
+    return found
+
+
+def _named_namespaces(catalog: Catalog, objects: list[Raw]) -> set[str]:
+    names = set()
+    for item in objects:
+        namespace = item["metadata"]["namespace"]
+        names.add(namespace)
+        if kind := catalog.get(item["kind"]):
+            names |= {ref.namespace for _, ref in named_references(kind, item.get("spec") or {}, namespace)}
+    return {name for name in names if OBJECT_NAME.fullmatch(name)}
+
+
+def log(text: str) -> None:
+    print(*wrap_line(f"plan: {text}", terminal_width(sys.stderr)), sep="\n", file=sys.stderr)

@@ -1,0 +1,186 @@
+"""The part of `plan` for Components: finds out what the operator would do (hooks.component.planning)."""
+
+from argparse import Namespace
+from collections.abc import AsyncIterator, Sequence
+from contextlib import aclosing, asynccontextmanager
+from functools import partial
+from pathlib import Path
+from typing import NamedTuple
+
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.charts.downloads import ChartDownloads
+from hooks.cli.checkout.source_folder import SourceFolder
+from hooks.cli.components.live_edits import LiveEditFinder, LiveEdits
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.connection.permissions import read_team_permissions
+from hooks.cli.inspection.component_settings import read_installed_settings
+from hooks.cli.objects.component_lookup import component_path
+from hooks.cli.output.progress import ProgressLine
+from hooks.cli.previews.checkout import CheckoutRoots, Documents, replace_source
+from hooks.cli.previews.component_report import build_report
+from hooks.cli.previews.deletion import UNDESCRIBED, find_undescribed
+from hooks.cli.previews.manifests import CannotPlan
+from hooks.cli.previews.output import PlanReport
+from hooks.cli.previews.rendered import RenderedObjects
+from hooks.cli.previews.root_pruning import RootPruning, find_root_pruning
+from hooks.cli.previews.suspended import read_suspended
+from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.settings import SettingsWatcher
+from hooks.common.text import list_first
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.model.names import SAP_OPERATOR_NAME
+from hooks.component.planning.changes import ChangeVerb
+from hooks.component.planning.deletions import PreviewAccess
+from hooks.component.planning.offline import read_manifests
+from hooks.component.planning.plan import ComponentPlan
+from hooks.component.planning.planner import ComponentPlanner
+from hooks.component.planning.ports import NoPlanError
+from hooks.component.planning.remote_charts import DownloadChart
+from hooks.component.planning.schedule import ProgressCallback
+from hooks.component.planning.sources import LocalFiles
+from hooks.component.render.fault import BadInput
+from hooks.component.render.pool import Worker, WorkerPool
+from hooks.component.settings import Settings
+from hooks.kube.config import untrusted_client
+
+_IGNORES_CHECKOUT = "this plan uses the commit that Flux has fetched: to preview a checkout, pass its folder without -f"
+_IGNORES_CLOUD = (
+    "the Components' cloud objects are unchanged, so this plan has not compared them with the cloud. The operator does "
+    "that regularly, and reports differences in their status"
+)
+_COMPARES_ONLY_SUSPENDED = (
+    "the Components' cloud objects are unchanged, so this plan has compared only the suspended ones with the cloud"
+)
+
+
+async def plan_components(
+    cluster: ApiClient, inputs: Documents | CheckoutRoots, warnings: Sequence[str], args: Namespace
+) -> tuple[PlanReport, RenderedObjects, Documents]:
+    """Returns the plan, the cloud objects that Components would write, and the objects that the user applies.
+
+    Raises `CannotPlan`.
+    """
+    namespace = args.namespace or cluster.namespace
+    progress = ProgressLine()
+    download = ChartDownloads().download if args.download_charts else None
+    async with open_planner(cluster, cluster.host.new_worker(), args.config_dir, args.secret_dir, download) as planner:
+        planner.notes[:0] = warnings
+        args.permissions = await read_team_permissions(cluster, namespace)
+        with progress.display():
+            planned = await plan_inputs(planner, inputs, args.files, namespace, progress.count)
+            edits = await find_planned_edits(cluster, planned.plans)
+            unchanged = (key for plan in planned.plans if plan.is_local for key in plan.unchanged or ())
+            suspended = await read_suspended(cluster, unchanged)
+    if suspended and _IGNORES_CLOUD in planner.notes:
+        planner.notes[planner.notes.index(_IGNORES_CLOUD)] = _COMPARES_ONLY_SUSPENDED
+    report = build_report(planned.plans, planner.notes, planner.redactor, edits, planner.direct_changes)
+    return report, find_rendered(planned.plans).with_unchanged(suspended), planned.documents
+
+
+async def is_applied_by_component(cluster: ApiClient, checkout: CheckoutRoots, notes: list[str]) -> bool:
+    """Says whether a Component in the cluster is known to apply the checkout.
+
+    A failed list only adds a note, because a user with only cloud objects need not have access to Components.
+    """
+    found = await cluster.list_items(component_path(""))
+    if isinstance(found, KubeFailure):
+        own = await cluster.list_items(component_path(checkout.namespace))
+        if isinstance(own, list) and checkout.find_appliers(own):
+            return True
+        notes.append(f"if a Component applies this checkout, the plan does not show what it would prune: {found.text}")
+        return False
+    return bool(checkout.find_appliers(found or ()))
+
+
+class PlannedInputs(NamedTuple):
+    plans: list[ComponentPlan]
+    documents: Documents
+
+
+async def plan_inputs(
+    planner: ComponentPlanner,
+    inputs: Documents | CheckoutRoots,
+    source_folder: Path | None,
+    namespace: str,
+    progress: ProgressCallback = lambda *_: None,
+) -> PlannedInputs:
+    """Plans a checkout, or single objects. The cloud objects among them have a plan of their own."""
+    local: LocalFiles | None = None
+    pruning = RootPruning([], [], [])
+    if isinstance(inputs, CheckoutRoots):
+        named = (dig(raw, "metadata", "namespace") for _, raw in inputs.documents())
+        live = await planner.list_components({namespace, *filter(None, named)})
+        documents, local = inputs.documents(live), inputs.local_files(live)
+        pruning = await find_root_pruning(inputs, live, PreviewAccess(*await planner.open_cluster()))
+    else:
+        documents = inputs
+        if source_folder:
+            local = replace_source(inputs, source_folder, namespace)
+    if local and isinstance(local.files, SourceFolder) and local.files.skipped:
+        skipped = list_first(local.files.skipped)
+        planner.notes.append(f"a source can contain only regular files, so these are left out: {skipped}")
+    if local and isinstance(local.files, SourceFolder) and not local.is_whole_checkout:
+        planner.notes += local.files.describe_doubts()
+    if local is None and any(dig(raw, "spec", "sourceRef", "fluxGitRepository") for _, raw in documents):
+        planner.notes.append(_IGNORES_CHECKOUT)
+    manifests = [manifest for manifest in read_manifests(documents) if manifest.group != GROUP]
+    plans = await planner.plan(manifests, namespace, local, progress)
+    planner.notes += pruning.notes
+    changed = [change.key for plan in plans if plan.is_local for change in plan.changes if change.before]
+    if undescribed := await find_undescribed(changed, PreviewAccess(*await planner.open_cluster())):
+        planner.notes.append(f"{UNDESCRIBED}: {list_first(list(map(str, undescribed)))}")
+    planner.direct_changes += pruning.changes
+    has_cloud_objects = any(key.group == GROUP for plan in plans for key in plan.unchanged or ())
+    if has_cloud_objects and not (planner.direct_changes or any(plan.changes for plan in plans)):
+        planner.notes.append(_IGNORES_CLOUD)
+    removed = {plan.name: plan for plan in pruning.components}
+    return PlannedInputs([*(plan for plan in plans if plan.name not in removed), *removed.values()], documents)
+
+
+@asynccontextmanager
+async def open_planner(
+    cluster: ApiClient,
+    worker: Worker,
+    config_dir: Path | None = None,
+    secret_dir: Path | None = None,
+    download: DownloadChart | None = None,
+) -> AsyncIterator[ComponentPlanner]:
+    """Yields a planner with the settings of the installed operator. Turns its errors into `CannotPlan`."""
+    async with cluster.host.open_http() as http, aclosing(WorkerPool([worker])) as workers:
+        variables, notes = await read_installed_settings(cluster)
+        settings = SettingsWatcher(Settings, config_dir, secret_dir, {**variables, **cluster.host.environ})
+        if settings.current is None:
+            raise CannotPlan(*settings.faults)
+        connect = partial(untrusted_client, user_agent=SAP_OPERATOR_NAME)
+        planner = ComponentPlanner(settings.current, cluster.client, http, connect, workers, cluster.clock, download)
+        planner.notes[:0] = notes
+        async with aclosing(planner):
+            try:
+                yield planner
+            except (BadInput, NoPlanError) as error:
+                raise CannotPlan(planner.redactor.redact_message(str(error))) from None
+
+
+def find_rendered(plans: Sequence[ComponentPlan]) -> RenderedObjects:
+    """An object that any Component creates again counts as deleted, because its resource is destroyed first."""
+    changes = [change for plan in plans if plan.is_local for change in plan.changes]
+    removals = (ChangeVerb.DELETE, ChangeVerb.RECREATE)
+    deleted = {change.key: change.before for change in changes if change.verb in removals}
+    applied = (change.after for change in changes if change.key not in deleted)
+    rendered = RenderedObjects.of(filter(None, applied), filter(None, deleted.values()))
+    delayed = (change.key for change in changes if change.after_resume and change.key.group == GROUP)
+    return rendered._replace(delayed=frozenset((key.kind, f"{key.namespace}/{key.name}") for key in delayed))
+
+
+async def find_planned_edits(cluster: ApiClient, plans: Sequence[ComponentPlan]) -> dict[ComponentName, LiveEdits]:
+    """Returns the live edits of each Component. Those of an object that the plan writes are reverted by that write."""
+    finder, edits = LiveEditFinder(cluster), {}
+    for plan in (plan for plan in plans if plan.possible and not plan.is_leaving):
+        raw = await cluster.get(component_path(*plan.name))
+        if isinstance(raw, KubeFailure):
+            edits[plan.name] = LiveEdits(unread=(f"Live edits are unknown: {raw.text}",))
+        elif raw:
+            found = await finder.find(raw, plan.unchanged)
+            edits[plan.name] = found.reverted_by({change.key for change in plan.changes})
+    return edits

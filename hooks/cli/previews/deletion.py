@@ -1,0 +1,94 @@
+"""Previews the deletion of a Component's objects for a command. `hooks.component.planning.deletions` does the work."""
+
+from collections.abc import Iterable, Sequence
+
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.objects.object_client import CommandError, require
+from hooks.common.advice import Message, Subject
+from hooks.common.deadline import Deadline
+from hooks.common.kube_types.kind_description import KIND_DESCRIPTION
+from hooks.common.kube_types.objects import dig
+from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.common.text import MAX_LISTED, list_first
+from hooks.component.engine.act.deletion_checks import describe_foreign_instance
+from hooks.component.engine.observe.ownership import OwnerId
+from hooks.component.engine.read.component import Component
+from hooks.component.model.descriptions import default_kinds
+from hooks.component.model.kinds import is_custom
+from hooks.component.model.names import GROUP, SAP_OPERATOR_NAME
+from hooks.component.model.remedies import ORPHAN
+from hooks.component.model.status import Item, Key
+from hooks.component.planning.deletions import (
+    IN_OTHER_CLUSTER,
+    DeletionPreview,
+    DeletionRequest,
+    PreviewAccess,
+    preview_from_records,
+    preview_request,
+)
+from hooks.kube.dynamic import DynamicClient
+
+READ_TIMEOUT = 120.0
+"""Seconds for reading all objects."""
+UNDESCRIBED = "whether it holds data is unknown, because you cannot read its CRD"
+
+
+async def open_access(cluster: ApiClient) -> PreviewAccess | KubeFailure:
+    client = DynamicClient(cluster.client, cluster.clock, SAP_OPERATOR_NAME)
+    client.is_preview = True
+    deadline = Deadline(cluster.clock.monotonic() + READ_TIMEOUT)
+    resources = await client.resources(deadline)
+    return resources if isinstance(resources, KubeFailure) else PreviewAccess(resources, client, deadline)
+
+
+async def preview_deletions(cluster: ApiClient, request: DeletionRequest) -> DeletionPreview:
+    """Raises `CommandError` if a temporary failure hides which objects have data, or what depends on them."""
+    if dig(request.component.raw, "spec", "kubeConfig"):
+        return preview_from_records(request, IN_OTHER_CLUSTER, cluster.now())
+    access = await open_access(cluster)
+    if isinstance(access, KubeFailure):
+        if not access.permanent:
+            raise CommandError(f"cannot read the kinds of the cluster, so nothing was deleted: {access.text}")
+        return preview_from_records(request, access.text, cluster.now())
+    preview = await or_failure(preview_request(request, access, cluster.now()))
+    return require(preview, "cannot check what depends on the objects, so nothing was deleted")
+
+
+async def find_obstacles(component: Component, preview: DeletionPreview) -> Message:
+    """Returns why the operator would delete nothing."""
+    snapshot = preview.forecast.snapshot
+    if snapshot.deleting and preview.access and snapshot.owner.cluster:
+        instances = await _describe_foreign_instances(component, snapshot.owner, preview.access)
+        return instances or preview.forecast.obstacles
+    return preview.forecast.obstacles
+
+
+async def _describe_foreign_instances(component: Component, owner: OwnerId, access: PreviewAccess) -> Message:
+    """Names one blocking object for each CRD. If the user may not list a kind, the operator still checks it."""
+
+    async def describe(items: Iterable[Item]) -> Message:
+        found = await or_failure(describe_foreign_instance(component, items, owner, *access))
+        return found if isinstance(found, Message) else Message()
+
+    first = await describe(component.status.inventory)
+    if not first:
+        return first
+    per_crd = [await describe([item]) for item in component.status.inventory if item.managedTypes]
+    return Message.join(dict.fromkeys([first, *per_crd]))
+
+
+async def find_undescribed(keys: Iterable[Key], access: PreviewAccess) -> list[Key]:
+    """Returns the custom objects whose kind may have a description that the operator reads, but the user cannot."""
+    described = set(default_kinds())
+    custom = [key for key in keys if is_custom(key) and key[:2] not in described and key.group != GROUP]
+    if not custom:
+        return []
+    descriptions = await access.client.crd_annotations(KIND_DESCRIPTION, access.deadline, fresh=False)
+    return custom if isinstance(descriptions, KubeFailure) else []
+
+
+def describe_loss(component: Component, keys: Sequence[Key]) -> Message:
+    """Names the objects whose data a command would delete, and says how to keep each."""
+    cluster = "the target cluster" if dig(component.raw, "spec", "kubeConfig") else ""
+    advice = (ORPHAN.advise(Subject(key.object_name, cluster=cluster)) for key in keys[:MAX_LISTED])
+    return Message(f"data would be lost with {list_first(list(map(str, keys)))}", tuple(advice))

@@ -1,0 +1,51 @@
+"""The cloud objects that Components would write, as an input for the plan of Aruba Cloud."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from hooks.aruba.model.phases import GROUP
+from hooks.cli.connection.cluster import path_name
+from hooks.cli.previews.secrets import is_password_secret
+from hooks.common.kube_types.objects import Raw
+
+
+class RenderedObjects(NamedTuple):
+    """`applied` are whole objects as they would be afterwards, with the Secrets that have passwords."""
+
+    applied: tuple[Raw, ...] = ()
+    deleted: tuple[Raw, ...] = ()
+    delayed: frozenset[tuple[str, str]] = frozenset()
+    """The kind and `namespace/name` of those that are written only after something is resumed."""
+
+    def with_unchanged(self, live: Iterable[Raw]) -> "RenderedObjects":
+        """Adds objects that are to be compared with the cloud, although no Component would write them."""
+        return self._replace(applied=(*self.applied, *map(_as_manifest, live)))
+
+    @classmethod
+    def of(cls, applied: Iterable[Raw], deleted: Iterable[Raw]) -> "RenderedObjects":
+        relevant = (obj for obj in applied if is_cloud_object(obj) or is_password_secret(obj))
+        return cls(tuple(map(_as_manifest, relevant)), tuple(filter(is_cloud_object, deleted)))
+
+    @property
+    def names(self) -> set[tuple[str, str]]:
+        """The kind and `namespace/name` of each applied object."""
+        return {(obj["kind"], path_name(obj)) for obj in self.applied}
+
+    def __bool__(self) -> bool:
+        return bool(self.applied or self.deleted)
+
+
+NOTHING_RENDERED = RenderedObjects()
+
+
+def is_cloud_object(obj: Raw) -> bool:
+    return bool(obj["apiVersion"].partition("/")[0] == GROUP)
+
+
+def _as_manifest(obj: Raw) -> Raw:
+    meta = {
+        name: obj["metadata"][name]
+        for name in ("name", "namespace", "labels", "annotations")
+        if name in obj["metadata"]
+    }
+    return {name: value for name, value in obj.items() if name != "status"} | {"metadata": meta}

@@ -1,0 +1,169 @@
+"""Finds the Components and the data that Flux or Argo CD may prune, because a checkout no longer has their manifests.
+
+The inventory of a Flux Kustomization lists what it has applied. Without one, only Components and PVCs are found, by the
+marks of the tool that has applied the checkout's Components.
+"""
+
+from collections.abc import AsyncIterator, Container, Iterator, Sequence
+from pathlib import PurePosixPath
+from typing import NamedTuple
+
+from hooks.cli.previews.checkout import CheckoutRoots
+from hooks.common.advice import Message, Subject, Tool
+from hooks.common.advice.subject import Applier
+from hooks.common.kube_types.objects import Raw
+from hooks.common.kube_types.results import KubeFailure, or_failure
+from hooks.component.engine.decide.other_components.dependencies import ComponentName
+from hooks.component.engine.decide.pruning.data_loss import DataLoss, find_loss
+from hooks.component.engine.observe.kinds import read_kinds
+from hooks.component.engine.observe.owned_pvcs import PvcFinder
+from hooks.component.engine.observe.ownership import NO_PVCS, OwnedPvcs, OwnerId, is_deleting
+from hooks.component.engine.read.gitops_annotations import FLUX_PRUNE
+from hooks.component.model.descriptions import Kinds, default_kinds, may_hold_data
+from hooks.component.model.flux import KUSTOMIZATION, FluxObject
+from hooks.component.model.helm import annotations_of
+from hooks.component.model.kinds import COMPONENT_KIND, CRD, PVC
+from hooks.component.model.status import Key
+from hooks.component.planning.changes import ChangeVerb, ObjectChange, Wave
+from hooks.component.planning.deletions import PreviewAccess
+from hooks.component.planning.plan import ComponentPlan
+from hooks.component.sources.flux import FluxSource
+
+_TOOL_NAMES = {Tool.FLUX: "the Flux Kustomization", Tool.ARGO_CD: "the Argo CD Application"}
+
+
+class RootPruning(NamedTuple):
+    components: list[ComponentPlan]
+    changes: list[ObjectChange]
+    """The deletions of other objects with data."""
+    notes: list[str]
+
+
+async def find_root_pruning(checkout: CheckoutRoots, components: Sequence[Raw], access: PreviewAccess) -> RootPruning:
+    """`components` are those in the cluster. What cannot be read becomes a note."""
+    return await _PruningFinder(checkout, components, access).find()
+
+
+class _PruningFinder:
+    def __init__(self, checkout: CheckoutRoots, components: Sequence[Raw], access: PreviewAccess) -> None:
+        self._checkout = checkout
+        self._components = components
+        self._access = access
+        self._keys = {obj.key for obj in checkout.objects}
+        self._notes: list[str] = []
+
+    async def find(self) -> RootPruning:
+        kustomizations = await self._read_kustomizations()
+        inspected = {applier for applier, found in kustomizations.items() if self._applies_checkout(found)}
+        pruning = {applier: kustomizations[applier] for applier in inspected if kustomizations[applier].prunes}
+        present = (raw for raw in self._components if Key.of(raw) in self._keys)
+        uninspected = {applier for applier in map(_applier_of, present) if applier.tool in _TOOL_NAMES} - inspected
+        pruners = {*pruning, *uninspected}
+
+        missing = (raw for raw in self._components if Key.of(raw) not in self._keys)
+        removed = [raw for raw in missing if _applier_of(raw) in pruners and not _is_exempt(raw)]
+        objects = await self._list_pvcs() if uninspected else []
+        objects = [obj for obj in objects if _applier_of(obj) in uninspected and self._is_missing(Key.of(obj))]
+        for applier, kustomization in sorted(pruning.items()):
+            objects += [obj async for obj in self._read_missing(kustomization) if _applier_of(obj) == applier]
+        changes = await self._describe_losses(objects, inspected)
+
+        for applier in sorted(uninspected):
+            self._notes.append(f"apart from Components and PVCs, the plan does not show what {_name(applier)} prunes")
+        self._notes += self._note_components_of_other_appliers({*inspected, *uninspected})
+        return RootPruning(list(map(_plan_removed, removed)), changes, self._notes)
+
+    async def _read_kustomizations(self) -> dict[Applier, FluxObject]:
+        resources, client, deadline = self._access
+        resource = resources.find(KUSTOMIZATION.group, KUSTOMIZATION.kind)
+        listed = await client.list(resource, deadline) if resource else []
+        found = [] if isinstance(listed, KubeFailure) else map(FluxObject, listed)
+        return {Applier(Tool.FLUX, f"{obj.key.namespace}/{obj.key.name}"): obj for obj in found}
+
+    def _applies_checkout(self, kustomization: FluxObject) -> bool:
+        """Says whether all manifests of the Kustomization are in the planned folder, and in this cluster."""
+        inventory, path = kustomization.inventory, PurePosixPath(str(kustomization.get("path") or "").lstrip("/"))
+        if inventory is None or kustomization.get("kubeConfig") or not path.is_relative_to(self._checkout.folder):
+            return False
+        namespace = kustomization.get("sourceRef.namespace") or kustomization.key.namespace
+        source = FluxSource(namespace, kustomization.get("sourceRef.name"), kustomization.get("sourceRef.kind"))
+        has_same_source = source in self._checkout.local_files(self._components).sources
+        return has_same_source or any(key[:2] == COMPONENT_KIND for key in inventory & self._keys)
+
+    def _is_missing(self, key: Key) -> bool:
+        """A manifest without a Namespace gets that of the tool, which may differ from the plan's."""
+        return self._keys.isdisjoint((key, key._replace(namespace=self._checkout.namespace)))
+
+    async def _list_pvcs(self) -> list[Raw]:
+        resources, client, deadline = self._access
+        resource = resources.find(*PVC)
+        listed = await client.list(resource, deadline, metadata_only=True) if resource else []
+        if isinstance(listed, KubeFailure):
+            self._notes.append(f"the plan does not show which PVCs Flux or Argo CD prunes: {listed.text}")
+            return []
+        return list(listed)
+
+    async def _read_missing(self, kustomization: FluxObject) -> AsyncIterator[Raw]:
+        """Yields the objects of the inventory that may have data, and that the checkout lacks."""
+        resources, client, deadline = self._access
+        for key in sorted(kustomization.inventory or ()):
+            resource = resources.find(key.group, key.kind)
+            if resource and may_hold_data(key) and key[:2] != COMPONENT_KIND and self._is_missing(key):
+                live = await client.get(resource, key.namespace, key.name, deadline)
+                if isinstance(live, KubeFailure):
+                    self._notes.append(f"{kustomization.key} may prune {key}, which cannot be read: {live.text}")
+                elif live:
+                    yield live
+
+    async def _describe_losses(self, objects: Sequence[Raw], inspected: Container[Applier]) -> list[ObjectChange]:
+        pruned = [obj for obj in objects if not (_is_exempt(obj) or is_deleting(obj))]
+        kinds = await or_failure(read_kinds(*self._access)) if pruned else None
+        finder, changes = PvcFinder(OwnerId("", ""), (), *self._access), []
+        for live in pruned:
+            applier = _applier_of(live)
+            loss = await _read_loss(live, kinds if isinstance(kinds, Kinds) else default_kinds(), finder)
+            if not loss:
+                continue
+            is_certain = applier in inspected and not self._checkout.notes  # a note names files that were left out
+            loss = loss if is_certain else DataLoss(unknown=True, detail=loss.detail)
+            cause = f"the checkout does not have it, so {_name(applier)} {'prunes' if is_certain else 'may prune'} it"
+            change = ObjectChange(Wave(True, 0), ChangeVerb.DELETE, Key.of(live), live, loss=loss)
+            changes.append(change._replace(remarks=(loss.describe(), cause)))
+        return changes
+
+    def _note_components_of_other_appliers(self, known: Container[Applier]) -> Iterator[str]:
+        """Such a Component renders a folder of the checkout. Its own manifest may be in another repository."""
+        for raw in self._checkout.find_appliers(self._components):
+            applier = _applier_of(raw)
+            if applier.tool in _TOOL_NAMES and applier not in known:
+                yield (
+                    f"the checkout has no manifest of {Key.of(raw)}. If this commit removes that manifest, "
+                    f"{_name(applier)} may prune the Component WITH ITS DATA"
+                )
+
+
+async def _read_loss(live: Raw, kinds: Kinds, finder: PvcFinder) -> DataLoss:
+    key = Key.of(live)
+    if key[:2] == CRD:  # unlike the operator, these tools also delete a CRD that has objects
+        return DataLoss(unknown=True, detail="all objects of its kind are deleted with it")
+    failure = await or_failure(finder.find([live] if key.namespace and key[:2] != PVC else []))
+    return find_loss(live, kinds, OwnedPvcs(unknown=True) if failure else finder.found.get(key, NO_PVCS))
+
+
+def _plan_removed(component: Raw) -> ComponentPlan:
+    cause = f"the checkout does not have it, so {_name(_applier_of(component))} may delete it WITH ITS DATA"
+    return ComponentPlan(ComponentName.of(component), unknown=Message(cause), is_leaving=True)
+
+
+def _applier_of(live: Raw) -> Applier:
+    key = Key.of(live)
+    return Subject.of(key.group, key.kind, live["metadata"]).applier
+
+
+def _is_exempt(live: Raw) -> bool:
+    marks = {**(live["metadata"].get("labels") or {}), **annotations_of(live)}
+    return _applier_of(live).tool is Tool.FLUX and marks.get(FLUX_PRUNE) == "disabled"
+
+
+def _name(applier: Applier) -> str:
+    return f"{_TOOL_NAMES[applier.tool]} {applier.name}"

@@ -1,0 +1,67 @@
+"""Finds the passwords and keys that the objects of a plan follow, as they would be after applying the files."""
+
+from base64 import b64decode, b64encode
+from collections.abc import Iterable
+
+from hooks.aruba.model.marks import PASSWORD
+from hooks.aruba.planning.shadow_cluster import ObjectKey, SecretName, ShadowObjects, applied_secret
+from hooks.cli.connection.cluster import ApiClient
+from hooks.cli.previews.manifests import CannotPlan
+from hooks.common.kube_types.objects import Raw, dig
+from hooks.common.kube_types.results import KubeFailure
+from hooks.common.text import list_first
+from hooks.component.model.redaction import is_secret
+from hooks.kube.transport import path_of
+
+
+def is_password_secret(item: Raw) -> bool:
+    return is_secret(item) and item.get("type") == PASSWORD
+
+
+def secrets_in_manifests(items: Iterable[Raw], namespace: str) -> dict[SecretName, Raw]:
+    """Returns the Secrets among the manifests. `namespace` is the default for those without one."""
+    return {
+        (str(dig(item, "metadata", "namespace") or namespace), str(dig(item, "metadata", "name"))): item
+        for item in items
+        if is_secret(item)
+    }
+
+
+async def load_secrets(
+    cluster: ApiClient, objects: ShadowObjects, keys: list[ObjectKey], from_files: dict[SecretName, Raw]
+) -> list[str]:
+    """Adds the Secrets that the objects in `keys` watch to `objects`. Returns notes on those with unknown values."""
+    unknown: dict[str, list[str]] = {}
+    for name, watchers in objects.followed_secrets(keys).items():
+        live = await cluster.get(path_of("/api/v1", "secrets", *name))
+        if isinstance(live, KubeFailure) and not live.permanent:
+            raise CannotPlan(f"cannot read the Secret {'/'.join(name)}: {live.text}")
+        manifest = _merge_string_data(name, from_files[name]) if name in from_files else None
+        if isinstance(live, KubeFailure):  # the digest in the status is enough to compare a value from the files
+            comparable = manifest and is_password_secret(manifest) and objects.can_compare(watchers, manifest)
+            secret = applied_secret(None, manifest) if manifest and comparable else None
+            reason = "cannot tell whether a new password or key would be sent, because you lack permission to read"
+        else:
+            secret = applied_secret(live, manifest) if manifest else live
+            reason = "assumes usable values for Secrets that are neither in the cluster nor in the files:"
+        if secret is None:
+            unknown.setdefault(reason, []).append(f"Secret {'/'.join(name)}")
+        else:
+            objects.add_secret(name, secret, watchers)
+    return [f"the plan {reason} {list_first(names)}" for reason, names in unknown.items()]
+
+
+def _merge_string_data(name: SecretName, manifest: Raw) -> Raw:
+    """Returns the manifest with `stringData` moved into `data`. The error never quotes a value."""
+    try:
+        values = {key: b64decode("".join(text.split()), validate=True) for key, text in _entries(manifest, "data")}
+        values |= {key: text.encode() for key, text in _entries(manifest, "stringData")}
+    except (ValueError, AttributeError):
+        rule = "the values of data must be in base64, and those of stringData must be strings"
+        raise CannotPlan(f"the Secret {'/'.join(name)} is not valid: {rule}") from None
+    return {**manifest, "data": {key: b64encode(value).decode() for key, value in values.items()}}
+
+
+def _entries(manifest: Raw, part: str) -> Iterable[tuple[str, str]]:
+    entries: Raw = manifest.get(part) or {}
+    return entries.items()

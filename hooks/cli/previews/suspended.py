@@ -1,0 +1,69 @@
+"""Says which parts of the plan for Aruba Cloud happen only after something is resumed."""
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from hooks.aruba.kinds import discover
+from hooks.aruba.model.annotations import SUSPEND
+from hooks.aruba.model.phases import API_VERSION, GROUP
+from hooks.aruba.planning import FinalStatus, PlannedAction
+from hooks.aruba.planning.suspension import is_reported_suspended
+from hooks.aruba.schedules.model import SCHEDULE
+from hooks.cli.connection.cluster import ARUBA_API, ApiClient
+from hooks.cli.objects.views import ObjectKey, parse_object
+from hooks.common.advice import Advice, Message
+from hooks.common.kube_types.objects import Raw, dict_at
+from hooks.common.text import MAX_LISTED, list_first
+from hooks.component.model.status import Key
+from hooks.kube.transport import path_of
+
+KindAndPath = tuple[str, str]
+
+
+def mark_suspended(
+    actions: Sequence[PlannedAction],
+    outcomes: Sequence[FinalStatus],
+    suspended: Mapping[KindAndPath, Raw],
+    delayed: Iterable[KindAndPath],
+) -> tuple[list[PlannedAction], list[FinalStatus]]:
+    """`delayed` are the objects that a suspended Component or schedule writes."""
+    waiting = {*suspended, *delayed}
+    return (
+        [action._replace(after_resume=(action.kind, action.path) in waiting) for action in actions],
+        [outcome._replace(is_suspended=(outcome.kind, outcome.path) in suspended) for outcome in outcomes],
+    )
+
+
+def note_suspended(
+    actions: Sequence[PlannedAction], outcomes: Sequence[FinalStatus], suspended: Mapping[KindAndPath, Raw]
+) -> list[Message]:
+    """Names the suspended objects of a plan. Those with changes come first, with the command that resumes them."""
+    changed = dict.fromkeys((action.kind, action.path) for action in actions)
+    planned = changed | dict.fromkeys((outcome.kind, outcome.path) for outcome in outcomes)
+    names = [name for name in planned if name in suspended]
+    if not names:
+        return []
+    listed = list_first([f"{kind} {path}" for kind, path in names])
+    text = f"the plan assumes that you resume {listed}. Until then, objects that depend on a change wait too"
+    if not all(SUSPEND in dict_at(suspended[name], "metadata", "annotations") for name in names):
+        text += (
+            ". Objects without an annotation of their own are suspended by a Namespace or by the operator's settings"
+        )
+    advice = (item for name in names[:MAX_LISTED] if name in changed for item in _advise_resume(suspended[name]))
+    return [Message(text, tuple(advice))]
+
+
+def _advise_resume(raw: Raw) -> tuple[Advice, ...]:
+    key = ObjectKey(raw["kind"], raw["metadata"]["namespace"], raw["metadata"]["name"])
+    return parse_object(discover(), key, raw).advise_resume(f"To resume {key}")
+
+
+async def read_suspended(cluster: ApiClient, keys: Iterable[Key]) -> list[Raw]:
+    """Returns the suspended cloud objects among these. A change can wait in them although their manifests stay."""
+    wanted = {key for key in keys if key.group == GROUP}
+    plurals = {kind.names.kind: kind.names.plural for kind in discover()} | {SCHEDULE.kind: SCHEDULE.plural}
+    found: list[Raw] = []
+    for kind, namespace in sorted({(key.kind, key.namespace) for key in wanted if key.kind in plurals}):
+        listed = await cluster.list_items(path_of(ARUBA_API, plurals[kind], namespace), slim=True)
+        if isinstance(listed, list):
+            found += ({"apiVersion": API_VERSION, "kind": kind, **item} for item in listed)
+    return [item for item in found if Key.of(item) in wanted and is_reported_suspended(item)]
