@@ -95,7 +95,7 @@ nav:
           - reference/component-operator/annotations.md
           - reference/component-operator/templates.md
           - reference/component-operator/variables.md
-          - reference/component-operator/source-rules.md
+          - reference/component-operator/limits.md
           - reference/component-operator/chart-rules.md
           - reference/component-operator/order-rules.md
           - reference/component-operator/upgrade-rules.md

@@ -1,6 +1,7 @@
 """Checks that NetworkPolicies let the Component operator download artifacts from Flux's source controller.
 
-A problem is only a warning, because not every network plugin enforces the policies.
+A problem is only a warning, because not every network plugin enforces the policies. Egress rules and the policy
+kinds of a network plugin are not checked.
 """
 
 from hooks.cli.connection.cluster import ApiClient, meta
@@ -46,7 +47,7 @@ async def _check_controller(cluster: ApiClient, controller: Workload, operator: 
     if not policies:
         return ok(f"no NetworkPolicy restricts the access to {name}")
     if operator is None:
-        fix = "make sure that they admit the operator (docs/apps/git.md)"
+        fix = "make sure that they admit the operator (docs/apps/sources.md#fluxs-networkpolicies)"
         return warn(f"{subject} not checked: the Deployment of the Component operator was not found", fix)
     port = _find_artifact_port(controller)
     if port is None:
