@@ -96,7 +96,7 @@ nav:
           - reference/component-operator/templates.md
           - reference/component-operator/variables.md
           - reference/component-operator/limits.md
-          - reference/component-operator/chart-rules.md
+          - reference/component-operator/helm-differences.md
           - reference/component-operator/order-rules.md
           - reference/component-operator/upgrade-rules.md
           - reference/component-operator/kept-fields.md
