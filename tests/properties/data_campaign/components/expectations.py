@@ -1,6 +1,6 @@
 """What a user asks for by removing manifests from a Component, or by deleting Components.
 
-It states the rules of the page deletion-rules.md, and knows no order, no times and no status.
+It states the manual's rules of deletion, and knows no order, no times and no status.
 A Component either stops and deletes nothing, or finishes. Then each resource must stay, or must be deleted.
 A *kept* object stays in the cluster. A *released* object is deleted, but its resource stays. The *parts* of an object
 are those that it owns, and a *placeholder* is a manifest with the annotation `moved`.
