@@ -100,7 +100,6 @@ nav:
           - reference/component-operator/order-rules.md
           - reference/component-operator/upgrade-rules.md
           - reference/component-operator/kept-fields.md
-          - reference/component-operator/drift-rules.md
           - reference/component-operator/remote-clusters.md
           - reference/component-operator/plan-rules.md
           - reference/component-operator/permissions.md
