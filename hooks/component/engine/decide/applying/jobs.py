@@ -1,4 +1,4 @@
-"""The rules for Jobs that are not Helm hooks (docs/reference/component-operator/order-rules.md#runs-of-a-job).
+"""The rules for Jobs that are not Helm hooks (docs/reference/component-operator/annotations.md#purge-order).
 
 A Job cannot be updated and runs only once, so a correction or a retry has to replace it. A *temporary* Job has a purge
 order or a TTL. It is treated like a Helm hook, because its object is deleted anyway when it has done its work.
