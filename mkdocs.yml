@@ -97,7 +97,6 @@ nav:
           - reference/component-operator/variables.md
           - reference/component-operator/limits.md
           - reference/component-operator/helm-differences.md
-          - reference/component-operator/upgrade-rules.md
           - reference/component-operator/kept-fields.md
           - reference/component-operator/remote-clusters.md
           - reference/component-operator/plan-rules.md
