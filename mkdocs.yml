@@ -101,7 +101,6 @@ nav:
           - reference/component-operator/remote-clusters.md
           - reference/component-operator/plan-rules.md
           - reference/component-operator/permissions.md
-          - reference/component-operator/takeover-rules.md
           - reference/component-operator/sap-differences.md
           - reference/component-operator/health-checks.md
           - reference/component-operator/release.md
