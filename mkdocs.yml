@@ -98,7 +98,6 @@ nav:
           - reference/component-operator/limits.md
           - reference/component-operator/helm-differences.md
           - reference/component-operator/kept-fields.md
-          - reference/component-operator/remote-clusters.md
           - reference/component-operator/permissions.md
           - reference/component-operator/sap-differences.md
           - reference/component-operator/health-checks.md
