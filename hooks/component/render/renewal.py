@@ -4,6 +4,8 @@ Random values are stable, so that passwords never change. But charts also write 
 Pod template, or a random suffix into the name of a Job, and expect a new value in each upgrade. Such calls are
 recognized by where their result appears, because a template does not say what a value is for. A second render with new
 results for them must change nothing else.
+
+The new results follow from the revision number of the upgrade. So a restore that loses this number restarts Pods once.
 """
 
 import json
