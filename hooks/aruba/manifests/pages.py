@@ -240,7 +240,8 @@ def _describe_relations(catalog: Catalog, kind: Kind) -> str:
         facts.append("The restore [runs at most once](../annotations.md#allow-restore).")
     elif not kind.recreate:
         facts.append(
-            "If the resource disappears from the cloud, it is [not recreated by default](../annotations.md#policies)."
+            "If the resource disappears from the cloud, it is"
+            " [not recreated by default](../annotations.md#on-external-delete)."
         )
     return "\n".join(f"- {fact}" for fact in facts)
 
