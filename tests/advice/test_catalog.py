@@ -11,9 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from hooks.common.advice import Remedy
-from tests.advice.catalog import PAGE, REPO_ROOT, cases, page, remedies  # `page()` generates the text of PAGE
-from tests.advice.examples import COMPONENT, EXAMPLES, example_advice
+from tests.advice.catalog import NAMES_FILE, REPO_ROOT, cases, names_as_json, remedies
 from tests.advice.harness import PLACEHOLDER
 
 FOLDERS_WITHOUT_ADVICE = (
@@ -84,8 +82,9 @@ def test_advice_that_destroys_data_says_so_first():
 
 
 def test_no_command_of_a_remedy_has_a_placeholder():
-    commands = (example_advice(remedy, COMPONENT).command_line for remedy in remedies())
-    assert list(filter(PLACEHOLDER.search, commands)) == []
+    """The harness of the cases also checks each command with its real values."""
+    templates = [text for remedy in remedies() for text in (remedy.command, *remedy.annotations.values()) if text]
+    assert list(filter(PLACEHOLDER.search, templates)) == []
 
 
 @pytest.mark.sweep
@@ -103,18 +102,8 @@ def test_no_module_that_gives_advice_replaces_an_unknown_value_by_a_placeholder(
     assert found == []
 
 
-def test_the_reference_page_is_up_to_date():
-    assert PAGE.read_text() == page(), "run python -m tests.advice.catalog --write"
-
-
-def test_each_example_belongs_to_a_remedy():
-    assert EXAMPLES.keys() - {remedy.name for remedy in remedies()} == set()
-
-
-def test_a_placeholder_without_an_example_fails_the_generation():
-    remedy = Remedy("paint", "The object is grey.", "Paint {target} {colour}")
-    with pytest.raises(LookupError, match="'colour' of the remedy paint"):
-        example_advice(remedy, COMPONENT)
+def test_the_published_names_are_up_to_date():
+    assert NAMES_FILE.read_text() == names_as_json(), "run python -m tests.advice.catalog --write"
 
 
 @pytest.mark.sweep

@@ -183,9 +183,8 @@ ALLOW_MOVE = Remedy(
 )
 REPEAT_MOVE = Remedy(
     "repeat-move",
-    "You renamed an object, in the example from `data` to `files`, and added the annotation `moved-from` too late. The "
-    "new object had already created its own cloud resource. The command protects the old object, and deletes the new "
-    "object with its resource.",
+    "You renamed an object, and added the annotation `moved-from` too late. The new object had already created its "
+    "own cloud resource. The command protects the old object, and deletes the new object with its resource.",
     "To discard the data of {new} and take over the resource of {target}, delete the new object and apply its manifest "
     "again. For the deletion",
     "&& kubectl delete {new_object}",
@@ -238,14 +237,13 @@ ADOPT_DUPLICATE = Remedy(
 _REPORT = "The command `probe` writes a report of this difference for the maintainers"
 OVERRIDE_MEMBER = Remedy(
     "override-member",
-    "The cloud requires or refuses a member of a request that no field of the spec controls. See "
-    "[When the cloud differs](../cloud/differences.md).",
+    "The cloud requires or refuses a member of a request that no field of the spec controls.",
     "An administrator can add or omit such a member with the setting cloud-overrides, as in "
     "{{{kind}: {{{request}: {{add: {{properties.NAME: VALUE}}}}}}}}. " + _REPORT,
 )
 DECLARE_STATE = Remedy(
     "declare-state",
-    "The cloud reports a state that the operator does not know. See [When the cloud differs](../cloud/differences.md).",
+    "The cloud reports a state that the operator does not know.",
     "An administrator can declare this state as ready or pending with the setting cloud-overrides, as in "
     "{{{kind}: {{readyStates: [STATE]}}}}. " + _REPORT,
 )
@@ -343,8 +341,7 @@ IMPORT_COPIES = Remedy(
 )
 CONTINUE_SCHEDULE = Remedy(
     "continue-schedule",
-    "A deleted schedule, in the example `daily`, has left snapshots or backups. Another schedule now copies the same "
-    "volume or database.",
+    "A deleted schedule has left snapshots or backups. Another schedule now copies the same volume or database.",
     "To delete the data of those copies according to the retention of {target}, if it replaces the schedule named "
     "{old}",
     annotations={keys.MOVED_FROM: "{old}"},

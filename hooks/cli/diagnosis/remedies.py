@@ -55,8 +55,7 @@ RELEASE_VOLUME = Remedy(
 )
 SHOW_REQUESTS = Remedy(
     "show-requests",
-    "The cloud has refused a request. It may differ from its published API: see "
-    "[When the cloud differs](../cloud/differences.md).",
+    "The cloud has refused a request. It may differ from its published API.",
     "If the spec is right, the cloud may need the setting cloud-overrides. To see the request",
     "kubectl aruba why {object} --show-requests",
 )

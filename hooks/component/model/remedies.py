@@ -43,16 +43,13 @@ KEEP_OWN_NAMESPACE = _adds_patch(
 )
 ADOPT = _adds_patch(
     "overwrite-object",
-    "The manifests contain a ConfigMap or Secret that already exists. In the example, the object has no owner, but its "
-    "adoption policy is `never`. If another Component owns the object, the advice names the policy `always`.",
+    "The manifests contain a ConfigMap or Secret that already exists.",
     "To overwrite the data of {objects} with the manifests, use {annotation}. To add it with a patch",
     destroys_data=True,
 )
 TAKE_OWNERSHIP = _adds_patch(
     "take-ownership",
-    "The manifests contain an object that already exists, and that is not a ConfigMap or Secret. In the example, the "
-    "object has no owner, but its adoption policy is `never`. If another Component owns the object, the advice names "
-    "the policy `always`.",
+    "The manifests contain an object that already exists, and that is not a ConfigMap or Secret.",
     "To adopt {objects} and apply the manifests, use {annotation}. To add it with a patch",
 )
 CHANGE_WAVE = Remedy(
@@ -221,8 +218,7 @@ IGNORE_TYPES = Remedy(
 REMOVE_FINALIZER = Remedy(
     "abandon-objects",
     "You have deleted a Component, but the operator cannot reach its objects, for example because their cluster no "
-    "longer exists. The command in your message removes only the operator's finalizers. In the example, the Component "
-    "has no other finalizers.",
+    "longer exists. The command removes only the operator's finalizers.",
     "To leave the objects behind and finish the deletion",
     _MERGE,
 )

@@ -29,14 +29,12 @@ FORCE_HELM_RELEASE = Remedy(
 )
 CHANGE_VALUES = Remedy(
     "change-values",
-    "A tool such as Flux or Argo CD supplies the values of the operator's chart, and a value must change. "
-    "In the example, Metacontroller is too old.",
+    "A tool such as Flux or Argo CD supplies the values of the operator's chart, and a value must change.",
     "{purpose}, set {values} for the chart {chart} in {manifests}",
 )
 EDIT_MANIFESTS = Remedy(
     "edit-manifests",
-    "You installed from plain manifests instead of the operator's chart, and a manifest must change. In "
-    "the example, Metacontroller is too old.",
+    "You installed from plain manifests instead of the operator's chart, and a manifest must change.",
     "{purpose}, {edit} in {manifests}",
 )
 APPLY_AGAIN = Remedy(
