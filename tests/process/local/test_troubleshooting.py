@@ -1,4 +1,4 @@
-"""Causes the incidents of the troubleshooting page in local mode, and runs its commands.
+"""Causes the incidents of the troubleshooting page in local mode, and runs its commands and those of the incident page.
 
 tests/e2e/test_install.py runs the commands for an operator that is down.
 """
@@ -14,6 +14,7 @@ from tests.support.waiting import until_blocking
 pytestmark = [pytest.mark.real_time, pytest.mark.sweep]
 
 PAGE = "docs/troubleshooting.md"
+INCIDENT_PAGE = "docs/incident.md"
 SUBNET_WITH_TYPO = """
 kubectl apply -f - <<EOF
 {apiVersion: arubacloud.com/v1alpha1, kind: Subnet, metadata: {name: back}, spec: {vpcReference: {name: web-nte}}}
@@ -46,6 +47,7 @@ def test_the_troubleshooting_sections_about_cloud_objects_work_as_printed(reader
     reader.run("kubectl delete blockstorages.arubacloud.com web-boot --wait=false")
     until_kubectl_shows(reader, "blockstorage/web-boot", "InUse")
     follow_entry(reader, "A deletion hangs", "aruba")
+    reader.follow_page(INCIDENT_PAGE, "2. Choose a remedy/Stop a deletion")
 
     reader.run("""kubectl patch vpcs.arubacloud.com web-net --type=merge -p '{"spec": {"tags": ["shop"]}}'""")
     reader.run("kubectl aruba reconcile vpc/web-net; kubectl wait --for=condition=Ready vpc/web-net --timeout=1m")
@@ -71,6 +73,7 @@ def test_the_troubleshooting_sections_about_components_work_as_printed(reader: G
     reader.run(f"{DEPLOY} --set image=nginx:typo --timeout 0s")
     until_kubectl_shows(reader, "component/myapp", "Deployment default/myapp is not ready")
     reader.follow_page(PAGE, "A rollout is stuck")
+    reader.follow_page(INCIDENT_PAGE, "2. Choose a remedy/Roll back")
     assert reader.run(GET_IMAGE) == "nginx:1.28"
 
     reader.run("""kubectl patch deployment myapp -p '{"metadata": {"finalizers": ["example.com/backup"]}}'""")
