@@ -11,6 +11,8 @@ PAGES = ("docs/cloud/*.md", "docs/apps/cloud-objects.md", "docs/operate/*.md", "
 PAGES_WITH_LASTING_POLICIES = ("docs/operate/teams-cloud.md",)
 SECTIONS_WITH_LASTING_POLICIES = ("Migrate from Terraform",)
 """These pages and sections set lasting policies, and say that those belong in the manifests."""
+HANDLED_AT_ONCE = "arubacloud.com/run-at="
+"""The schedule starts its run immediately, so Flux may remove this annotation."""
 ANNOTATE_COMMAND = re.compile(r"kubectl .*\bannotate .*(?:arubacloud\.com|cs\.sap\.com)/[\w-]+=.*")
 
 
@@ -22,4 +24,4 @@ def test_temporary_annotations_have_a_field_manager_that_flux_keeps() -> None:
     blocks = (step.text.replace("\\\n", "") for step in checked)
     commands = [command for block in blocks for command in ANNOTATE_COMMAND.findall(block)]
     assert commands
-    assert [command for command in commands if flag not in command] == []
+    assert [command for command in commands if flag not in command and HANDLED_AT_ONCE not in command] == []
