@@ -154,39 +154,39 @@ e2e-node: $(VENV)/.test ## run both operators in real Pods, on an emulated node:
 
 compare-charts: $(VENV)/.test ## compare our rendering of charts with helm template: make compare-charts CHARTS=DIR [HELM=PROGRAM]
 	@$(if $(HELM),,$(RUN) -m tests.e2e.programs helm)
-	@$(RUN) -m tests.e2e.rendering "$(CHARTS)" $(if $(HELM),--helm "$(HELM)")
+	@$(RUN) -m comparisons.rendering "$(CHARTS)" $(if $(HELM),--helm "$(HELM)")
 
 compare-imports: $(VENV)/.test ## compare imported Kustomizations with flux build: make compare-imports REPO=DIR FOLDER=PATH
 	@$(RUN) -m tests.e2e.programs flux
-	@$(RUN) -m tests.e2e.flux.imports "$(REPO)" "$(FOLDER)"
+	@$(RUN) -m comparisons.flux_imports "$(REPO)" "$(FOLDER)"
 
 REAL := etcd kube-apiserver kube-controller-manager helm
 
 compare-histories: SEEDS = 200
 compare-histories: $(VENV)/.test ## compare Helm and a Component on generated charts and histories: [SEEDS=200] [FIRST=1]
 	@$(RUN) -m tests.e2e.programs $(REAL)
-	@$(RUN) -m tests.e2e.histories --seeds $(SEEDS) --first $(FIRST)
+	@$(RUN) -m comparisons.histories --seeds $(SEEDS) --first $(FIRST)
 
 compare-versions: $(VENV)/.test ## compare Helm and a Component on successive versions of charts: make compare-versions CHARTS=DIR [ONLY=NAMES] [AT_ONCE=1]
 	@$(RUN) -m tests.e2e.programs $(REAL)
-	@$(RUN) -m tests.e2e.versions "$(CHARTS)" --only "$(ONLY)" $(if $(AT_ONCE),--at-once $(AT_ONCE))
+	@$(RUN) -m comparisons.versions "$(CHARTS)" --only "$(ONLY)" $(if $(AT_ONCE),--at-once $(AT_ONCE))
 
 compare-takeovers: SEEDS = 10
 compare-takeovers: $(VENV)/.test ## switch from the real Flux and Helm with import, compare later commits, and go back: [FOLDERS=DIRS] [CHARTS=DIRS] [SEEDS=10] [FIRST=1]
 	@$(RUN) -m tests.e2e.programs $(REAL) flux
-	@$(RUN) -m tests.e2e.switching --folders $(FOLDERS) --charts $(CHARTS) --seeds $(SEEDS) --first $(FIRST)
+	@$(RUN) -m comparisons.switching --folders $(FOLDERS) --charts $(CHARTS) --seeds $(SEEDS) --first $(FIRST)
 
 compare-incidents: $(VENV)/.test ## play incidents and their remedies with Components and with the real Flux: [ONLY=NAMES]
 	@$(RUN) -m tests.e2e.programs $(REAL) flux
-	@$(RUN) -m tests.e2e.incidents --only "$(ONLY)"
+	@$(RUN) -m comparisons.incidents --only "$(ONLY)"
 
 install-charts: $(VENV)/.test ## install, upgrade and delete charts, and count their hook runs: make install-charts CHARTS=DIR
 	@$(RUN) -m tests.e2e.programs $(REAL)
-	@$(RUN) -m tests.e2e.installing "$(CHARTS)"
+	@$(RUN) -m comparisons.installing "$(CHARTS)"
 
 bench: $(VENV)/.test ## run the benchmarks and print NAME VALUE UNIT lines: make bench ONLY=life:20,rest WRITE=1
 	@$(if $(METACONTROLLER),$(RUN) -m tests.e2e.programs $(REAL))
-	@$(RUN) -m tests.bench --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
+	@$(RUN) -m benchmarks --only "$(ONLY)" $(if $(filter 1,$(WRITE)),--write)
 
 campaign: $(VENV)/.test ## run fault schedules on all cores: make campaign SEEDS=1000 [FIRST=5000] [OPERATOR=managed|groups|rebuild|data|copies|together|schedules|component|previews|omissions]
 	@$(RUN) -m tests.properties.campaign --operator $(OPERATOR) --seeds $(SEEDS) --first $(FIRST) $(IN_TURN)

@@ -64,8 +64,8 @@ def pytest_configure(config: pytest.Config) -> None:
         "sweep: runs in `make sweep`, not in `make test`",
         "core: runs in every turn of the CI; only for one kind if it takes several",
         "component_scenario(*numbers): shows these scenarios of tests/component/scenarios.md",
-        "field_case(*numbers): guards against these failures of similar operators, in tests/behaviour/field-cases.md",
-        "go_scenario(*numbers): shows these scenarios of tests/behaviour/go_operator/scenarios.md",
+        "field_case(*numbers): guards against these failures of similar operators, in tests/aruba/field-cases.md",
+        "go_scenario(*numbers): shows these scenarios of tests/aruba/go_operator/scenarios.md",
         "promise(number): proves this row of a table in tests/promise",
     ):
         config.addinivalue_line("markers", line)

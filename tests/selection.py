@@ -15,14 +15,13 @@ KINDS_PER_TEST = 3
 SWEEP_FOLDERS = tuple(
     f"tests/{name}/"
     for name in (
-        "advice/follow behaviour component fakes/aruba_cloud fakes/metacontroller kinds process promise properties"
+        "advice/follow aruba component fakes/aruba_cloud fakes/metacontroller process promise properties"
     ).split()
 )
 """The folders of which `make test` runs only the tests with the marker `quick`."""
 OPERATOR_TESTS = {
     "aruba": (
-        "advice/follow/test_cloud.py behaviour fakes/aruba_cloud fakes/contract kinds manifests/chart process/vault "
-        "unit/aruba"
+        "advice/follow/test_cloud.py aruba fakes/aruba_cloud fakes/contract manifests/chart process/vault unit/aruba"
     ).split(),
     "component": "advice/follow/test_component.py component manifests/component unit/component".split(),
 }

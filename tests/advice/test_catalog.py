@@ -19,7 +19,7 @@ FOLDERS_WITHOUT_ADVICE = (
     "hooks/manifests",
     "hooks/aruba/manifests",
     "hooks/component/manifests",
-    "hooks/cli/demo",
+    "hooks/cli/commands/demo",
     "hooks/cli/usage",
     "hooks/common/advice",
 )

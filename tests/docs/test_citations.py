@@ -22,8 +22,8 @@ PAGES = {
     "mc": ("metacontroller.md",),
     "protocol": ("create-protocol.md",),
     "inventory": ("component-inventory.md",),
-    "go": ("go-operator.md", "../../tests/behaviour/go_operator/scenarios.md"),
-    "cases": ("../../tests/behaviour/field-cases.md",),
+    "go": ("go-operator.md", "../../tests/aruba/go_operator/scenarios.md"),
+    "cases": ("../../tests/aruba/field-cases.md",),
     "CS": ("../../tests/component/scenarios.md",),
 }
 """The pages that each short form ("word") of a citation stands for, relative to BACKGROUND."""

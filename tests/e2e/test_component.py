@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
+from comparisons.histories.kills import ReplicaRouter
 from hooks.component.manifests import served_kinds
 from hooks.component.manifests.samples import BLUEPRINTS, COMPONENTS
 from hooks.component.model.names import API_VERSION
 from tests.e2e.components import install_components, real_components, run_concurrently
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import kubelet
-from tests.e2e.histories.kills import ReplicaRouter
 from tests.e2e.metacontroller import METACONTROLLER_BINARY
 from tests.support import skips
 from tests.support.component import (

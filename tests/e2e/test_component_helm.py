@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 import yaml
 
+from comparisons.histories.compare import compare_histories
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
-from tests.e2e.histories.compare import compare_histories
 from tests.e2e.install_environment import AdminShell
 from tests.e2e.pages import follow_page
 from tests.support.artifacts import ArtifactServer, serving_artifacts

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 import pytest
 import yaml
 
+from comparisons.flux_imports import EQUAL, Comparison  # imports a repository, and compares each Kustomization
 from hooks.component.importing.fields import FIELDS
 from tests.e2e.flux.definitions import flux_definitions
-from tests.e2e.flux.imports import EQUAL, Comparison  # imports a repository, and compares each Kustomization
 from tests.support.component.flux_objects import flux_object
 from tests.support.component.user import config_map
 

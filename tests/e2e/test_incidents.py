@@ -1,4 +1,4 @@
-"""A revert, a hotfix or a rollback ends each incident of tests/e2e/incidents.
+"""A revert, a hotfix or a rollback ends each incident of comparisons/incidents.
 
 `make compare-incidents ONLY=NAME` repeats one drill.
 """
@@ -9,12 +9,12 @@ from collections.abc import Iterator
 
 import pytest
 
+from comparisons.incidents.chart_sides import ImportedComponents
+from comparisons.incidents.drills import DRILLS
+from comparisons.incidents.environment import CONTROLLERS_WITH_QUOTAS, drill_environment
+from comparisons.incidents.playing import Pace, play_all
+from comparisons.incidents.sides import Components
 from tests.e2e.controlplane.cluster import ControlPlane
-from tests.e2e.incidents.chart_sides import ImportedComponents
-from tests.e2e.incidents.drills import DRILLS
-from tests.e2e.incidents.environment import CONTROLLERS_WITH_QUOTAS, drill_environment
-from tests.e2e.incidents.playing import Pace, play_all
-from tests.e2e.incidents.sides import Components
 from tests.support.waiting import REAL_TIMEOUT
 
 pytestmark = pytest.mark.real_time

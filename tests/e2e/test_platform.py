@@ -42,7 +42,7 @@ async def test_the_demo_leaves_nothing_and_shows_no_password(
     with temporary_control_plane() as kaas:  # the cluster behind the simulated KaaS
         async with local_mode_on(empty_cluster, tmp_path, "--operator=both", f"--kaas={kaas.admin}") as endpoints:
             async with kubelet(kaas):
-                # tests/component/test_platform.py checks in virtual time that a password arrives within a minute.
+                # A test in virtual time checks that a password arrives within a minute.
                 await platform.run_scenario(endpoints, tmp_path, platform.new_view(clock), clock, timeout=WAIT_TIMEOUT)
     output = " ".join(capsys.readouterr().out.split())
     assert "duplicates 0 leftovers 0" in output  # no cloud resource existed twice, and none is left

@@ -8,6 +8,7 @@ from contextlib import AsyncExitStack, asynccontextmanager
 
 import pytest
 
+from comparisons.installing.stand_ins import bind_claims
 from hooks.aruba.schedules.model import SCHEDULE
 from hooks.cli.commands.local.stack import start_task
 from hooks.cli.machine.host import Host
@@ -20,7 +21,6 @@ from tests.e2e.components import Replica, install_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import kubelet
 from tests.e2e.controlplane.watching import changes
-from tests.e2e.installing.stand_ins import bind_claims
 from tests.e2e.metacontroller import metacontroller, serving
 from tests.e2e.system import real_system
 from tests.properties.driver.result import Result

@@ -17,6 +17,17 @@ from typing import Any
 
 import pytest
 
+from comparisons.rendering.charts import CHARTS, hook
+from comparisons.rendering.compare import (
+    BOTH_REFUSE,
+    DIFFERENT,
+    EQUAL,
+    EQUAL_BUT_RANDOM,  # equal except for fields that also differ between two runs of Helm
+    WorkerRenderer,
+    compare,
+    running_renderer,
+)
+from comparisons.rendering.trees import TREES
 from hooks.cli.bundles.packing import pack_files
 from hooks.common.kustomize_program import kubectl_path
 from hooks.common.parsing import parser as command_parser
@@ -28,17 +39,6 @@ from hooks.component.render.helm.charts import chart_files, render_chart
 from hooks.component.render.helm.engine import HelmEngine
 from hooks.component.render.job import RenderContext
 from tests.e2e.programs import binary
-from tests.e2e.rendering.charts import CHARTS, hook
-from tests.e2e.rendering.compare import (
-    BOTH_REFUSE,
-    DIFFERENT,
-    EQUAL,
-    EQUAL_BUT_RANDOM,  # equal except for fields that also differ between two runs of Helm
-    WorkerRenderer,
-    compare,
-    running_renderer,
-)
-from tests.e2e.rendering.trees import TREES
 from tests.support.artifacts import pack, tar_entry
 from tests.support.offline import write_files
 from tests.support.rendering import build_render_job, chart, config_map_template, engine, in_folder

@@ -6,7 +6,7 @@ import shutil
 
 import yaml
 
-from tests.e2e.flux.renovate import EXAMPLE_CONFIGURATION, Version, find_versions, switch_to_components
+from comparisons.renovate import EXAMPLE_CONFIGURATION, Version, find_versions, switch_to_components
 from tests.support.component.flux_objects import flux_object
 
 DIGEST = f"sha256:{'a' * 64}"

@@ -6,7 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.component.test_undelete import GENERATED, chart_blueprint  # GENERATED: template of the Secret `generated`
+from tests.component.pruning.test_undelete import (  # GENERATED: template of the Secret `generated`
+    GENERATED,
+    chart_blueprint,
+)
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.helm_installation import PROJECT_TREE, install_with_helm

@@ -8,7 +8,7 @@ import kubernetes_validate
 import pytest
 
 from hooks.aruba.kinds import discover
-from tests.kinds.data import kind_data
+from tests.aruba.kinds.data import kind_data
 from tests.manifests.objects import schema_of, top_level_schema
 from tests.manifests.structural import structural_errors
 

@@ -44,7 +44,7 @@ def test_the_new_file_can_be_imported_and_generates_manifests(root, monkeypatch,
 
 
 def test_the_generated_test_data_fits_the_new_kind_and_overwrites_no_existing_file(root, monkeypatch):
-    folder = root / "tests" / "kinds" / "data"
+    folder = root / "tests" / "aruba" / "kinds" / "data"
     folder.mkdir(parents=True)
     (folder / "bus.py").write_text("mine")
     assert [run(new_kind, name, "--root", str(root)) for name in ("Bus", "Registry")] == [0, 0]

@@ -14,7 +14,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.manifests import samples
 from hooks.aruba.manifests.cel_rules import Mutability, mutability_of
-from tests.kinds.data import kind_data, update_advice
+from tests.aruba.kinds.data import kind_data, update_advice
 from tests.manifests import objects
 from tests.manifests.objects import schema_of, top_level_schema
 

@@ -13,7 +13,7 @@ from typing import Any
 from hooks.aruba.needs import needs_of
 from hooks.common.parsing.documents import merge_values
 from hooks.fakes.aruba_cloud import token_path
-from tests.kinds.data import kind_data
+from tests.aruba.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import is_active_and_ready
 from tests.support.console import TOKEN_FORM, last_call_number

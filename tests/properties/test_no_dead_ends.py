@@ -36,11 +36,11 @@ def test_every_state_has_a_way_to_active_and_a_way_to_deletion(stride: int, subt
         with subtests.test(kind):
             assert not search.problems, "\n\n".join(search.problems.values())
             assert len(search.origins) >= STATES_PER_KIND  # `origins` has one entry for each state found
-    # No kind of the search has a password. tests/behaviour/databases/test_passwords.py shows the way out.
-    # The search has one object, so no reference loses its resource. See tests/behaviour/drift/test_lost_parents.py.
+    # No kind of the search has a password. tests/aruba/databases/test_passwords.py shows the way out.
+    # The search has one object, so no reference loses its resource. See tests/aruba/drift/test_lost_parents.py.
     tested_elsewhere = {"SecretUnavailable", "ResourceMissing"}
     # No server of the search has a resizePolicy. tests/properties/campaign/resize.py checks that a resize ends.
-    # No Component prunes the object. tests/behaviour/delete/test_reverted_prunes.py shows both ways out of a pause.
+    # No Component prunes the object. tests/aruba/delete/test_reverted_prunes.py shows both ways out of a pause.
     assert reasons_in_source() - {reason for _, reason in reached} == tested_elsewhere | {"Resizing", "DeletionPaused"}
     assert pairs_in_source() - reached == {("Active", reason) for reason in tested_elsewhere}
     assert {reason for _, reason in reached} <= reasons_in_source()  # those in the operator's source code

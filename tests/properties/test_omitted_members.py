@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.kinds.data import SHOP, kind_data  # SHOP refers to the object named shop
+from tests.aruba.kinds.data import SHOP, kind_data  # SHOP refers to the object named shop
 from tests.properties.omissions import (
     RESPONSE_TYPES,
     ObjectLifecycle,

@@ -29,7 +29,7 @@ from hooks.cli.previews.cloud_report import build_report
 from hooks.common.clock import Random, seeded_random
 from hooks.common.http import AsyncClient
 from hooks.common.times import format_time
-from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
+from tests.aruba.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, kind_and_name, with_resource_id
 from tests.support.console import last_call_number

@@ -7,7 +7,7 @@ from copy import deepcopy
 from typing import Any
 
 from hooks.aruba.engine.read.tenancy import ADOPTION_GRANTS
-from tests.kinds.data import kind_data
+from tests.aruba.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import owner_tags
 from tests.support.databases import set_password, valid_password

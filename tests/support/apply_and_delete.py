@@ -1,6 +1,6 @@
 """Applies a set of objects in random order and waits until all are Active; deletes them and waits until all are gone.
 
-The behaviour tests and the benchmark use it.
+The tests of the Aruba operator and the benchmark use it.
 """
 
 from __future__ import annotations

@@ -6,7 +6,7 @@ from copy import deepcopy
 from typing import Any, NamedTuple
 
 from hooks.common.http import Response
-from tests.kinds.data import kind_data
+from tests.aruba.kinds.data import kind_data
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, is_active_and_ready
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, cloud_object

@@ -8,7 +8,7 @@ from __future__ import annotations
 from copy import deepcopy
 from typing import Any
 
-from tests.kinds.data import SECOND, kind_data
+from tests.aruba.kinds.data import SECOND, kind_data
 from tests.support import kinds
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, references
 from tests.support.system import System

@@ -1,6 +1,6 @@
 """Our own manifests in the form that users of the Go operator write, and the sets in which its tests apply them.
 
-tests/behaviour/go_operator/test_real_samples.py compares them with the Go operator's samples.
+tests/aruba/go_operator/test_real_samples.py compares them with the Go operator's samples.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ SAMPLE_SETS = {
     "Test10": f"{_NETWORK} typed-boot address key data data-server",
     "Test12_00": "project vpc subnet",
 }
-"""The files of each set that can become Active, by its name in tests/behaviour/go_operator/scenarios.md."""
+"""The files of each set that can become Active, by its name in tests/aruba/go_operator/scenarios.md."""
 ACCEPTANCE_SETS = {
     "01-ProjectOnly": "project",
     "02-NetworkBasic": "project vpc subnet",

@@ -8,7 +8,7 @@ from copy import deepcopy
 from typing import Any
 
 from hooks.aruba.kinds import discover
-from tests.kinds.data import kind_data
+from tests.aruba.kinds.data import kind_data
 from tests.support import tag_in_name
 from tests.support.checks import condition, whole_message
 from tests.support.manifests import cloud_object
@@ -19,7 +19,7 @@ KINDS = {kind.names.kind: kind for kind in discover()}
 CRD_COUNT = len(KINDS) + 1
 """The kinds of cloud resources, and BackupSchedule."""
 BY_NAME = sorted(name for name, kind in KINDS.items() if kind.collection.by_name)
-"""Kinds whose resources have no tags and are found by their name. tests/behaviour/databases has their tests."""
+"""Kinds whose resources have no tags and are found by their name. tests/aruba/databases has their tests."""
 WITH_ID = sorted(name for name, kind in KINDS.items() if name not in BY_NAME and not kind.invocation)
 """Kinds with a resource that has an ID. An `invocation`, such as DBaaSRestore, is only a request."""
 CORE_KINDS = sorted(name for name, kind in KINDS.items() if not kind.group)

@@ -13,7 +13,7 @@ from hooks.aruba.model.kind import Names
 from hooks.cli.machine.package import check_checkout
 
 KINDS_FOLDER = Path("hooks") / "aruba" / "kinds"
-TEST_DATA_FOLDER = Path("tests") / "kinds" / "data"
+TEST_DATA_FOLDER = Path("tests") / "aruba" / "kinds" / "data"
 
 KIND_TEMPLATE = Template('''"""$kind: what it is, and the most important peculiarity of its API."""
 
@@ -66,7 +66,7 @@ $constant = Kind(
     },
 )
 ''')
-TEST_DATA_TEMPLATE = Template("""from tests.kinds.data import (
+TEST_DATA_TEMPLATE = Template("""from tests.aruba.kinds.data import (
     CONSOLE_TAGS,
     IN_PROJECT,
     LOWER_CASE_REGION,

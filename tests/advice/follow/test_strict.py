@@ -17,7 +17,7 @@ from hooks.component.model.remedies import SHARE_SOURCE
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem
 from tests.advice.shell import run_line
-from tests.component.test_teams import NO_CROSS_NAMESPACE, config_map_archive, controllers_with_flux, two_teams
+from tests.component.clusters.test_teams import NO_CROSS_NAMESPACE, config_map_archive, controllers_with_flux, two_teams
 from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component.user import component
 

@@ -1,4 +1,4 @@
-"""The chart avoids the failures of similar operators that tests/behaviour/field-cases.md lists."""
+"""The chart avoids the failures of similar operators that tests/aruba/field-cases.md lists."""
 
 from __future__ import annotations
 

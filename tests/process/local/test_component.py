@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.bench.process import children
+from benchmarks.process import children
 from tests.process.local.process import LocalModeProcess
 from tests.support.skips import needs_linux
 from tests.support.waiting import until_blocking

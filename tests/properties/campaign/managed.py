@@ -17,7 +17,7 @@ from itertools import count
 from hooks.aruba.model.annotations import DELETE_POLICY, RESOURCE_ID
 from hooks.common.clock import seeded_random
 from hooks.common.http import HTTPError
-from tests.kinds.data.kaas import JOBS_POOL, MAIN_POOL
+from tests.aruba.kinds.data.kaas import JOBS_POOL, MAIN_POOL
 from tests.properties.campaign.chaos import Chaos
 from tests.properties.campaign.harness import ArubaHarness, describe_duplicates, run_plan
 from tests.properties.campaign.plan import FAULTS as ALL_FAULTS

@@ -1,4 +1,4 @@
-"""What `deploy` makes of a folder and of values. tests/component/test_deploy.py sends it to an operator."""
+"""What `deploy` makes of a folder and of values. tests/component/deploy/test_deploy.py sends it to an operator."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""How `deploy` finds and reports files with secrets. For the operator, see tests/component/test_secret_files.py."""
+"""How `deploy` finds and reports files with secrets. For the operator, see tests/component/deploy."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Which objects each protection holds back. tests/behaviour/commands compares that with what the operators then do."""
+"""Which objects each protection holds back. tests/aruba/commands compares that with what the operators then do."""
 
 import pytest
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.e2e.incidents.results import Result, Verdict, compare
-from tests.e2e.incidents.run import Observation
+from comparisons.incidents.results import Result, Verdict, compare
+from comparisons.incidents.run import Observation
 
 
 def result(*states: bool, error: str = "") -> Result:

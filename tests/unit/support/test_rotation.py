@@ -63,7 +63,7 @@ def collect_turns(folder, *turns):
 @pytest.mark.sweep
 @pytest.mark.core
 def test_every_turn_has_the_core_and_the_turns_share_the_other_tests(tmp_path):
-    write_files(tmp_path, {"tests/behaviour/test_a.py": EXAMPLE_TESTS, "tests/e2e/test_b.py": EXAMPLE_E2E_TESTS})
+    write_files(tmp_path, {"tests/aruba/test_a.py": EXAMPLE_TESTS, "tests/e2e/test_b.py": EXAMPLE_E2E_TESTS})
     count = max(2 * rotation.SWEEP_PARTS, rotation.E2E_PARTS)  # test_sampled needs two cycles
     everything, *turns = collect_turns(tmp_path, rotation.ALL, *range(count))
 

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.e2e.versions.__main__ import main
-from tests.e2e.versions.catalog import CATALOG, find_histories
+from comparisons.versions.__main__ import main
+from comparisons.versions.catalog import CATALOG, find_histories
 from tests.support.offline import write_files
 
 

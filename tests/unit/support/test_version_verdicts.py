@@ -7,14 +7,14 @@ from typing import Any
 
 import pytest
 
+from comparisons.switching.snapshots import Key, Snapshot
+from comparisons.versions.deployers import Outcome
+from comparisons.versions.generated import have_same_shape
+from comparisons.versions.history import Action, Step
+from comparisons.versions.playing import Observation
+from comparisons.versions.renders import CRD, Render
+from comparisons.versions.verdicts import Judge, Result, Verdict
 from hooks.component.model.remedies import CONFIRM_NEW_VALUES
-from tests.e2e.switching.snapshots import Key, Snapshot
-from tests.e2e.versions.deployers import Outcome
-from tests.e2e.versions.generated import have_same_shape
-from tests.e2e.versions.history import Action, Step
-from tests.e2e.versions.playing import Observation
-from tests.e2e.versions.renders import CRD, Render
-from tests.e2e.versions.verdicts import Judge, Result, Verdict
 
 WEB = Key("apps", "Deployment", "shop", "web")
 SERVICE = Key("", "Service", "shop", "web")

@@ -13,7 +13,7 @@ RESOURCE_FIELDS = frozenset(
 )
 """The records that follow the resource: of all kinds, of those with a password or key, and of a server.
 
-tests/behaviour/rename/test_transfers.py lists the fields that belong to one object, and fails for any other field.
+tests/aruba/rename/test_transfers.py lists the fields that belong to one object, and fails for any other field.
 """
 _RESOURCE_MARKS = (At, Of, OfSource, ReadBy, SeedMinimum, UsedBy)
 

@@ -10,7 +10,7 @@ from hooks.aruba.kinds import discover
 from hooks.aruba.model.kind import Action, Collection, Kind, Names, Put
 from hooks.aruba.model.marks import At, AtMeta, Ignored, Seen, To
 from hooks.aruba.model.schema import CommonSpec, CommonStatus, Ref, Schema
-from tests.kinds.data import kind_data, update_advice
+from tests.aruba.kinds.data import kind_data, update_advice
 
 KINDS = {kind.names.kind: kind for kind in discover()}
 IGNORED = {"tenant"}

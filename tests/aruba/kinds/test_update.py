@@ -1,0 +1,222 @@
+"""Every field of every kind: an edit sends exactly one request with the right body, or the API server rejects it."""
+
+from __future__ import annotations
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from tests.aruba.kinds.data import kind_data, update_advice
+from tests.support import kinds
+from tests.support.checks import OWNER_TAG, condition
+from tests.support.console import last_call_number
+from tests.support.edits import (
+    ACTION_BY_REFERENCE_FIELD,
+    EDITABLE_FIELDS,
+    as_cloud_value,  # converts a value of the spec to the form of `cloud_value`
+    cloud_value,  # a field's value as the simulated cloud stores it
+    create_for_edits,
+    edit,
+    edit_values,  # the values to which tests set a field, from tests/aruba/kinds/data
+    initial_value,
+    is_up_to_date,
+    nest_value,
+    referenced_uris,
+    try_patch,
+)
+from tests.support.fixed_fields import other_value, refused_fields
+from tests.support.history import phase_sequence, recording
+from tests.support.kinds import live_subject
+from tests.support.system import System, running_system
+from tests.support.types import Object
+
+FAST_POLLING = {"ARUBA_LISTING_AGE": "10s"}  # the longest time between two checks of an idle object
+BERGAMO = {"value": "ITBG-Bergamo"}
+NAME_FROM_CONSOLE = "named-at-console"
+
+
+def put_body(kind: str, spec: Object, extra_properties: Object) -> Object:
+    """Returns the documented PUT body (aruba-api.md §8), with `extra_properties` and no owner tag."""
+    metadata = {"name": NAME_FROM_CONSOLE, "tags": sorted(spec.get("tags", []))}
+    properties = kind_data(kind).put(spec) | extra_properties
+    body = {"metadata": metadata | ({"location": BERGAMO} if kind_data(kind).put_has_region else {})}
+    return body | ({"properties": properties} if properties else {})
+
+
+def without_owner_tag(body: Object) -> Object:
+    """Returns the body with sorted tags and without its owner tag."""
+    tags = body["metadata"]["tags"]
+    assert len([tag for tag in tags if OWNER_TAG.fullmatch(tag)]) == 1
+    rest = sorted(tag for tag in tags if not OWNER_TAG.fullmatch(tag))
+    return {**body, "metadata": {**body["metadata"], "tags": rest}}
+
+
+async def change_in_console(system: System, kind: str, resource_id: str) -> None:
+    """Sets the name and the `console_properties`, which a PUT must keep, long after the operator's last read."""
+    if kind_data(kind).put is None:  # the API has no PUT for this kind
+        return
+    await asyncio.sleep(400)  # longer than the default listing-age of 300 s
+    change = {"metadata": {"name": NAME_FROM_CONSOLE}, "properties": kind_data(kind).console_properties}
+    await system.admin("POST", f"resources/{resource_id}", change)
+
+
+async def check_request(system: System, kind: str, field: str, before: Any, call: Object) -> None:
+    """Checks that the request changes the field from `before` to the value in the spec, and nothing else."""
+    item = await system.get(kind, kinds.name(kind)) or {}
+    resource_id = item["status"]["resourceID"]
+    if field == "powerState":
+        assert call["path"].endswith(f"/{resource_id}/power{item['spec'][field].lower()}")
+        assert call["status"] == 202
+        return
+    if field not in ACTION_BY_REFERENCE_FIELD:  # these fields of a server are changed by a POST of their own
+        assert (call["method"], call["path"].rsplit("/", 1)[1], call["status"] < 300) == ("PUT", resource_id, True)
+        created = (await kinds.create_requests(system, kind))[-1]["requestBody"]["properties"]
+        repeated = {name: created[name] for name in kind_data(kind).put_copies_from_create}  # as in the create
+        assert without_owner_tag(call["requestBody"]) == put_body(kind, item["spec"], repeated)
+        return
+    action = ACTION_BY_REFERENCE_FIELD[field]  # the end of the path, and the keys of the two lists in the body
+    assert (call["method"], call["status"]) == ("POST", 202)
+    assert call["path"].endswith(f"/{resource_id}/{action.name}")
+    old_uris = set(await referenced_uris(system, field, before))
+    new_uris = set(await referenced_uris(system, field, item["spec"].get(field)))
+    body = {name: sorted(member["uri"] for member in members) for name, members in call["requestBody"].items()}
+    assert body == {action.add: sorted(new_uris - old_uris), action.remove: sorted(old_uris - new_uris)}
+
+
+@pytest.mark.quick
+def test_the_test_data_has_every_mutable_field() -> None:
+    for kind in kinds.WITH_ID:
+        assert set(kind_data(kind).edits) == kinds.KINDS[kind].mutable, update_advice(kind, "edits")
+    for kind, field in EDITABLE_FIELDS:
+        assert len(edit_values(kind, field)) >= 2, f"{update_advice(kind, 'edits')}: {field} needs two values"
+
+
+@pytest.mark.core
+@pytest.mark.parametrize("kind", sorted({kind for kind, _ in EDITABLE_FIELDS}))
+async def test_an_edit_sends_one_request_with_the_right_body(kind: str, subtests: pytest.Subtests) -> None:
+    for field in (field for field_kind, field in EDITABLE_FIELDS if field_kind == kind):
+        with subtests.test(field):
+            await check_edit(kind, field)
+
+
+async def check_edit(kind: str, field: str) -> None:
+    """A PUT keeps the values that somebody set in the console. A POST for a list sends only the difference."""
+    async with running_system() as system:
+        await system.set_quirks(dropsTags={})  # the cloud shows the tags of all kinds
+        resource_id = await create_for_edits(system, kind, field)
+        await change_in_console(system, kind, resource_id)
+        await asyncio.sleep(1)
+        before = initial_value(kind, field)
+        for value in edit_values(kind, field):
+            since = await last_call_number(system)
+            async with recording(system) as history:
+                await edit(system, kind, field, value)
+                await system.until(lambda: is_up_to_date(system, kind), within=20)
+            assert phase_sequence(history.of(kind, kinds.name(kind)))[-2:] == ["Updating", "Active"]
+            assert cloud_value(system, kind, resource_id, field) == await as_cloud_value(system, field, value)
+            await asyncio.sleep(30)  # time for a wrong second request
+            [call] = await system.writes(since)
+            await check_request(system, kind, field, before, call)
+            assert await is_up_to_date(system, kind)
+            before = value
+
+
+LIST_FIELDS = [(kind, field) for kind, field in EDITABLE_FIELDS if isinstance(edit_values(kind, field)[0], list)]
+
+
+@pytest.mark.every_kind
+@pytest.mark.parametrize(("kind", "field"), LIST_FIELDS)
+async def test_another_order_of_a_list_sends_nothing(kind: str, field: str) -> None:
+    async with running_system() as system:
+        await create_for_edits(system, kind, field)
+        members = edit_values(kind, field)[0]
+        await edit(system, kind, field, members)
+        await system.until(lambda: is_up_to_date(system, kind), within=20)
+        since = await last_call_number(system)
+        async with recording(system) as history:
+            await edit(system, kind, field, list(reversed(members)))
+            await system.until(lambda: is_up_to_date(system, kind), within=5)
+            await asyncio.sleep(60)  # time for a wrong request
+        assert phase_sequence(history.of(kind, kinds.name(kind))) == ["Active"]
+        assert (await system.status(kind, kinds.name(kind)))["observedGeneration"] == 3  # the creation and two edits
+        assert await system.writes(since) == []
+
+
+async def test_a_volume_accepts_only_hourly_billing() -> None:
+    """Another period in the spec is rejected before any call. One in the cloud is corrected (aruba-api.md §8.8)."""
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await create_for_edits(system, "BlockStorage")
+        since = await last_call_number(system)
+        await edit(system, "BlockStorage", "billingPeriod", "Month")
+        await system.until(lambda: _is_stalled(system), within=10)
+        item = await system.get("BlockStorage", "shop") or {}
+        assert condition(item, "Active")["reason"] == "IntentionValidationFailed"
+        assert "[HourlyOnly]" in item["status"]["message"]
+        await asyncio.sleep(60)
+        await edit(system, "BlockStorage", "billingPeriod", "Hour")
+        await system.until(lambda: is_up_to_date(system, "BlockStorage"), within=10)
+        assert await system.writes(since) == []
+        change = {"metadata": {"name": NAME_FROM_CONSOLE}, "properties": {"billingPeriod": "Month"}}
+        await system.admin("POST", f"resources/{resource_id}", change)
+        await system.until(
+            lambda: cloud_value(system, "BlockStorage", resource_id, "billingPeriod") == "Hour", within=30
+        )
+        [call] = await system.writes(since)
+        await check_request(system, "BlockStorage", "billingPeriod", "Month", call)
+
+
+async def _is_stalled(system: System) -> bool:
+    return condition(await system.get("BlockStorage", "shop") or {}, "Stalled")["status"] == "True"
+
+
+@pytest.mark.parametrize("kind", [kind for kind in kinds.WITH_ID if kind_data(kind).put is None])
+async def test_kinds_without_put_never_send_one(kind: str) -> None:
+    fields = sorted(field for field in kinds.KINDS[kind].mutable if edit_values(kind, field))
+    async with running_system(environ=FAST_POLLING) as system:
+        resource_id = await create_for_edits(system, kind, *fields)
+        for field in fields:
+            await edit(system, kind, field, edit_values(kind, field)[0])
+        await system.admin(
+            "POST", f"resources/{resource_id}", {"metadata": {"tags": ["from-console"], "name": NAME_FROM_CONSOLE}}
+        )
+        await asyncio.sleep(25)  # two reads of the cloud
+        assert await system.calls(method="PUT") == []
+        for field in fields:
+            wanted = await as_cloud_value(system, field, edit_values(kind, field)[0])
+            assert cloud_value(system, kind, resource_id, field) == wanted
+
+
+def refused_by_schema(kind: str, name: str, value: Any) -> bool:
+    """Returns whether the CRD rejects this edit. For a reference, it rejects only an addition or a removal."""
+    field = kinds.KINDS[kind].by_name[name]
+    if field.to is None:  # `to` is the kind that a reference names
+        return True
+    # An `inherited` reference may be omitted, because the operator then takes it from another referenced object.
+    return field.inherited is None and None in (value, initial_value(kind, name))
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("kind", kinds.WITH_ID)
+@pytest.mark.field_case(69)
+async def test_the_api_server_rejects_an_edit_of_an_immutable_field(kind: str) -> None:
+    """It answers 422 with the field's name, also if the value is removed. Nothing is sent to the cloud."""
+    async with running_system() as system:
+        await system.apply_until_active(*kinds.prerequisites(kind), kinds.subject(kind))
+        before, since = await live_subject(system, kind), await last_call_number(system)
+        edits = [(field, other_value(kind, field)) for field in refused_fields(kind)]  # others cause a replacement
+        edits += [
+            (f, None) for f, _ in edits if kinds.KINDS[kind].by_name[f].optional and initial_value(kind, f) is not None
+        ]
+        edits = [(f, value) for f, value in edits if refused_by_schema(kind, f, value)]
+        # A Project cannot change its tenant, and a volume cannot shrink from the subject's 40 GB.
+        edits += {"Project": [("tenant", "ARU-000002")], "BlockStorage": [("sizeGB", 39)]}.get(kind, [])
+        for field, value in edits:
+            if value is None and initial_value(kind, field) == kinds.KINDS[kind].by_name[field].default:
+                continue  # the schema's default is the subject's value
+            response = await try_patch(system, kind, nest_value(field, value))
+            assert response.status_code == 422, (field, value)
+            assert f"spec.{field}" in response.json()["message"]
+        await asyncio.sleep(60)
+        assert await live_subject(system, kind) == before
+        assert await system.writes(since) == []
