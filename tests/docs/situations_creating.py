@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any
 
-from tests.aruba.delete.test_still_needed import create_first_server
+from tests.aruba.delete.first_server import create_first_server
 from tests.docs.situation import Setup, Situation, Subject
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG

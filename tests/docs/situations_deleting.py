@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
-from tests.aruba.delete.test_refused_by_cloud import create_foreign_child
-from tests.aruba.delete.test_snapshots import create_snapshot
+from tests.aruba.delete.foreign_children import create_foreign_child
+from tests.aruba.delete.snapshots import create_snapshot
 from tests.docs.situation import Setup, Situation
 from tests.docs.situations_creating import (
     BILLING_ERROR,

@@ -20,7 +20,7 @@ from hooks.common.advice import Advice, Message, Remedy, Tool
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.e2e.programs import binary
-from tests.e2e.test_deploy_published import (
+from tests.e2e.published_charts import (
     PASSWORD,
     USER,
     WRONG_PASSWORD,

@@ -9,7 +9,7 @@ import yaml
 
 from comparisons.versions.__main__ import main
 from hooks.component.model.names import API_VERSION
-from tests.e2e.test_component_helm import hook
+from tests.e2e.helm_hooks import hook
 from tests.support.component.app import manifest
 from tests.support.component.user import config_map
 from tests.support.offline import write_files

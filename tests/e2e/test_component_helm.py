@@ -12,11 +12,11 @@ from comparisons.histories.compare import compare_histories
 from tests.e2e.components import real_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.kubelet import Kubelet, kubelet
+from tests.e2e.helm_hooks import hook
 from tests.e2e.install_environment import AdminShell
 from tests.e2e.pages import follow_page
 from tests.support.artifacts import ArtifactServer, serving_artifacts
 from tests.support.component.app import AppUser, deployment, manifest
-from tests.support.component.runs import with_helm_annotations
 from tests.support.component.user import config_map
 from tests.support.pages import steps
 from tests.support.rendering import chart
@@ -89,12 +89,6 @@ webhooks:
     namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ordered}}
     rules: [{operations: [CREATE], apiGroups: ["", apps], apiVersions: [v1], resources: [configmaps, deployments]}]
 """
-
-
-def hook(name: str, events: str) -> str:
-    """Returns a Pod that is a hook for these events. A Pod ends sooner than a Job."""
-    spec = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "example.org/hook:1"}]}
-    return with_helm_annotations(manifest("Pod", name, spec=spec), hook=events)
 
 
 SHOP_CHART = chart(

@@ -7,9 +7,9 @@ import shlex
 from pathlib import Path
 
 import pytest
-import yaml
 
 from hooks.component.names import ACCOUNT, KEY_SECRET, NAMESPACE
+from tests.e2e.component_installation import WITH_HELM, _adapt_to_cluster, prepare_installation
 from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, UNINSTALL_GUIDE, upgrade_with_helm
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page, skip_command
@@ -26,7 +26,6 @@ from tests.support.releases import RELEASES_WITH_COMPONENTS, extract_release
 
 pytestmark = pytest.mark.real_time
 
-WITH_HELM = ["Install with Helm/2. Install the Component operator"]
 WITH_KUSTOMIZE = ["Install with Kustomize/3. Apply the Component operator"]
 REMOVE_KUSTOMIZED = ["Install with Kustomize/Remove the Kustomize installation"]
 RELEASE = f"component-operator --namespace {NAMESPACE}"  # names the Helm release in a command
@@ -84,24 +83,9 @@ async def test_the_guides_install_restrict_upgrade_and_uninstall(tmp_path: Path)
         assert "component" not in remaining
 
 
-async def prepare_installation(env: InstallEnvironment) -> None:
-    """Creates the Namespace, the token and the values, but installs nothing."""
-    skipped = {"helm install": skip_command, "rollout status": skip_command}  # by a part of the command's text
-    await follow_page(env, HELM_GUIDE, WITH_HELM, skipped, _adapt_to_cluster)
-
-
 async def _deploy_first_component(env: InstallEnvironment) -> None:
     await follow_page(env, HELM_GUIDE, ["Install with Helm/3. Prepare a Namespace for Components"])
     await follow_page(env, INSTALL_GUIDE, ["Deploy a first Component"])
-
-
-def _adapt_to_cluster(name: str, text: str) -> str:
-    """Uses the cluster's own Metacontroller, and one replica, which saves the time of a second start."""
-    values = yaml.safe_load(text)
-    if name == "component/kustomization.yaml":
-        return yaml.safe_dump(values | {"replicas": [{"name": ACCOUNT, "count": 1}]})
-    del values["metacontroller"]
-    return yaml.safe_dump(values | {"controller": {"replicas": 1}})
 
 
 async def _check_restricted_operator(env: InstallEnvironment) -> None:

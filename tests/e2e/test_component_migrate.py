@@ -17,10 +17,10 @@ import yaml
 from hooks.common.clock import SystemClock
 from hooks.component.manifests import crds
 from hooks.component.model.names import SAP_OPERATOR_NAME  # also the finalizer that SAP's operator uses
+from tests.e2e.component_installation import prepare_installation
 from tests.e2e.controlplane.processes import background_process
 from tests.e2e.install_environment import InstallEnvironment, install_environment, install_metacontroller
 from tests.e2e.pages import follow_page
-from tests.e2e.test_component_install import prepare_installation
 from tests.support import sap
 from tests.support.component.app import AppUser
 from tests.support.component.user import blueprint, component, config_map

@@ -26,7 +26,7 @@ from hooks.manifests.controllers import SecretLocation, WebhookAuth
 from tests.e2e.components import install_components
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.programs import binary
-from tests.manifests.component.test_chart import CHART, controller_specs
+from tests.manifests.component.rendered_chart import CHART, controller_specs
 from tests.support.component import scenarios_watching
 from tests.support.component.app import AppUser
 from tests.unit.component.engine.manifests import valid_dependents

@@ -15,7 +15,8 @@ from hooks.aruba.model.marks import PASSWORD  # the type of a Secret that holds 
 from hooks.aruba.model.remedies import RETYPE_SECRET
 from hooks.common.advice import ObjectName, Subject
 from hooks.common.http import AsyncClient, Response
-from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
+from tests.e2e.controlplane.cluster import ControlPlane, merge_patch
+from tests.e2e.crd_copies import COPY_GROUP, install_crd_copy
 from tests.e2e.install_environment import AdminShell
 from tests.e2e.metacontroller import COLLECTION_PATHS, until_found
 from tests.support.pages import REPO_ROOT
@@ -26,8 +27,6 @@ from tests.support.waiting import until
 
 pytestmark = pytest.mark.real_time
 
-COPY_GROUP = "whole-status.example"
-"""The API group of the copies of our CRDs, so that changing them affects no other test of the shared cluster."""
 ATOMIC_STATUS: Object = {"f:status": {}}  # managed fields in which the status is one field
 CRD_CASES = [  # the file of a CRD, a valid spec, and a text field of the status
     ("crds/projects.yaml", {"tenant": "ARU-000001"}, "resourceID"),
@@ -63,15 +62,6 @@ class StoredObject:
         assert response.status_code == 200, response.text
         entries = response.json()["metadata"]["managedFields"]
         return dict(next(entry["fieldsV1"] for entry in entries if entry["manager"] == "metacontroller"))
-
-
-async def install_crd_copy(kube: AsyncClient, text: str) -> Object:
-    """Installs a CRD in COPY_GROUP, and returns it."""
-    definition = yaml.safe_load(text)
-    definition["metadata"]["name"] = f"{definition['spec']['names']['plural']}.{COPY_GROUP}"
-    definition["spec"]["group"] = COPY_GROUP
-    definition["spec"]["names"] |= {"shortNames": [], "categories": []}
-    return await apply(kube, COLLECTION_PATHS["CustomResourceDefinition"], definition)
 
 
 @pytest.mark.parametrize(("file", "spec", "field"), CRD_CASES, ids=["aruba", "component"])

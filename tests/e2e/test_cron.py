@@ -11,9 +11,9 @@ import pytest
 
 from hooks.aruba.schedules.times import parse_timetable
 from tests.e2e.controlplane.cluster import ControlPlane
+from tests.e2e.crd_copies import COPY_GROUP, install_crd_copy
 from tests.e2e.metacontroller import until_found
 from tests.e2e.oracles import ask_oracle
-from tests.e2e.test_crds import COPY_GROUP, install_crd_copy
 from tests.support.pages import REPO_ROOT
 from tests.support.schedules import schedule
 

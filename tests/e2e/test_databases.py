@@ -7,20 +7,18 @@ from pathlib import Path
 
 import pytest
 
+from tests.e2e.database_group import DISABLE_DATABASES, KUBECTL_AS_OPERATOR, UPGRADE
 from tests.e2e.helm_installation import HELM_GUIDE, INSTALL_GUIDE, INSTALL_SECTION
 from tests.e2e.install_environment import InstallEnvironment, install_environment
 from tests.e2e.pages import follow_page
 from tests.manifests.chart.rendering import MINIMAL_VALUES
-from tests.support.pages import steps
+from tests.support.pages import steps, warnings_in
 from tests.support.releases import BEFORE_GROUP_SWITCHES, extract_release
 
 pytestmark = pytest.mark.real_time
 
 DATABASE_GUIDE = "docs/cloud/database.md"
 MORE_KINDS_SECTION = "Enable more kinds"
-KUBECTL_AS_OPERATOR = "kubectl --as system:serviceaccount:aruba-system:aruba-cloud-operator-hooks"
-UPGRADE = "helm upgrade aruba ./helm/aruba-cloud-operator -n aruba-system --reuse-values"
-DISABLE_DATABASES = f"{UPGRADE} --set enableGroups.databases=false"
 
 
 async def install_with_network(env: InstallEnvironment) -> None:
@@ -68,7 +66,7 @@ async def test_a_database_works_until_its_group_is_disabled(tmp_path: Path) -> N
         printed = await follow_page(env, INSTALL_GUIDE, [MORE_KINDS_SECTION])
         sections = ["1. Create a password", "2. Create the database", "Check the result"]
         printed += await follow_page(env, DATABASE_GUIDE, sections)
-        assert "Warning" not in printed
+        assert warnings_in(printed) == []
         assert await is_password_in_sync(env)
         assert "ok    the group databases is enabled" in await env.sh("aruba-hooks doctor")
         await follow_page(env, DATABASE_GUIDE, ["Change the password"])
@@ -105,7 +103,7 @@ async def test_the_guides_connect_two_vpcs_and_an_office(tmp_path: Path) -> None
         printed += await follow_page(env, "docs/cloud/networks.md", PEERING_SECTIONS)
         await env.sh(allow_secrets)
         printed += await follow_page(env, "docs/cloud/vpn.md", VPN_SECTIONS)
-        assert "Warning" not in printed
+        assert warnings_in(printed) == []
         address = await env.sh("kubectl get elasticip office -o jsonpath={.status.address}")
         assert address.strip() in await env.sh("kubectl get vpntunnel office")
         kinds = {row["kind"] for row in await env.cloud_resources()}

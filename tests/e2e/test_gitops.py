@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.aruba.status.test_gitops_health import ARGO_HEALTH
+from tests.aruba.status.argo_health import ARGO_HEALTH
 from tests.e2e.controlplane.cluster import ControlPlane
 from tests.e2e.controlplane.processes import run_program
 from tests.e2e.system import RealSystem, display_name, real_system

@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from tests.e2e.helm_installation import INSTALL_GUIDE, NEW_TAG, UPGRADE_GUIDE, run_with_new_tag
+from tests.e2e.install_command import API_KEY_FLAGS, INSTALL, write_settings_file
 from tests.e2e.install_environment import (
     FAST_METACONTROLLER_FLAGS,
     InstallEnvironment,
@@ -28,9 +29,6 @@ from tests.support.releases import BEFORE_INSTALL_COMMAND, extract_release
 
 pytestmark = pytest.mark.real_time
 
-API_KEY_FLAGS = "--client-id-file client-id --client-secret-file client-secret"
-INSTALL = f"aruba-hooks install --registry registry.example/team --values settings.yaml {API_KEY_FLAGS}"
-ONE_REPLICA = {"controller": {"replicas": 1}}
 OBJECTS = """
 {apiVersion: arubacloud.com/v1alpha1, kind: Project, metadata: {name: first}, spec: {}}
 ---
@@ -74,11 +72,6 @@ async def packaged_environment(folder: Path) -> AsyncIterator[InstallEnvironment
         env.environ = env.environ | {"PYTHONPATH": ""}
         env.write("objects.yaml", OBJECTS)
         yield env
-
-
-def write_settings_file(env: InstallEnvironment, **aruba: object) -> None:
-    cloud = yaml.safe_load(env.with_simulator_url("{}"))  # chart values with only the simulator's URLs
-    env.write("settings.yaml", {"aruba": cloud | ONE_REPLICA | aruba, "component": dict(ONE_REPLICA)})
 
 
 async def secrets(env: InstallEnvironment) -> dict[str, object]:

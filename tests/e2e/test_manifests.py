@@ -16,7 +16,7 @@ from hooks.aruba.model.marks import USER_DATA  # the type of a Secret with the u
 from hooks.aruba.names import ACCOUNT, NAMESPACE  # of the operator; ACCOUNT is its ServiceAccount
 from hooks.common.clock import SystemClock, seeded_random
 from hooks.common.http import AsyncClient, Response
-from tests.aruba.operations.test_jobs import ACCEPTED, REFUSED  # patches of a ScheduledJob's schedule
+from tests.aruba.operations.job_specs import ACCEPTED, REFUSED  # patches of a ScheduledJob's schedule
 from tests.e2e.controlplane.cluster import ControlPlane, apply, merge_patch
 from tests.e2e.system import install, real_system
 from tests.manifests.chart.rendering import MINIMAL_VALUES, only, render

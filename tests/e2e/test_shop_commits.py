@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.install_environment import InstallEnvironment, install_environment
-from tests.e2e.test_shop import install
+from tests.e2e.shop_installation import install
 from tests.support.component.git_team import actual_verb, owner_label
 from tests.support.pages import REPO_ROOT
 

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from tests.e2e.flux.definitions import flux_definitions
+from tests.e2e.install_command import INSTALL, write_settings_file
 from tests.e2e.install_environment import FAST_METACONTROLLER_FLAGS, InstallEnvironment, install_environment
-from tests.e2e.test_install_command import INSTALL, write_settings_file
 
 pytestmark = pytest.mark.real_time
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.component.pruning.test_undelete import (  # GENERATED: template of the Secret `generated`
+from tests.component.pruning.generated_chart import (  # GENERATED: template of the Secret `generated`
     GENERATED,
     chart_blueprint,
 )

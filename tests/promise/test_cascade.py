@@ -13,8 +13,8 @@ import yaml
 
 from hooks.fakes.aruba_cloud import load_timings
 from tests.promise.histories import has_phase, until_phase
-from tests.promise.test_conditions import create_and_delete_times
-from tests.promise.test_ownership import OWNERS
+from tests.promise.owners import OWNERS
+from tests.promise.timeline import create_and_delete_times
 from tests.support.checks import assert_no_rejected_writes
 from tests.support.history import History, arrival_time, first_in_phase
 from tests.support.manifests import cloud_object, project, ref, spread_over_namespaces, vpc

@@ -14,6 +14,7 @@ from itertools import pairwise
 import pytest
 
 from tests.promise.histories import has_phase, until_phase
+from tests.promise.timeline import create_and_delete_times
 from tests.support.checks import condition, phase_conditions
 from tests.support.history import History, ObjectVersion, arrival_time, first_in_phase, phase_steps
 from tests.support.manifests import project, vpc
@@ -82,19 +83,6 @@ def test_the_condition_is_named_after_the_phase_and_its_reason_refines_it(lifecy
     ]
     done = condition(first_in_phase(lifecycle.of("VPC"), "Active").object, "Creating")
     assert (done["status"], done["reason"]) == ("False", "Synchronized")
-
-
-def create_and_delete_times(lifecycle: History, kind: str, name: str) -> tuple[datetime, datetime]:
-    """Returns the times at which the POST and the DELETE of the object's resource arrived."""
-    resource_id = first_in_phase(lifecycle.of(kind, name), "Active").status["resourceID"]
-    row = next(row for row in lifecycle.resources if row["id"] == resource_id)
-    collection, _, _ = row["uri"].rpartition("/")
-    posts = [
-        c for c in lifecycle.sent("POST") if c["path"] == collection and c["requestBody"]["metadata"]["name"] == name
-    ]
-    (delete,) = [c for c in lifecycle.sent("DELETE") if c["path"].endswith(f"/{resource_id}")]
-    assert len(posts) == 1
-    return arrival_time(posts[0]), arrival_time(delete)
 
 
 @pytest.mark.promise("EN-20")

@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.promise.histories import until_phase
-from tests.promise.test_conditions import create_and_delete_times
+from tests.promise.timeline import create_and_delete_times
 from tests.support.history import History, first_in_phase
 from tests.support.manifests import KIND_BY_REFERENCE_FIELD, project, references, vpc
 from tests.support.stacks import stack_of

@@ -9,24 +9,13 @@ import json
 
 import pytest
 
-from hooks.aruba.kinds import discover
-from hooks.aruba.manifests import crds
 from hooks.aruba.model.annotations import user_label  # the label `uses-...` for the UID of a used object
 from tests.promise.histories import has_phase, until_phase
+from tests.promise.owners import OWNERS, schemas
 from tests.support.history import History, ObjectVersion, arrival_time
 from tests.support.stacks import stack_of
 from tests.support.system import System, running_system
 
-OWNERS = {  # the kind of each kind's owner
-    "VPC": "Project",
-    "BlockStorage": "Project",
-    "KeyPair": "Project",
-    "ElasticIP": "Project",
-    "CloudServer": "Project",
-    "Subnet": "VPC",
-    "SecurityGroup": "VPC",
-    "SecurityRule": "SecurityGroup",
-}
 PARENT_FIELDS = {"Project": "projectReference", "VPC": "vpcReference", "SecurityGroup": "securityGroupReference"}
 USED_BY_SERVER = {
     "vpcReference": "VPC",
@@ -54,13 +43,6 @@ def owner(version: ObjectVersion) -> dict[str, str] | None:
     assert labels == {f"arubacloud.com/owner-{entry['kind'].lower()}": entry["uid"] for entry in named}
     assert len(named) <= 1
     return named[0] if named else None
-
-
-def schemas() -> dict[str, dict[str, dict[str, object]]]:
-    """Returns the spec schema of every kind."""
-    installed = crds(discover())
-    versions = {crd["spec"]["names"]["kind"]: crd["spec"]["versions"][0] for crd in installed}
-    return {kind: v["schema"]["openAPIV3Schema"]["properties"]["spec"] for kind, v in versions.items()}
 
 
 @pytest.mark.promise("EN-03")

@@ -12,7 +12,7 @@ import pytest
 import yaml
 
 from tests.promise.histories import until_phase
-from tests.promise.test_ownership import schemas  # the spec schema of each kind
+from tests.promise.owners import schemas  # the spec schema of each kind
 from tests.support.checks import condition, phase_conditions
 from tests.support.history import History, first_in_phase
 from tests.support.manifests import (

@@ -6,47 +6,23 @@ import json
 import re
 from dataclasses import replace
 from functools import cache
-from pathlib import Path
 
 import pytest
 
 from tests.process.http_server import Handler, Server
+from tests.supply.audit_inputs import (
+    ROOT,
+    installed_package,
+    pip_audit_output,
+    scanned_versions,
+)
 from tools.release import offline, vulnerabilities
-from tools.release.audit import SCANNED_LISTS, audit  # SCANNED_LISTS names runtime.txt, test.txt and build.txt
+from tools.release.audit import audit  # SCANNED_LISTS names runtime.txt, test.txt and build.txt
 from tools.release.go_binaries import read_helm_modules, read_kustomize_modules
-from tools.release.installed import InstalledPackage, find_installed, to_spdx
-from tools.release.pins import IMAGE_ENVIRONMENT
+from tools.release.installed import to_spdx
 
 pytestmark = pytest.mark.sweep
-ROOT = Path(__file__).parents[2]
 OUTPUT_WHEN_UNREACHABLE = ("", "Traceback\nConnectionError: could not resolve osv.example\n")
-
-
-@cache
-def pinned_versions():
-    """Returns the pinned versions by requirements file, which these tests call a list, and by package."""
-    return {pinned.file: {pin.name: pin.version for pin in pinned.pins} for pinned in offline.read_pin_lists(ROOT)}
-
-
-@cache
-def installed_package(name):
-    """Returns the installed package. Packages that only audit.txt or docs.txt pins always count as installed."""
-    listed = pinned_versions()
-    optional = listed["audit.txt"] | listed["docs.txt"]
-    if name in optional and (name not in listed["test.txt"] or name == "colorama"):  # tests need it only on Windows
-        return InstalledPackage(optional[name], "MIT", python="", requirements=())  # no Requires-Python
-    return find_installed(name)
-
-
-def scanned_versions():
-    """Returns the name and version of all packages that are checked for vulnerabilities."""
-    listed = [pinned for pinned in offline.read_pin_lists(ROOT) if pinned.file.removesuffix(".txt") in SCANNED_LISTS]
-    return {
-        pin.name: pin.version
-        for pinned in listed
-        for pin in pinned.pins
-        if pin.applies_to({}) or pin.applies_to(IMAGE_ENVIRONMENT)  # markers for this machine ({}) or the image
-    }
 
 
 @cache
@@ -57,20 +33,6 @@ def count_with_go_modules():
 def scan_safe_modules(modules, _url):
     """Stands in for OSV. test_go_modules.py tests the audit of Go modules."""
     return vulnerabilities.ScanResult(checked={str(module) for module in modules})
-
-
-def pip_audit_output(vulnerable=(), skipped=()):
-    """Returns the standard output and the standard error of pip-audit."""
-    dependencies = [
-        {"name": name, "skip_reason": "not found"}
-        if name in skipped
-        else {"name": name, "version": version, "vulns": [VULNERABILITY] if name in vulnerable else []}
-        for name, version in scanned_versions().items()
-    ]
-    return json.dumps({"dependencies": dependencies, "fixes": []}), ""
-
-
-VULNERABILITY = {"id": "PYSEC-2026-1", "fix_versions": ["9.9"], "aliases": ["CVE-2026-1"], "description": "bad"}
 
 
 def run_audit(capsys, outputs, lookup=installed_package, **environ):

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 import pytest
 
 from tests.process.http_server import Handler, Server
-from tests.supply.test_audit import installed_package, pip_audit_output
+from tests.supply.audit_inputs import installed_package, pip_audit_output
 from tests.support.pages import REPO_ROOT
 from tools.go.kustomize import MODULE
 from tools.go.modules import GoModule, UnknownModules, read_modules

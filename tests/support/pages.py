@@ -93,3 +93,9 @@ def _normalise(text: str) -> str:
 def _commands(content: str) -> list[str]:
     """Splits a console block into commands. A backslash continues a command, and a here-document belongs to it."""
     return [part.strip() for part in re.split(r"^\$ ", content, flags=re.MULTILINE) if part.strip()]
+
+
+def warnings_in(printed: str) -> list[str]:
+    """Returns the lines with a warning, without kubectl's own log, which has one if a busy server ends a watch."""
+    lines = (line for line in printed.splitlines() if "Warning" in line)
+    return [line for line in lines if not re.search(r"\b[IWE]\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ \S+\.go:\d+\]", line)]

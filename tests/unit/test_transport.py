@@ -8,9 +8,7 @@ import gzip
 import socket
 import ssl
 import weakref
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, closing, suppress
-from math import inf
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -23,7 +21,6 @@ from hooks.common.clock import SystemClock
 from hooks.common.deadline import Deadline
 from hooks.common.http import (
     URL,
-    AsyncClient,
     ConnectError,
     ConnectTimeout,
     PoolTimeout,
@@ -34,40 +31,13 @@ from hooks.common.http import (
 from hooks.common.http.clients import ApiServerClient, outbound_client
 from hooks.common.http.pool import MAX_HEADERS, ConnectionPool, RawResponse, RequestLimits
 from tests.support.waiting import until
+from tests.unit.scripted_server import CLOSE, OK, answering
 
 pytestmark = pytest.mark.real_time
 
-OK = b"HTTP/1.1 200 OK\r\n"
 PLAIN = OK + b"Content-Length: 2\r\n\r\n{}"  # a complete, uncompressed response
 ZIPPED = gzip.compress(b"{}")
-CLOSE = b"<close>"
-"""In a scripted response, this makes the server close the connection."""
 GZIP_BOMB = OK + b"Content-Encoding: gzip\r\n\r\n" + gzip.compress(b" " * 10_000) + CLOSE
-
-
-@asynccontextmanager
-async def answering(
-    *responses: bytes, largest: float = inf, tls: ssl.SSLContext | None = None, encoding: str = "gzip"
-) -> AsyncIterator[tuple[AsyncClient, asyncio.Queue[int]]]:
-    """Yields a client, and a queue with the source port of each request. The same port means the same connection.
-
-    `largest` limits the bytes of a response, and `encoding` is the client's Accept-Encoding.
-    """
-    remaining, ports = list(responses), asyncio.Queue[int]()
-
-    async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        with closing(writer), suppress(asyncio.IncompleteReadError, OSError):
-            close_marker = b""
-            while not close_marker:
-                await reader.readuntil(b"\r\n\r\n")
-                ports.put_nowait(writer.get_extra_info("peername")[1])
-                response, close_marker, _ = remaining.pop(0).partition(CLOSE)
-                writer.write(response)
-
-    async with await asyncio.start_server(serve, "127.0.0.1", ssl=tls) as server:
-        url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"
-        async with ApiServerClient(url, None, lambda: {"accept-encoding": encoding}, largest) as client:
-            yield client, ports
 
 
 COMPLETE_RESPONSES = {

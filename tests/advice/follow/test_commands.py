@@ -38,17 +38,15 @@ from hooks.common.http import AsyncClient, Response, clients
 from hooks.component.model import remedies as component_operator
 from tests.advice import cloud
 from tests.advice.component import TOOL_METADATA, ComponentProblem, Row
-from tests.advice.follow.test_component import HISTORY, NEW, OLD, VOLUME, has_text  # OLD, NEW: ConfigMap `a`
-from tests.advice.follow.test_operating import output_of
+from tests.advice.follow.command_output import output_of
+from tests.advice.follow.component_objects import HISTORY, NEW, OLD, VOLUME, has_text  # OLD, NEW: ConfigMap `a`
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, as_advice, parse_advice
 from tests.advice.shell import run_line
-from tests.component.commands.test_output_after_failures import (
-    add_pod,  # creates the Pod `pod-0` with an owner and a status
-)
-from tests.component.deploy.test_deploy_git import URL, running_source_controller
-from tests.component.deploy.test_deploy_values import chart  # has the PVC `data` only if `disk.enabled` is true
-from tests.component.takeover import test_import_helm as helm
+from tests.component.commands.pods import add_pod
+from tests.component.deploy.git_source import URL, running_source_controller
+from tests.component.deploy.values_chart import chart  # has the PVC `data` only if `disk.enabled` is true
+from tests.component.takeover import helm_imports as helm
 from tests.support import kinds, shop
 from tests.support.cloud_plans import plan_report
 from tests.support.component import cloud_objects, deploying, other_operators, pod_states

@@ -20,7 +20,8 @@ from hooks.component.names import KEY_SECRET, NAMESPACE
 from hooks.component.render.remedies import ESCAPE_VARIABLE, KEEP_BACKSLASHES, KEEP_BRACES, KEEP_DOLLARS, SET_VARIABLE
 from hooks.fakes.kubernetes import kubeconfig
 from tests.advice.catalog import REPO_ROOT
-from tests.advice.component import OTHER_CLUSTER, ComponentProblem, Row, as_cases
+from tests.advice.component import OTHER_CLUSTER, Row, as_cases
+from tests.advice.follow.component_objects import HISTORY, NEW, OLD, VOLUME, Problem, has_text
 from tests.advice.harness import follow, parameters
 from tests.advice.shell import run_line
 from tests.support.artifacts import ArtifactServer, FakeSourceController, pack
@@ -47,28 +48,15 @@ from tests.support.component.upgrades import (
 from tests.support.component.user import User, blueprint, component, config_map, crd_manifest, secret
 from tests.support.types import MERGE_PATCH_HEADERS
 
-Problem = ComponentProblem  # holds the Component `app`; its `edit` changes the manifest that the tool applies
 SECRET_TEMPLATE = "{apiVersion: v1, kind: Secret, metadata: {name: data}, stringData: {word: 'a{{ %s }}'}}"
 RANDOM_SECRET = SECRET_TEMPLATE % '.Values.word | default (randAlphaNum 20) | trimPrefix "a"'
-VOLUME = manifest(PVC, "files", spec=claim_spec())
 DELETES_CLAIMS = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
 SMALL, LARGE = (database_stateful_set(size, **DELETES_CLAIMS) for size in ("1Gi", "2Gi"))  # manifests of a StatefulSet
-HISTORY = {"rollback": {"history": 3}}
-OLD, NEW = config_map("a", text="old"), config_map("a", text="new")  # two versions of the ConfigMap `a`
 
 
 def publishes(*manifests: str):
     """Returns a step that replaces the manifests in the Component's Blueprint."""
     return lambda problem: problem.set_manifests(*manifests)
-
-
-def has_text(text: str):
-    """Returns a check that the Component is ready and that the ConfigMap `a` in its target cluster has this text."""
-
-    async def solved(problem: Problem) -> bool:
-        return await problem.is_ready() and (await problem.target.live("ConfigMap", "a"))["data"]["text"] == text
-
-    return solved
 
 
 def has_state(*states: str):  # each is "State/Reason"

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import io
 import shlex
 from argparse import ArgumentParser
-from collections.abc import AsyncIterator, Awaitable
-from contextlib import asynccontextmanager, redirect_stderr, redirect_stdout
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -30,6 +29,7 @@ from hooks.common.advice import Message, Tool
 from hooks.common.advice.remedies import SHOW_OPTIONS
 from hooks.component.manifests import crds
 from hooks.manifests import composite_controllers
+from tests.advice.follow.command_output import output_of
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem, parse_advice
 from tests.advice.shell import run_line
@@ -38,15 +38,9 @@ from tests.support.component.runs import hook_job, running_operator_and_job_reco
 from tests.support.component.user import config_map
 from tests.support.probing import ProbedCloud
 from tests.support.releases import WITH_HELM_HOOKS_AS_WAVES, extract_release
-from tests.unit.cli.test_release import system_without_operator, vpc_with_operator_metadata
+from tests.unit.cli.released_objects import system_without_operator, vpc_with_operator_metadata
 
 CHART = {"Chart.yaml": "name: a\nversion: 1.0.0\n", "templates/a.yaml": config_map("a")}
-
-
-async def output_of(command: Awaitable[object]) -> str:
-    with redirect_stdout(io.StringIO()) as printed, redirect_stderr(printed):
-        await command
-    return printed.getvalue()
 
 
 @asynccontextmanager

@@ -17,8 +17,10 @@ from hooks.component.model.remedies import SHARE_SOURCE
 from tests.advice.harness import Case, follow, parameters
 from tests.advice.scripted import ScriptedProblem
 from tests.advice.shell import run_line
-from tests.component.clusters.test_teams import NO_CROSS_NAMESPACE, config_map_archive, controllers_with_flux, two_teams
+from tests.component.clusters.teams import NO_CROSS_NAMESPACE, two_teams
 from tests.support.artifacts import ArtifactServer, FakeSourceController
+from tests.support.component.running import controllers_with_flux
+from tests.support.component.scenarios_sources import config_map_archive
 from tests.support.component.user import component
 
 WITH_PROJECT = {"status": {"inventory": [{"group": "arubacloud.com", "kind": "Project", "namespace": "team-a"}]}}

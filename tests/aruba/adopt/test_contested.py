@@ -12,6 +12,7 @@ from collections.abc import Awaitable, Callable
 
 import pytest
 
+from tests.aruba.adopt.lost_status import delete_crd, erase_status, subject_url
 from tests.support import console, kinds
 from tests.support.adoption import (
     adopt_subject,
@@ -61,14 +62,6 @@ async def erase_metadata(system: System, kind: str) -> None:
     await system.until(try_write, within=1, every=0.001)
 
 
-async def erase_status(system: System, kind: str) -> None:
-    async def try_write() -> bool:
-        live = await live_subject(system, kind)
-        return (await system.kube.put(f"{subject_url(system, kind)}/status", json={**live, "status": {}})).is_success
-
-    await system.until(try_write, within=1, every=0.001)
-
-
 async def kubectl_replace(system: System, kind: str) -> None:
     assert await system.replace(kinds.subject(kind)) == 200
 
@@ -87,10 +80,6 @@ ERASE: dict[str, Callable[[System, str], Awaitable[None]]] = {  # the ways to lo
     "both": erase_metadata_and_status,
     "replace": kubectl_replace,
 }
-
-
-def subject_url(system: System, kind: str) -> str:
-    return f"{system.path(kinds.subject(kind))}/{kinds.name(kind)}"
 
 
 async def hide_resource(system: System, kind: str, resource: str) -> None:
@@ -606,11 +595,6 @@ async def test_deleting_all_crds_at_once_removes_all_objects_and_no_resource(ori
             await delete_crd(system, plural)
         await system.until(system.all_gone)
         assert await system.writes(since) == []
-
-
-async def delete_crd(system: System, plural: str) -> None:
-    path = f"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/{plural}.arubacloud.com"
-    assert (await system.kube.delete(path)).status_code in (200, 202)
 
 
 @pytest.mark.quick

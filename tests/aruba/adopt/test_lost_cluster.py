@@ -7,6 +7,7 @@ from copy import deepcopy
 
 import pytest
 
+from tests.aruba.adopt.lost_cluster import lose_cluster, restore
 from tests.support import kinds
 from tests.support.console import last_call_number
 from tests.support.databases import set_password, until_reason_message, valid_password
@@ -25,35 +26,12 @@ from tests.support.shop import (
     until_all_ready,
     volume_and_backup,
 )
-from tests.support.system import System, running_system
+from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*SHOP_KINDS)
 PROJECT, (VOLUME, BACKUP) = network()[0], volume_and_backup()  # manifests, each with the name "shop"
 SOURCES = ("git", "saved", "status")  # the manifests in Git, saved objects, or saved objects with their status
 SECRETS = "/api/v1/namespaces/default/secrets"
-
-
-async def lose_cluster(system: System) -> list[dict]:
-    """Saves the objects, and keeps this cluster's operator from doing anything more."""
-    saved = deepcopy(await system.objects())
-    await system.stop_metacontroller()
-    await asyncio.sleep(60)
-    return saved
-
-
-async def restore(
-    target: System, source: str, manifests: list[dict], saved: list[dict], policy: str = "restore"
-) -> None:
-    """Follows the guide: allows the adoption, applies the objects, waits, and withdraws the permission."""
-    # `allow-adoption-in` lists the IDs of the projects in which this Namespace may adopt.
-    await target.annotate("Namespace", "default", adoption_policy=policy, allow_adoption_in="*")
-    await (target.apply(*deepcopy(manifests)) if source == "git" else apply_saved_objects(saved, target))
-    for item in saved if source == "status" else ():
-        await restore_status(item, target)
-        await asyncio.sleep(0.05)  # so that the operator is ahead for some objects
-    await asyncio.sleep(5)
-    await until_all_ready(target)
-    await target.annotate("Namespace", "default", adoption_policy=None, allow_adoption_in=None)
 
 
 @pytest.mark.kinds(*kinds.KINDS)

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.aruba.adopt.test_contested import delete_crd, erase_status
+from tests.aruba.adopt.lost_status import delete_crd, erase_status
 from tests.support import kinds
 from tests.support.adoption import (
     adopt_subject,

@@ -7,8 +7,8 @@ import pytest
 
 from hooks.cli.commands.probe.findings import RESULTS
 from hooks.fakes.aruba_cloud import ADMIN_PATH, REALISTIC, Simulator
-from tests.aruba.commands.test_probe import replay_report
-from tests.aruba.commands.test_probe_trials import RewritingCloud
+from tests.aruba.commands.probe_replay import replay_report
+from tests.aruba.commands.rewriting_cloud import RewritingCloud
 from tests.support.foreign_project import make_foreign_project
 from tests.support.probing import ENVIRON, ProbedCloud, cloud_with_quirks
 from tests.support.time import LoopClock

@@ -10,7 +10,7 @@ import pytest
 from hooks.aruba.kinds import discover
 from hooks.aruba.needs import NEEDS
 from hooks.cli.commands.probe.options import OPTION_BY_KIND
-from tests.aruba.commands.test_probe_trials import RewritingCloud
+from tests.aruba.commands.rewriting_cloud import RewritingCloud
 from tests.support.probing import ProbedCloud
 
 REQUIRED_MEMBERS = [

@@ -9,8 +9,8 @@ import pytest
 
 from hooks.aruba.kinds import discover
 from hooks.cli.commands.probe.optional_trials import TRIALS
-from hooks.common.http import Response
 from hooks.fakes.aruba_cloud import REALISTIC, Simulator
+from tests.aruba.commands.rewriting_cloud import RewritingCloud
 from tests.support.probing import TRIAL_ASSUMPTIONS, TRIAL_QUIRKS, ProbedCloud, cloud_with_quirks
 from tests.support.time import LoopClock
 
@@ -45,21 +45,6 @@ async def test_a_quirk_contradicts_its_assumption_and_no_other(tmp_path, trial, 
     assert list(cloud.assumptions_with("contradicted")) == [assumption]
     assert {row["kind"] for row in await cloud.resources()} <= {"ScheduledJob"}  # a quirk keeps deleted jobs listed
     assert not cloud.journal.exists()
-
-
-class RewritingCloud(ProbedCloud):
-    """Replaces a text in the responses to reads."""
-
-    def __init__(self, folder, old, new) -> None:
-        super().__init__(folder)
-        self.old, self.new = old, new
-
-    async def handle_async_request(self, request):
-        response = await super().handle_async_request(request)
-        if request.method != "GET" or response.status_code != 200:
-            return response
-        text = re.sub(self.old, self.new, (await response.aread()).decode())
-        return Response(200, text=text, headers={"Content-Type": "application/json"}, request=request)
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ import asyncio
 
 import pytest
 
+from tests.aruba.connectivity.peerings import create_foreign_mirror, peering, vpc
 from tests.support import kinds
 from tests.support.adoption import create_orphaned_resources, with_resource_id
 from tests.support.apply_and_delete import until_all_deleted
@@ -16,30 +17,10 @@ from tests.support.checks import assert_no_rejected_writes
 from tests.support.databases import until_reason_message
 from tests.support.importing import run_import
 from tests.support.manifests import cloud_object, ref
-from tests.support.system import System, running_system
-from tests.support.types import Object
+from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds("VPCPeeringRoute")
 ROUTE = "VPCPeeringRoute"
-
-
-def peering(name: str, local: str, remote: str, **annotations: str) -> Object:
-    return cloud_object(
-        "VPCPeering", name, {"vpcReference": ref(local), "remoteVpcReference": ref(remote)}, **annotations
-    )
-
-
-def vpc(name: str, project: str = "shop") -> Object:
-    return cloud_object("VPC", name, {"projectReference": ref(project)})
-
-
-async def create_foreign_mirror(system: System) -> Object:
-    """Lets a person peer the VPC `remote` with `shop`, under the name of the subject. Returns the mirror."""
-    [project], vpcs = await system.resources("Project"), {row["name"]: row for row in await system.resources("VPC")}
-    place = {"projectId": project["id"], "parentId": vpcs["remote"]["id"]}
-    properties = {"remoteVpc": {"uri": vpcs["shop"]["uri"]}}
-    await system.admin("POST", "resources", {"kind": "VPCPeering", "name": "shop", "properties": properties, **place})
-    return (await system.resources("VPCPeeringMirror"))[0]
 
 
 @pytest.mark.quick

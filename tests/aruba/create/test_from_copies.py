@@ -7,15 +7,8 @@ import asyncio
 import pytest
 import yaml
 
-from tests.aruba.adopt.test_lost_cluster import lose_cluster, restore
-from tests.aruba.delete.test_copies import (
-    BACKUP,
-    PAGE,
-    PROJECT,
-    SNAPSHOT,
-    create_volume_with_copies,
-    delete_in_console,
-)
+from tests.aruba.adopt.lost_cluster import lose_cluster, restore
+from tests.aruba.delete.copies import BACKUP, PAGE, PROJECT, SNAPSHOT, create_volume_with_copies, delete_in_console
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.cloud_plans import exit_codes, plan_report

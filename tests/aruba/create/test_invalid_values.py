@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from tests.aruba.create.rejections import calls_to_collection, rejection_message
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number
@@ -31,11 +32,6 @@ TAG_RULE = "[TagsFit] spec.tags has {!r}, but the cloud accepts 4 to 30 letters,
 GOOD_TAGS: list[list[str]] = [["t" * 21], ["same", "same"], []]  # long, repeated, none
 
 
-async def calls_to_collection(system: System, kind: str, since: int = 0) -> list[Object]:
-    """Returns all calls about resources of a kind."""
-    return await system.calls(since, path=f"/{kinds.KINDS[kind].collection.name}")  # such as "vpcs"
-
-
 def one_object_per_value(kind: str) -> dict[str, Object]:
     """Returns, by name, an object for each of BAD_NAMES, BAD_TAGS and GOOD_TAGS, and one with a valid name."""
     items = [numbered_subject(kind, number) for number in range(len(BAD_NAMES) + len(BAD_TAGS) + len(GOOD_TAGS) + 1)]
@@ -56,15 +52,6 @@ async def prepare_objects(system: System, kind: str) -> dict[str, Object]:
         await system.apply(another_subnet(), *map(boot_volume, range(len(items))))
     await system.apply_until_active(*addresses(kind, len(items)))  # an ElasticIP for each VPNTunnel
     return items
-
-
-async def rejection_message(system: System, kind: str, name: str, phase: str = "Failed") -> str:
-    """Returns the message of an object whose spec the operator refuses before any call."""
-    live = await system.get(kind, name) or {}
-    assert (live["status"]["phase"], condition(live, "Stalled")["status"]) == (phase, "True")
-    assert condition(live, phase)["reason"] == "IntentionValidationFailed"
-    assert condition(live, "Ready")["reason"] == "IntentionValidationFailed"
-    return str(live["status"]["message"])
 
 
 @pytest.mark.parametrize("kind", kinds.WITH_ID)

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.aruba.create.test_invalid_values import calls_to_collection, rejection_message
+from tests.aruba.create.rejections import calls_to_collection, rejection_message
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.shop import renamed

@@ -8,6 +8,18 @@ import pytest
 
 from hooks.fakes.aruba_cloud.timings import FAST, Timings
 from hooks.fakes.aruba_cloud.transitions import AfterSeconds
+from tests.aruba.databases.restores import (
+    BACKUP,
+    DATABASE,
+    KIND,
+    RESTORE_REQUESTS,
+    create_stack,
+    database,
+    restore,
+    restore_requests,
+    stack,
+    until_object_has_reason,
+)
 from tests.support import kinds
 from tests.support.apply_and_delete import until_all_deleted
 from tests.support.checks import (
@@ -20,39 +32,11 @@ from tests.support.manifests import cloud_object, ref
 from tests.support.second_cluster import apply_saved_objects, restore_status, second_cluster
 from tests.support.system import running_system
 
-KIND, BACKUP, DATABASE = "DBaaSRestore", "DBaaSBackup", "DBaaSDatabase"
-RESTORE_REQUESTS = {"method": "POST", "path": "/restore$"}
 SLOW_RESTORE = Timings({**FAST.durations, KIND: {"create": AfterSeconds(200)}})
 LONG_WAIT = 100
 """Seconds; more than the setting propagation-window (60 s)."""
 
 pytestmark = pytest.mark.kinds(KIND)
-
-
-def restore(name="undo", database="shop", **annotations):
-    return cloud_object(KIND, name, {"backupReference": ref("shop"), "databaseReference": ref(database)}, **annotations)
-
-
-def database(name="shop", **annotations):
-    return cloud_object(DATABASE, name, {"dbaasReference": ref("shop"), "name": name}, **annotations)
-
-
-def stack(**annotations):
-    """Returns a database with these annotations, all that it needs, and its backup."""
-    return [*kinds.prerequisites(DATABASE), database(**annotations), kinds.subject(BACKUP)]
-
-
-async def create_stack(system, **annotations):
-    await system.apply_until_active(*stack(**annotations))
-
-
-async def restore_requests(system):
-    return await system.calls(**RESTORE_REQUESTS)
-
-
-async def until_object_has_reason(system, reason, name="undo", kind=KIND):
-    """Waits until the restore, or another object, has this reason, and returns its message."""
-    return whole_message((await system.until_reason(kind, name, reason, within=400))["status"])
 
 
 async def run_restore(system):

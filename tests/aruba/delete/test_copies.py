@@ -5,46 +5,32 @@ from __future__ import annotations
 import asyncio
 
 import pytest
-import yaml
 
+from tests.aruba.delete.copies import (
+    BACKUP,
+    PROJECT,
+    SNAPSHOT,
+    VOLUME,
+    create_volume_with_copies,
+    delete_in_console,
+)
 from tests.aruba.kinds.samples import sample, sample_with_dependencies
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.checks import whole_message
 from tests.support.manifests import cloud_object, ref
-from tests.support.pages import steps
 from tests.support.second_cluster import apply_saved_objects, second_cluster
 from tests.support.stacks import stack_of
 from tests.support.system import SERVER_KINDS, System, running_system
 
 pytestmark = pytest.mark.kinds("Snapshot", "Backup")
 
-PAGE = "docs/cloud/backups.md"
-PROJECT, VOLUME = ("Project", "shop-prod"), ("BlockStorage", "shop-web1-data")  # each is an object's kind and name
-SNAPSHOT, BACKUP = ("Snapshot", "before-upgrade"), ("Backup", "year-end")
 RECREATE_BY_DEFAULT = {"ARUBA_LISTING_AGE": "30s", "ARUBA_ON_EXTERNAL_DELETE": "recreate"}
-
-
-async def create_volume_with_copies(system: System) -> None:
-    """Creates a volume with the Snapshot and the protected Backup of the page."""
-    [text] = [step.text for step in steps(PAGE) if step.file == "copies.yaml"]
-    copies = list(yaml.safe_load_all(text.replace("web-boot", VOLUME[1])))
-    for copy in copies:
-        copy["metadata"]["namespace"] = "default"
-    await system.apply(*sample_with_dependencies("BlockStorage", name=VOLUME[1]), *copies)  # includes the Project
-    await system.until(lambda: all_active_and_ready(system))
 
 
 async def until_object_has_reason(system: System, key: tuple[str, str], reason: str) -> str:
     """Waits until the condition Ready of the object has this reason. Returns the object's message."""
     return str(whole_message((await system.until_reason(*key, reason, within=400))["status"]))
-
-
-async def delete_in_console(system: System, key: tuple[str, str]) -> str:
-    """Deletes the object's resource without the operator. Returns the ID of that resource."""
-    lost = str((await system.status(*key))["resourceID"])
-    await system.admin("DELETE", f"resources/{lost}")
-    return lost
 
 
 async def test_copies_show_their_volume_and_are_not_listed_as_its_users() -> None:

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.aruba.databases import test_restores as restores
+from tests.aruba.databases import restores
 from tests.support import kinds, schedules
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason_message
 from tests.support.deletions import assert_nothing_is_deleted, delete, until_objects_are_gone

@@ -7,7 +7,7 @@ import asyncio
 import pytest
 
 from hooks.aruba.model.annotations import PROTECTION
-from tests.aruba.connectivity.test_peerings import create_foreign_mirror, peering, vpc
+from tests.aruba.connectivity.peerings import create_foreign_mirror, peering, vpc
 from tests.support import kinds
 from tests.support.databases import create_dbaas, database, dbaas_user, grant, until_reason_message
 from tests.support.deletions import assert_nothing_is_deleted, delete, until_objects_are_gone

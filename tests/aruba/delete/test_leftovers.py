@@ -10,7 +10,7 @@ import asyncio
 
 import pytest
 
-from tests.aruba.connectivity.test_peerings import peering
+from tests.aruba.connectivity.peerings import peering
 from tests.support import kinds
 from tests.support.databases import until_reason_message
 from tests.support.deletions import assert_nothing_is_deleted, delete, until_objects_are_gone

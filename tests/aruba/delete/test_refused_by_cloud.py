@@ -7,6 +7,7 @@ from itertools import pairwise
 
 import pytest
 
+from tests.aruba.delete.foreign_children import create_foreign_child
 from tests.support import kinds
 from tests.support.backoff import times_of
 from tests.support.checks import condition
@@ -26,15 +27,6 @@ FOREIGN_CHILDREN = {
 }
 """The resources that somebody created inside each parent in the console."""
 TEXT_BEFORE_FOREIGN_RESOURCES = "because no Kubernetes object manages them: "
-
-
-async def create_foreign_child(system: System, parent: str, kind: str, name: str) -> str:
-    """Creates a resource without an object inside the subject. Returns its ID."""
-    project = (await system.status("Project", "shop"))["resourceID"]
-    body = {"kind": kind, "projectId": project, "name": name}
-    if parent != "Project":
-        body["parentId"] = (await system.status(parent, "shop"))["resourceID"]
-    return str((await system.admin("POST", "resources", body))["id"])
 
 
 async def assert_pauses_grow(system: System, since: int) -> None:

@@ -6,6 +6,7 @@ import asyncio
 
 import pytest
 
+from tests.aruba.delete.snapshots import create_snapshot
 from tests.support import kinds
 from tests.support.checks import condition
 from tests.support.console import last_call_number
@@ -34,14 +35,6 @@ async def create_volumes(system: System, *volumes: str) -> str:
     del spec["image"]
     await system.apply(*(cloud_object("BlockStorage", name, spec) for name in volumes))
     return await kinds.create_subject(system, "BlockStorage")
-
-
-async def create_snapshot(system: System, name: str, volume_name: str = "shop") -> str:
-    """Creates a snapshot in the console. Returns its ID."""
-    volume = (await system.status("BlockStorage", volume_name))["resourceID"]
-    [row] = [row for row in await system.resources("BlockStorage") if row["id"] == volume]
-    body = {"kind": "Snapshot", "projectId": row["projectId"], "name": name}
-    return str((await system.admin("POST", "resources", body | {"properties": {"volume": {"uri": row["uri"]}}}))["id"])
 
 
 async def test_snapshots_on_a_later_page_block_the_deletion() -> None:

@@ -6,8 +6,8 @@ import asyncio
 
 import pytest
 
+from tests.aruba.errors.stalled_states import phase_reason_and_stalled
 from tests.support import kinds
-from tests.support.checks import condition
 from tests.support.console import last_call_number
 from tests.support.kinds import delete_subject, is_subject_gone, live_subject, subject_message
 from tests.support.system import System, running_system
@@ -18,11 +18,6 @@ pytestmark = [pytest.mark.every_kind, pytest.mark.sample(1), pytest.mark.field_c
 FORBIDDEN = {"status": 403, "body": {"title": "Forbidden"}}
 SECONDS_UNTIL_FAILED = 640
 """For an object without progress: the setting phase-timeout (600 s), and one more pass."""
-
-
-async def phase_reason_and_stalled(system: System, kind: str) -> tuple[str, str, str]:
-    item = await live_subject(system, kind)
-    return item["status"]["phase"], condition(item, "Ready")["reason"], condition(item, "Stalled")["status"]
 
 
 async def fail_creates_until_timeout(system: System, kind: str, then: Object) -> None:

@@ -10,7 +10,7 @@ import pytest
 
 from hooks.fakes.aruba_cloud.resource import ResourceStore
 from tests.aruba.kinds.data import kind_data, update_advice
-from tests.aruba.kinds.test_drift import nulls_in
+from tests.aruba.kinds.null_values import nulls_in
 from tests.support import kinds
 from tests.support.adoption import (
     allow_adoption,

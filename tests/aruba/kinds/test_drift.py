@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-from typing import Any
 
 import pytest
 
 from tests.aruba.kinds.data import kind_data
+from tests.aruba.kinds.null_values import nulls_in
 from tests.aruba.kinds.samples import sample_with_dependencies
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition, is_active_and_ready
@@ -85,12 +85,6 @@ def changes_hiding_fields(kind: str) -> list[Object]:
     members = sorted({*requested, *kind_data(kind).put({})} - {*NULLABLE, *kind_data(kind).required_for_put})
     metadata = ["name", "location"] if kind_data(kind).put_has_region else ["name"]
     return [{"properties": {name: None}} for name in members] + [{"metadata": {name: None}} for name in metadata]
-
-
-def nulls_in(body: Any) -> list[Any]:
-    if isinstance(body, dict | list):
-        return [null for value in (body.values() if isinstance(body, dict) else body) for null in nulls_in(value)]
-    return [body] if body is None else []
 
 
 @pytest.mark.parametrize("kind", KINDS_WITH_PUT)

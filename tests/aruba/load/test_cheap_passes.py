@@ -11,6 +11,7 @@ import pytest
 
 from hooks.aruba.engine.report.progress import MESSAGE_HOLD_TIME  # how long a waiting object keeps its message
 from hooks.fakes.aruba_cloud import FAST, REALISTIC
+from tests.aruba.load.kubernetes_reads import count_kubernetes_reads
 from tests.support import shortest_time
 from tests.support.apply_and_delete import apply_all, delete_all, seeded_rng
 from tests.support.checks import assert_no_rejected_writes
@@ -21,16 +22,6 @@ from tests.support.system import System, running_system
 from tests.support.watch_events import watching
 
 DELETION_DELAY = 5  # seconds, the default of the setting deletion-delay
-
-
-def count_kubernetes_reads(system: System) -> float:
-    """Returns how often the hooks have read the Kubernetes API."""
-    lines = system.operator.telemetry.metrics.render().decode().splitlines()
-    return sum(
-        float(line.split()[-1])
-        for line in lines
-        if "kubernetes_request_duration_seconds_count{" in line and '"GET"' in line
-    )
 
 
 async def test_a_stack_in_a_fast_cloud_needs_few_seconds_passes_and_kubernetes_reads() -> None:

@@ -16,7 +16,7 @@ from itertools import product
 import pytest
 
 from hooks.aruba.model.annotations import SCHEDULE_LABEL
-from tests.aruba.adopt.test_lost_cluster import lose_cluster
+from tests.aruba.adopt.lost_cluster import lose_cluster
 from tests.support import databases, kinds
 from tests.support.checks import condition, whole_message
 from tests.support.importing import run_import

@@ -7,11 +7,11 @@
 from __future__ import annotations
 
 import asyncio
-from contextlib import asynccontextmanager
 
 import pytest
 
 from hooks.aruba.engine.observe.deletion import claimants
+from tests.aruba.rename.renamed_volume import BACKUP, PROJECT, VOLUME, running_with_volume
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready, until_all_deleted
 from tests.support.checks import whole_message
@@ -38,14 +38,6 @@ from tests.support.shop import (
 from tests.support.system import running_system
 
 pytestmark = pytest.mark.kinds(*SHOP_KINDS)
-PROJECT, (VOLUME, BACKUP) = network()[0], volume_and_backup()  # manifests, each with the name "shop"
-
-
-@asynccontextmanager
-async def running_with_volume():
-    async with running_system(kinds=["Backup"]) as system:
-        await apply_and_wait(system, PROJECT, VOLUME)
-        yield system
 
 
 @pytest.mark.kinds(*kinds.KINDS)

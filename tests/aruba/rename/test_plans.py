@@ -12,7 +12,7 @@ from hooks.cli.previews import component_report
 from hooks.component.engine.decide.other_components.dependencies import ComponentName
 from hooks.component.planning.changes import ChangeVerb, Key, ObjectChange, Wave
 from hooks.component.planning.plan import ComponentPlan
-from tests.aruba.rename.test_moved_from import PROJECT, VOLUME, running_with_volume
+from tests.aruba.rename.renamed_volume import PROJECT, VOLUME, running_with_volume
 from tests.support.cloud_plans import exit_codes, plan_report
 from tests.support.shop import SHOP_KINDS, apply_and_wait, database_server, network, renamed, with_references
 from tests.support.system import running_system

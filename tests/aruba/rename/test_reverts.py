@@ -9,7 +9,7 @@ import asyncio
 
 import pytest
 
-from tests.aruba.rename.test_moved_from import PROJECT, VOLUME, running_with_volume
+from tests.aruba.rename.renamed_volume import PROJECT, VOLUME, running_with_volume
 from tests.support import kinds
 from tests.support.apply_and_delete import all_active_and_ready
 from tests.support.cloud_plans import exit_codes, plan_report

@@ -7,6 +7,7 @@ from copy import deepcopy
 
 import pytest
 
+from tests.aruba.status.argo_health import ARGO_HEALTH
 from tests.support import kinds
 from tests.support.argo import Health, health
 from tests.support.checks import condition
@@ -22,8 +23,6 @@ from tests.support.types import Object
 pytestmark = [pytest.mark.every_kind, pytest.mark.field_case(99)]
 
 SHORT_LISTING_AGE = {"ARUBA_LISTING_AGE": "10s"}  # how often the operator reads the cloud
-ARGO_HEALTH = {"InProgress": "Progressing", "Failed": "Degraded", "Current": "Healthy", "Terminating": "Progressing"}
-"""Argo CD's health for each result of kstatus."""
 INVALID_REQUEST_BODY = {"title": "Bad Request", "status": 400, "errors": [{"field": "Name", "message": "is not liked"}]}
 
 

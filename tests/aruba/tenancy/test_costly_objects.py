@@ -7,7 +7,7 @@ from itertools import product
 
 from hooks.aruba.engine.read.tenancy import MAX_NAMESPACES  # how many Namespaces one pass may read
 from hooks.aruba.model.long_form import MAX_LIST_LENGTH  # a longer list is cut to this length plus one, and refused
-from tests.aruba.load.test_cheap_passes import count_kubernetes_reads
+from tests.aruba.load.kubernetes_reads import count_kubernetes_reads
 from tests.support import kinds
 from tests.support.manifests import ref
 from tests.support.manual_calls import HookCaller

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from hooks.aruba.manifests import crds
-from tests.aruba.kinds.test_update import check_request
+from tests.aruba.kinds.update_requests import check_request
 from tests.support import kinds
 from tests.support.checks import OWNER_TAG, condition
 from tests.support.console import last_call_number

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from tests.aruba.errors.test_recovery import phase_reason_and_stalled  # Stalled is a condition
+from tests.aruba.errors.stalled_states import phase_reason_and_stalled  # Stalled is a condition
 from tests.support import kinds
 from tests.support.checks import is_active_and_ready, whole_message
 from tests.support.edits import is_up_to_date

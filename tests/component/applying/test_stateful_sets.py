@@ -6,6 +6,7 @@ import pytest
 import yaml
 
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
+from tests.component.applying.database import DELETE_WHEN_SCALED, db, spec_of
 from tests.support.component.app import WIDGET_GROUP, AppUser, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
@@ -19,18 +20,6 @@ from tests.support.rbac import binding, role, rule
 from tests.support.types import MERGE_PATCH_HEADERS, Object
 
 STATEFUL_SET_PATH = "/apis/apps/v1/namespaces/default/statefulsets/db"
-DELETE_WHEN_SCALED = {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}
-
-
-def db(replicas: int, size: str = "1Gi", start: int = 0, **spec: object) -> str:
-    """Returns the StatefulSet `db`, which deletes PVCs when it is scaled down. `start` is its first ordinal."""
-    return database_stateful_set(
-        size, replicas=replicas, **DELETE_WHEN_SCALED, **({"ordinals": {"start": start}} if start else {}), **spec
-    )
-
-
-async def spec_of(user: AppUser) -> Object:
-    return (await user.live("StatefulSet", "db"))["spec"]
 
 
 async def ordinals(user: AppUser) -> range:

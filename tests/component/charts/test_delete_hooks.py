@@ -10,6 +10,7 @@ from secrets import token_hex
 import pytest
 
 from hooks.component.stored import release  # the format of the Secret that has the delete hooks
+from tests.component.charts.delete_hooks import DELETE_HOOKS_CHART
 from tests.support.artifacts import ArtifactServer, pack
 from tests.support.component.app import AppUser, manifest
 from tests.support.component.runs import hook_job, start_new_revision, with_helm_annotations
@@ -21,11 +22,6 @@ pytestmark = pytest.mark.core
 
 SKIP_HOOKS_ADVICE = """-p '{"spec":{"skipHooks":true}}'`"""
 """The end of the command with which a message advises to delete without hooks."""
-DELETE_HOOKS_CHART = chart(
-    a=config_map("a"),
-    before=hook_job("before", "pre-delete", policy="hook-succeeded", takes="2s"),
-    after=hook_job("after", "post-delete", takes="2s"),
-)
 
 
 async def skip_hooks(user: AppUser) -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from hooks.component.model.names import CLUSTER  # the annotation that confirms a Component's move to another cluster
 from hooks.component.stored.release import SECRET_TYPE
-from tests.component.charts.test_delete_hooks import DELETE_HOOKS_CHART  # ConfigMap `a`, hook Jobs `before` and `after`
+from tests.component.charts.delete_hooks import DELETE_HOOKS_CHART  # ConfigMap `a`, hook Jobs `before` and `after`
 from tests.support.component.app import AppUser, deployment, job, manifest
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder, start_new_revision, with_ttl

@@ -26,7 +26,7 @@ from tests.support.component.user import blueprint, component, config_map, secre
 from tests.support.faults import inject, matching, respond_with
 from tests.support.rendering import config_map_template
 from tests.support.time import LoopClock
-from tests.unit.test_transport import OK, answering  # a status line, and a local server that sends given bytes
+from tests.unit.scripted_server import OK, answering  # a status line, and a local server that sends given bytes
 
 LOOKUP = config_map_template('lookupWithKubeConfig "v1" "ConfigMap" "default" "a" .far')  # `.far`: a kubeconfig
 REFUSED_KUBECONFIGS = {

@@ -8,8 +8,6 @@ The value of that label is the state of `app` that a Component has last seen. `l
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 
 import pytest
 import yaml
@@ -22,6 +20,7 @@ from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.model.names import HAS_DEPENDERS, OWNER_ID, SOURCE_USERS, WOKEN
 from hooks.component.model.resources import BLUEPRINT_VERSION, LEASES
 from hooks.component.names import ACCOUNT, NAMESPACE, operator_names
+from tests.component.clusters.teams import NO_CROSS_NAMESPACE, two_teams
 from tests.support.artifacts import ArtifactServer, FakeSourceController
 from tests.support.component.app import deployment
 from tests.support.component.running import ComponentSystem, controllers_with_flux, running_components
@@ -35,18 +34,10 @@ from tests.support.rendering import chart
 from tests.support.reports import parse_log
 from tests.support.types import Object
 
-NO_CROSS_NAMESPACE = {"cross_namespace_dependencies": False, "cross_namespace_sources": False}
 DEPENDS_ON_APP = depends_on_label(ComponentName("default", "app"))
 BLUEPRINT_OF_TEAM_B = {"blueprint": {"name": "app", "namespace": "default"}}
 QUIET_AFTER = 70
 """Seconds after which the operator has stopped polling and repeating searches."""
-
-
-@asynccontextmanager
-async def two_teams(**settings) -> AsyncIterator[ComponentSystem]:
-    async with running_components(**settings) as cluster:
-        await cluster.user().apply(bare_object("Namespace", "team-a"))
-        yield cluster
 
 
 def of_team_a(obj: Object, **metadata) -> Object:

@@ -17,7 +17,7 @@ from hooks.cli.live_page.server import run_in_background
 from hooks.cli.objects import object_client
 from hooks.cli.objects.object_client import CommandError
 from hooks.cli.objects.releasing import metadata as release
-from tests.component.commands.test_output_after_failures import add_pod
+from tests.component.commands.pods import add_pod
 from tests.support import kinds, schedules
 from tests.support.component import pod_states
 from tests.support.component.app import deployment, job, manifest

@@ -11,6 +11,7 @@ import pytest
 import yaml
 
 from hooks.component.model.names import DRIFT
+from tests.component.commands.edits import HISTORY, in_one_line
 from tests.support.component.app import AppUser, deployment
 from tests.support.component.commands import Commands
 from tests.support.component.plans import plan
@@ -19,7 +20,6 @@ from tests.support.component.upgrades import autoscaler, changed_database, datab
 from tests.support.component.user import User, blueprint, config_map, secret
 from tests.support.types import Object
 
-HISTORY = {"rollback": {"history": 2, "automatic": False}}  # spec fields that allow manual rollbacks
 WEB_PATH = "/apis/apps/v1/namespaces/default/deployments/web"
 IMAGE_FIELD = "spec.template.spec.containers[main].image"
 
@@ -49,10 +49,6 @@ async def will_be_reverted(kubectl: Commands) -> dict[str, bool | None]:
 async def repair_events(user: AppUser) -> list[str]:
     await asyncio.sleep(2)
     return sorted(await user.event_messages(reason="EditReverted") + await user.event_messages(reason="Recreated"))
-
-
-def in_one_line(text: str) -> str:
-    return " ".join(text.split())
 
 
 @pytest.mark.quick

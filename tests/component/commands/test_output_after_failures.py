@@ -13,12 +13,10 @@ import yaml
 from hooks.component.model.names import ROLLBACK
 from hooks.component.planning.offline import read_manifests
 from hooks.component.render.fault import BadInput
-from tests.component.commands.test_live_edits import (  # HISTORY: a spec that allows manual rollbacks
-    HISTORY,
-    in_one_line,
-)
+from tests.component.commands.edits import HISTORY, in_one_line  # HISTORY: a spec that allows manual rollbacks
+from tests.component.commands.pods import add_pod
 from tests.support.component import pod_states
-from tests.support.component.app import AppUser, deployment, job, manifest
+from tests.support.component.app import deployment, job, manifest
 from tests.support.component.commands import Commands
 from tests.support.component.faults import refuse
 from tests.support.component.monitoring import events
@@ -31,16 +29,6 @@ from tests.support.types import Object
 
 def chart_with_version(number: str, **templates: str) -> Object:
     return chart(**templates) | {"Chart.yaml": f"apiVersion: v2\nname: shop\nversion: {number}\n"}
-
-
-async def add_pod(user: AppUser, owner: Object, status: Object, labels: Object | None = None, **spec: object) -> None:
-    reference = {name: owner[name] for name in ("apiVersion", "kind")}
-    reference |= {name: owner["metadata"][name] for name in ("name", "uid")}
-    meta = {"name": "pod-0", "ownerReferences": [reference], "labels": labels or {}}
-    meta["annotations"] = {"simulated/ready-after": "never"}
-    spec |= {"nodeName": "one", "containers": [{"name": "main", "image": pod_states.IMAGE}]}
-    await user.apply({"apiVersion": "v1", "kind": "Pod", "metadata": meta, "spec": spec})
-    await user.set_status("Pod", "pod-0", **status)
 
 
 async def test_the_history_names_the_chart_and_the_changed_keys_but_not_their_values(user) -> None:

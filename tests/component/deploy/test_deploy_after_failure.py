@@ -13,7 +13,7 @@ from hooks.cli.commands.deploy import rejected_values, waiting
 from hooks.cli.components.verdict import repeats_failed_attempt
 from hooks.common.parsing.documents import merge_values
 from hooks.component.model.names import RECONCILE_AT, ROLLBACK
-from tests.component.deploy.test_deploy_git import GIT_SOURCE, URL, running_source_controller
+from tests.component.deploy.git_source import GIT_SOURCE, URL, running_source_controller
 from tests.support.artifacts import pack
 from tests.support.component.app import deployment
 from tests.support.component.deploying import deploy, deploy_git, parse_arguments

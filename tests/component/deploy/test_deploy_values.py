@@ -5,15 +5,13 @@ from __future__ import annotations
 import pytest
 import yaml
 
-from hooks.cli.bundles.bundle import PackedFiles
-from tests.component.deploy.test_deploy_git import GIT_SOURCE, URL, running_source_controller
+from tests.component.deploy.git_source import GIT_SOURCE, URL, running_source_controller
+from tests.component.deploy.values_chart import CLAIM, chart
 from tests.support.artifacts import pack
 from tests.support.component.deploying import deploy, deploy_git  # `deploy` returns the exit code
-from tests.support.component.rollbacks import claim
 from tests.support.component.upgrades import PVC
 from tests.support.component.user import config_map, crd_manifest, custom_object
 
-CLAIM = claim("data")
 STATEFUL_SET = """
 apiVersion: apps/v1
 kind: StatefulSet
@@ -27,17 +25,6 @@ spec:
   - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 """
 ENABLE_DISK = "--set", "disk.enabled=true,disk.size=1,text=a"
-
-
-def chart(enabled: str = "false", optional: str = CLAIM, other: str = config_map("a")) -> PackedFiles:
-    """Returns a chart that has the manifest `optional` only if `disk.enabled`, by default `enabled`, is true."""
-    files = {
-        "Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}",
-        "values.yaml": f"disk: {{enabled: {enabled}}}",
-        "templates/optional.yaml": f"{{{{ if .Values.disk.enabled }}}}\n{optional}\n{{{{ end }}}}",
-        "templates/other.yaml": other,
-    }
-    return PackedFiles("a chart", {name: text.encode() for name, text in files.items()})
 
 
 async def stored_specs(user):

@@ -10,7 +10,7 @@ import yaml
 
 from hooks.cli.charts.downloads import ChartDownloads
 from hooks.component.planning.remote_charts import ChartAddress, ChartDownloadError, find_chart_address
-from tests.component.previews.test_plan_checkout import SHOP, VENDOR, source
+from tests.component.previews.checkouts import SHOP, VENDOR, source
 from tests.support.artifacts import GROUP, pack
 from tests.support.component.git_team import child, folder, git_team
 from tests.support.component.user import config_map, crd_manifest

@@ -9,7 +9,7 @@ import pytest
 
 from hooks.common.http import Response
 from hooks.component.planning.ports import NoPlanError, PlannedKube
-from tests.component.takeover.test_from_sap import observing_saps_component
+from tests.component.takeover.observing import observing_saps_component
 from tests.support.component.app import deployment
 from tests.support.component.plans import GROUP, check_plans_of_a_lifecycle, plan
 from tests.support.component.remote import KUBECONFIG_REF, add_cluster, kubeconfig

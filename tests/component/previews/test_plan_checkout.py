@@ -12,6 +12,7 @@ from hooks.component.engine.read.gitops_annotations import FLUX_PRUNE
 from hooks.component.model.flux import KUSTOMIZATION
 from hooks.component.model.status import Key
 from hooks.kube.transport import MERGE_PATCH
+from tests.component.previews.checkouts import SETTINGS, SHOP, VENDOR, source
 from tests.support.artifacts import Repository, pack
 from tests.support.component.app import WIDGET_GROUP, widget
 from tests.support.component.git_team import REPOSITORY, child, folder, git_team
@@ -19,17 +20,7 @@ from tests.support.component.rollbacks import claim
 from tests.support.component.runs import hook_job, with_helm_annotations
 from tests.support.component.user import config_map, crd_manifest, secret
 
-SETTINGS = config_map("settings")
-SHOP = folder("apps", child("shop")) | folder("shop", SETTINGS, claim("data"))
-VENDOR = Repository("vendor", "HelmChart")
 TEMPLATE = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shown}\ndata: {text: '{{ .text }}'}"
-
-
-def source(kind, name, namespace="default", **spec):
-    metadata = {"name": name, "namespace": namespace}
-    return yaml.safe_dump(
-        {"apiVersion": "source.toolkit.fluxcd.io/v1", "kind": kind, "metadata": metadata, "spec": spec}
-    )
 
 
 @pytest.mark.core

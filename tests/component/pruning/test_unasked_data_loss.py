@@ -10,7 +10,7 @@ import asyncio
 import pytest
 
 from hooks.component.model.names import CONFIRM, OWNER_ID  # CONFIRM: the annotation for a user's consent
-from tests.component.charts.test_hooks_of_older_release import fingerprints, recorded_objects, restore_objects
+from tests.component.charts.older_release import fingerprints, recorded_objects, restore_objects
 from tests.support.component.app import WIDGET_GROUP, confirm_as_advised, widget
 from tests.support.component.rollbacks import WITH_QUICK_ROLLBACK, claim, roll_back
 from tests.support.component.runs import hook_job, start_new_revision, with_helm_annotations

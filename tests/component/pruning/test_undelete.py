@@ -12,6 +12,7 @@ import yaml
 
 from hooks.cli.objects.object_client import CommandError
 from hooks.component.model.names import OWNER_ID, RESULT_FINALIZER, UNDELETE
+from tests.component.pruning.generated_chart import GENERATED, chart_blueprint
 from tests.support.component.app import job, manifest
 from tests.support.component.cloud_objects import (
     PROJECT,
@@ -28,16 +29,6 @@ from tests.support.manifests import project, vpc
 
 pytestmark = pytest.mark.core
 
-# A Secret template with random values, the time, and the revision of the release.
-GENERATED = """
-apiVersion: v1
-kind: Secret
-metadata: {name: generated}
-stringData:
-  password: {{ randAlphaNum 20 | quote }}
-  release: "{{ .Release.Revision }} {{ .Release.IsInstall }} {{ now | unixEpoch }} {{ .Values.version }}"
-  authority: {{ (genCA "app" 365).Cert | b64enc }}
-"""
 SETUP_HOOK = hook_job("setup", "pre-install,pre-upgrade,pre-rollback")
 TEMPLATES = (GENERATED, with_ttl(job("migrate"), seconds=1), SETUP_HOOK, hook_job("cleanup", "pre-delete"))
 ADD_FINALIZER = {"metadata": {"finalizers": ["example.com/slow"]}}
@@ -47,12 +38,6 @@ ADD_FINALIZER = {"metadata": {"finalizers": ["example.com/slow"]}}
 def _journal(tmp_path, monkeypatch):
     """Gives `undelete` a temporary folder for the journal from which it continues after an interruption."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-
-
-def chart_blueprint(*templates: str) -> dict:
-    """Returns the Blueprint `app` with a chart of these templates."""
-    files = {f"templates/{number}.yaml": text for number, text in enumerate(templates)}
-    return blueprint("app") | {"spec": {"files": files | {"Chart.yaml": "{apiVersion: v2, name: app, version: 1.0.0}"}}}
 
 
 @asynccontextmanager

@@ -11,7 +11,7 @@ from hooks.component.model.names import (
     CONFIRM,
     PARENT_ROLLBACK,  # a label on a child while its parent is rolled back
 )
-from tests.component.applying.test_stateful_sets import db, spec_of  # both are about the StatefulSet `db`
+from tests.component.applying.database import db, spec_of  # both are about the StatefulSet `db`
 from tests.support.component.app import AppUser, confirm_as_advised, manifest
 from tests.support.component.commands import Commands, fake_host
 from tests.support.component.rollbacks import (

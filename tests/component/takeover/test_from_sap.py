@@ -7,8 +7,6 @@ every `FORECAST_INTERVAL`. The recorded Component is at revision 2. `sap.DEPENDE
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager
 
 import pytest
 
@@ -23,38 +21,17 @@ from hooks.component.model.names import SAP_OPERATOR_NAME
 from hooks.component.model.resources import BLUEPRINT_VERSION
 from hooks.component.sources.flux import FluxSource, read_version
 from hooks.component.sources.secrets import read_secrets
+from tests.component.takeover.observing import observing_saps_component
 from tests.support import sap
 from tests.support.artifacts import ArtifactServer, pack
-from tests.support.component.app import AppUser, confirm_as_advised
-from tests.support.component.running import ComponentSystem, running_components
+from tests.support.component.app import confirm_as_advised
+from tests.support.component.running import ComponentSystem
 from tests.support.component.scenarios_rendering import until_rendered_text
 from tests.support.component.user import config_map, secret
 from tests.support.rendering import chart, config_map_template
 from tests.support.types import Object
 
 APP = ("Component", "app")
-
-
-@asynccontextmanager
-async def observing_saps_component(
-    edit: Callable[[Object], object] = lambda _component: None,
-) -> AsyncIterator[tuple[ComponentSystem, AppUser]]:
-    """Runs the operator in the mode `observe` on objects recorded from SAP's operator. `edit` edits the Component."""
-
-    def prepare(item: Object) -> None:
-        if item["kind"] == "Component":
-            edit(item)
-        elif item["kind"] == "Job":  # the small API would not set the defaults again after an apply
-            pod = {"restartPolicy": "Never", "containers": [{"name": "main", "image": "example.org/job"}]}
-            item["spec"] = {"template": {"spec": pod}}
-        elif item["kind"] == "Deployment":
-            del item["spec"]["strategy"], item["spec"]["template"]["spec"]["containers"][0]["resources"]
-
-    async with running_components() as cluster:
-        cluster.start_hooks(mode="observe")
-        await sap.create_recorded_objects(cluster.user(), prepare)
-        await asyncio.sleep(30)
-        yield cluster, cluster.user()
 
 
 async def leave_observe_mode(cluster: ComponentSystem) -> None:

@@ -6,9 +6,8 @@ import json
 
 import pytest
 
+from tests.manifests.chart.all_options import ALL_OPTIONS, POD_SPEC_VALUES
 from tests.manifests.chart.rendering import (
-    MINIMAL_VALUES,
-    PEM,  # a placeholder certificate
     merged,
     nested,
     of_kind,
@@ -19,30 +18,6 @@ from tests.manifests.chart.rendering import (
 )
 from tests.manifests.schemas import schema_errors
 from tools.charts import NAMESPACE
-
-POD_SPEC_VALUES = {
-    "runtimeClassName": "gvisor",
-    "dnsPolicy": "None",
-    "dnsConfig": {"nameservers": ["192.0.2.1"]},
-    "hostAliases": [{"ip": "192.0.2.2", "hostnames": ["vault.example"]}],
-}
-ALL_OPTIONS = merged(
-    MINIMAL_VALUES,
-    {
-        "enabled": True,
-        "global": {"imageRegistry": "mirror.example", "imagePullSecrets": ["a", {"name": "b"}]},
-        "image": {"registry": "other.example", "repository": "aruba", "tag": "1", "pullSecrets": [{"name": "a"}]},
-        "fullnameOverride": "cloud",
-        "commonLabels": {"team": "1", "app.kubernetes.io/name": "other"},
-        "controller": {**POD_SPEC_VALUES, "revisionHistoryLimit": 0, "deploymentAnnotations": {"a": "b"}},
-        "metacontroller": {"enabled": True},
-        "tls": {"ca": PEM, "certManager": {"enabled": True, "issuerRef": {"name": "ours"}}},
-        "extraObjects": [
-            {"kind": "Extra", "metadata": {"name": "{{ .Release.Name }}"}},
-            "kind: Extra\nmetadata:\n  name: {{ .Release.Namespace }}",
-        ],
-    },
-)
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from hooks.aruba.manifests.chart.values import VALUES  # the declarations of all
 from hooks.aruba.model.groups import GROUPS  # the names of the optional groups of kinds
 from hooks.aruba.settings import Settings
 from hooks.cli.usage import usage_of
+from tests.manifests.chart.all_options import ALL_OPTIONS  # values that set many options
 from tests.manifests.chart.rendering import (
     CLIENT_CERT,
     HOOK_TOKEN,
@@ -32,7 +33,6 @@ from tests.manifests.chart.rendering import (
     render_files,
     vault,  # returns the values of an installation that reads its credentials from Vault
 )
-from tests.manifests.chart.test_common_values import ALL_OPTIONS  # values that set many options
 from tools.charts import CHART, REPO_ROOT
 
 STARTUP_SETTINGS = ("rate-limit", "body-limit", "in-flight", "log-level")

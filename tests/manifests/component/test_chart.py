@@ -10,41 +10,31 @@ import pytest
 import yaml
 from pydantic.alias_generators import to_camel
 
-from hooks.common.webhook_api.controller import decorated_plurals
 from hooks.component.manifests.rbac import operator_rbac
 from hooks.component.manifests.values import VALUES  # the declarations of the chart's values
 from hooks.component.names import ACCOUNT, METACONTROLLER_ROLE, operator_names  # ACCOUNT: our ServiceAccount
 from hooks.component.settings import Settings
 from hooks.manifests import all_controllers
+from tests.manifests.chart.pod_security import pod_security_violations
 from tests.manifests.chart.rendering import (
-    CLIENT_CERT,
-    HOOK_TOKEN,
     IMAGE,
-    TLS,
-    merged,
     nested,
     of_kind,
     only,
     pod_spec,
     render,
 )
-from tests.manifests.chart.test_restricted import pod_security_violations
+from tests.manifests.component.rendered_chart import (
+    CHART,
+    REQUIRED_VALUES,
+    RESTRICTED,
+    VALUES_WITH_ALL_FEATURES,
+    controller_specs,
+    rendered,
+)
 from tests.manifests.schemas import KINDS_WITHOUT_SCHEMA, schema_errors
-from tests.support.pages import steps
 from tools.charts import COMPONENT_RELEASE, REPO_ROOT, render_chart
 
-CHART = COMPONENT_RELEASE[2]  # the tuple has the Namespace, the release name and the chart's folder
-REQUIRED_VALUES = IMAGE | HOOK_TOKEN  # the image, and the token with which Metacontroller calls the webhooks
-GUIDE_VALUES = {  # the values files in the guides, by name
-    step.file: yaml.safe_load(step.text)
-    for page in ("operate/install-with-helm", "operate/monitor", "reference/security")
-    for step in steps(f"docs/{page}.md")
-    if step.file in ("component-values.yaml", "monitoring.yaml", "namespaces.yaml")
-}
-# Components work only in the listed Namespaces, and act as the ServiceAccount `deployer`.
-RESTRICTED = GUIDE_VALUES["component-values.yaml"] | GUIDE_VALUES["namespaces.yaml"] | {"metacontroller": {}}
-MONITORING = merged(GUIDE_VALUES["monitoring.yaml"], nested("prometheusRule.docsURL", ""))  # path to nested dicts
-VALUES_WITH_ALL_FEATURES = merged(RESTRICTED | MONITORING | TLS, CLIENT_CERT | nested("rbac.aggregate", True))
 NON_DEFAULTS = {  # a value for each setting
     "mode": "observe",
     "default_service_account": "deployer",
@@ -65,10 +55,6 @@ NON_DEFAULTS = {  # a value for each setting
     "in_flight": 7,
     "log_level": "debug",
 }
-
-
-def rendered(values):
-    return render(merged(REQUIRED_VALUES, values), *COMPONENT_RELEASE)
 
 
 def settings(found):
@@ -109,12 +95,6 @@ def test_the_settings_page_names_the_chart_value_of_every_setting():
 def test_the_controllers_are_the_generated_ones():
     found = render(IMAGE | nested("hookAuth.mode", "none"), *COMPONENT_RELEASE)
     assert controller_specs(found) == controller_specs(all_controllers(operator_names()))
-
-
-def controller_specs(found):
-    """Returns each controller's spec, and the plurals that its annotation lists as having a decorator."""
-    controllers = (item for item in found if item and item["kind"].endswith("Controller"))
-    return {item["metadata"]["name"]: (item["spec"], decorated_plurals(item)) for item in controllers}
 
 
 def test_only_tmp_is_writable():

@@ -14,7 +14,7 @@ import pytest
 from tests.process.local.component_reader import ComponentReader
 from tests.process.local.reader import GuideReader
 from tests.support.foreign_project import make_foreign_project
-from tests.support.pages import REPO_ROOT, Step, steps
+from tests.support.pages import REPO_ROOT, Step, steps, warnings_in
 from tests.support.plausible_quirks import plausible_quirks
 from tests.support.skips import needs_linux
 
@@ -63,7 +63,7 @@ def apply_diffs(page: str, title: str, file: Path) -> None:
 @with_kubectl_and_in_component()
 def test_the_tutorial_can_be_followed(reader: GuideReader) -> None:
     printed = follow_tutorial(reader, "")  # "" matches every section
-    assert "Warning" not in printed
+    assert warnings_in(printed) == []
     assert re.search(r"deploy@\d+\.\d+\.\d+\.\d+", printed)
     assert reader.resource_ids() == set()
     reader.interrupt()  # Ctrl-C in the first terminal
@@ -129,7 +129,7 @@ def test_the_guide_to_a_rebuild_can_be_followed(reader: GuideReader, checkout: P
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     before = reader.resource_ids()
     apply_diffs(SERVERS, "Rebuild a server", checkout / "website/server.yaml")
-    assert "Warning" not in reader.follow_page(SERVERS, "Rebuild a server")
+    assert warnings_in(reader.follow_page(SERVERS, "Rebuild a server")) == []
     assert len(before - reader.resource_ids()) == len(reader.resource_ids() - before) == 1, "only the server is new"
 
 
@@ -154,7 +154,7 @@ def test_the_guides_that_add_resources_also_remove_them(reader: GuideReader, gui
     follow_tutorial(reader, "1.", "2.", "3.", "4.")
     before = reader.resource_ids()
     for page, section in guides:
-        assert "Warning" not in reader.follow_page(page, section)
+        assert warnings_in(reader.follow_page(page, section)) == []
         assert reader.resource_ids() == before, (page, section)
 
 
@@ -194,7 +194,7 @@ def test_the_guide_to_backups_can_be_followed(reader: GuideReader) -> None:
     before = reader.resource_ids()
     printed = reader.follow_page(BACKUPS, "Back up on a schedule/1.", "Back up on a schedule/2.", "Restore after")
     printed += reader.follow_page(BACKUPS, "Back up on a schedule/Clean up")
-    assert "Warning" not in printed
+    assert warnings_in(printed) == []
     assert reader.resource_ids() == before
     calls = reader.simulator("GET", "calls")
     assert [call["method"] for call in calls if call["path"].endswith("/restore")] == ["POST"]

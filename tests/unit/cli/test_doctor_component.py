@@ -20,8 +20,8 @@ from hooks.component.model.names import API_VERSION, SAP_OPERATOR_NAME
 from hooks.component.names import ACCOUNT, FLUX_API_VERSION, KEY_SECRET, NAMESPACE, operator_names
 from hooks.manifests import all_controllers, composite_controllers
 from tests.manifests.chart.rendering import of_kind
-from tests.manifests.component.test_chart import VALUES_WITH_ALL_FEATURES
-from tests.manifests.component.test_chart import rendered as render_chart_objects
+from tests.manifests.component.rendered_chart import VALUES_WITH_ALL_FEATURES
+from tests.manifests.component.rendered_chart import rendered as render_chart_objects
 from tests.support.time import LoopClock
 from tests.unit.cli import installed  # the API paths and objects of a simulated installation
 

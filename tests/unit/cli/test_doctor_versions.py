@@ -15,7 +15,7 @@ from hooks.cli.commands.doctor import _read_older_crds, _run_checks
 from hooks.cli.commands.doctor.downgrade import check_downgrade
 from hooks.cli.connection.cluster import ApiClient
 from hooks.component.manifests import crds as component_crds
-from tests.component.charts.test_hooks_of_older_release import recorded_objects, restore_objects
+from tests.component.charts.older_release import recorded_objects, restore_objects
 from tests.support.component.runs import hook_job, running_operator_and_job_recorder, start_new_revision
 from tests.support.component.user import config_map
 from tests.support.pages import REPO_ROOT

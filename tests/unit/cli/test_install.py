@@ -22,7 +22,7 @@ from hooks.cli.commands.install.stopped import StopsObjectsError
 from hooks.cli.commands.install.team_namespaces import check_namespaces_usable
 from hooks.cli.inspection.memory import SECRETS, KindSize, MemoryEstimate
 from hooks.cli.installation.operators import ARUBA, COMPONENT  # the Helm charts of the two operators
-from hooks.cli.installation.releases.helm import Release, effective_values, render_chart
+from hooks.cli.installation.releases.helm import effective_values, render_chart
 from hooks.cli.installation.releases.installations import (  # the state of an operator
     ChartInstallation,
     find_installation,
@@ -33,44 +33,16 @@ from hooks.cli.installation.setup import OperatorSetup  # how an operator was in
 from hooks.cli.installation.workloads import Workload
 from hooks.cli.objects.object_client import CommandError
 from hooks.common.kube_types.results import KubeFailure, Patched
+from tests.unit.cli.install_fakes import (
+    EXPORT,
+    HELM_RELEASE,
+    NO_WORKLOADS,
+    OWNED_BY_HELM,
+    FakeCluster,
+    FakeHelm,
+)
 
 OPERATOR_SUBJECT = {"kind": "ServiceAccount", "name": "aruba-cloud-operator-hooks", "namespace": "aruba-system"}
-EXPORT = ["install", "--export", "--registry", "registry.example/team"]
-HOOKS_SERVICE = {
-    "apiVersion": "v1",
-    "kind": "Service",
-    "metadata": {"labels": {"app.kubernetes.io/component": "hooks"}},
-}
-HELM_RELEASE = Release(ARUBA.name, "0.1.0", revision=1, status="deployed", values={}, objects=[HOOKS_SERVICE])
-OWNED_BY_HELM = {
-    "metadata": {"annotations": {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}}
-}
-
-
-class FakeCluster:
-    """Returns the entry of `objects` whose key ends the path. Access reviews succeed for `allowed` users."""
-
-    server = "https://cluster.example"
-
-    def __init__(self, objects=(), allowed=()):
-        self.objects, self.allowed = dict(objects), allowed
-
-    async def get(self, path):
-        return next((item for end, item in self.objects.items() if path.endswith(end)), None)
-
-    async def list_items(self, path, selector="", slim=False):
-        return await self.get(path)
-
-    async def post(self, path, review):
-        return {"status": {"allowed": review["spec"].get("user") in self.allowed}}
-
-
-class FakeHelm:
-    def __init__(self, release=None):
-        self.release = release
-
-    async def read(self, name, namespace):
-        return self.release if (name, namespace) == ("cloud", "ops") else None
 
 
 def workload(image, namespace="metacontroller", status=None, **container):
@@ -197,7 +169,6 @@ async def test_the_final_check_asks_for_no_permission_in_a_namespace_that_is_bei
     assert await _check_impersonation(FakeCluster(DELETING_NAMESPACE), operator, [web], "deployer", setup=None) == []
 
 
-NO_WORKLOADS = {"/deployments": [], "/statefulsets": []}
 TEAM_ISOLATION = {"crossNamespaceSources": False, "crossNamespaceDependencies": False, "httpSources": ["none"]}
 
 

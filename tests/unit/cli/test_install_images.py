@@ -12,8 +12,8 @@ from hooks.cli.objects.object_client import CommandError
 from hooks.common.advice import Advice, Message
 from hooks.common.advice.details import details_of
 from hooks.component.model.names import CONFIRM
-from tests.unit.cli.test_install import HELM_RELEASE, OWNED_BY_HELM, FakeCluster, FakeHelm
-from tests.unit.cli.test_install_restrictions import Cluster, component, plan, refusal
+from tests.unit.cli.install_fakes import HELM_RELEASE, OWNED_BY_HELM, FakeCluster, FakeHelm
+from tests.unit.cli.restriction_plans import Cluster, component, plan, refusal
 
 IMAGE = f"r.example/{COMPONENT.name}"
 VALUES = {"image": {"repository": IMAGE, "tag": "build-2"}, "hookAuth": {"mode": "none"}}

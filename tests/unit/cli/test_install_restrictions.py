@@ -18,8 +18,9 @@ from hooks.cli.installation.releases.installations import forget_changed_restric
 from hooks.cli.installation.releases.values import Choices, choose_values
 from hooks.cli.objects.object_client import CommandError
 from tests.support.manifests import cloud_object
+from tests.unit.cli.install_fakes import EXPORT, HELM_RELEASE, OWNED_BY_HELM, FakeHelm
+from tests.unit.cli.restriction_plans import Cluster, component, namespace, plan, refusal
 from tests.unit.cli.stored_cluster import CRD, StoredCluster
-from tests.unit.cli.test_install import EXPORT, HELM_RELEASE, NO_WORKLOADS, OWNED_BY_HELM, FakeCluster, FakeHelm
 
 STRICT = {"strict": True}
 ONE_KEY = {"config": {"auth": {"mode": "single"}}}
@@ -27,41 +28,8 @@ VAULT = {"config": {"auth": {"mode": "multi"}}}
 ADMIN_BINDING = {"roleRef": {"name": "admin"}}
 
 
-class Cluster(FakeCluster):
-    def __init__(self, objects=(), cloud=()):
-        super().__init__({**NO_WORKLOADS, **dict(objects)})
-        self.cloud = cloud
-
-    async def list_kinds(self, kinds, slim=False):
-        return {str(kind): [item for item in self.cloud if item["kind"] == str(kind)] for kind in kinds}
-
-
-async def plan(cluster, charts=(ARUBA, COMPONENT), helm=None, values=None, **choices):
-    """Returns the installer after its checks, and the values of each chart."""
-    chosen = Choices(values or {}, registry="registry.example", **choices)
-    installer = Installer(cluster, helm or FakeHelm(), Request(charts, chosen, "", None, 0), print)
-    return installer, {target.installation.chart: target.values for target in await installer._plan()}
-
-
-async def refusal(cluster, *arguments, lists_all=True, **options):
-    """Returns the list of objects that the installation would stop."""
-    with pytest.raises(StopsObjectsError) as error:
-        await plan(cluster, *arguments, **options)
-    return "\n".join(error.value.format_list(lambda advice: advice, lists_all=lists_all))
-
-
-def component(namespace="blog", *inventory, spec=None, **metadata):
-    metadata = {"name": "web", "namespace": namespace, **metadata}
-    return {"metadata": metadata, "spec": spec or {}, "status": {"inventory": list(inventory)}}
-
-
 def entry(group, kind, namespace="blog"):
     return {"group": group, "version": "v1", "kind": kind, "namespace": namespace}
-
-
-def namespace(name, **annotations):
-    keys = {f"arubacloud.com/{key.replace('_', '-')}": value for key, value in annotations.items()}
-    return {"metadata": {"name": name, "annotations": keys}}
 
 
 def test_strict_keeps_earlier_restrictions_and_yields_to_the_values_of_this_run():

@@ -21,6 +21,7 @@ from tests.manifests.chart.rendering import HOOK_TOKEN, IMAGE, MINIMAL_VALUES, m
 from tests.support.manifests import cloud_object
 from tests.support.releases import BEFORE_RELEASE_SECRETS, BEFORE_SEPARATE_TENANTS, extract_release
 from tests.support.time import LoopClock
+from tests.unit.cli.install_fakes import HELM_RELEASE, OWNED_BY_HELM, FakeHelm
 from tests.unit.cli.installed import (
     ARUBA_API,
     COMPOSITE_CONTROLLERS,
@@ -30,8 +31,7 @@ from tests.unit.cli.installed import (
     InstalledCluster,
     api_error,
 )
-from tests.unit.cli.test_install import HELM_RELEASE, OWNED_BY_HELM, FakeHelm
-from tests.unit.cli.test_install_restrictions import Cluster, namespace, plan, refusal
+from tests.unit.cli.restriction_plans import Cluster, namespace, plan, refusal
 
 VAULT = vault(auth="kubernetes", role="aruba")
 STRICT, STRICT_COMPONENTS = (

@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager
+from collections.abc import Awaitable, Callable
 from pathlib import Path
 from typing import Any
 
@@ -20,44 +19,19 @@ from hooks.common.http import AsyncBaseTransport, AsyncClient, Request, Response
 from tests.support import kinds
 from tests.support.manifests import vpc
 from tests.support.system import KUBE, System
-from tests.support.types import Object
 from tests.unit.cli.installed import DEPLOYMENTS, InstalledCluster, api_error, go_operator
+from tests.unit.cli.released_objects import (
+    GO_FINALIZER,
+    METACONTROLLER_FINALIZER,
+    system_without_operator,
+    vpc_with_operator_metadata,
+)
 
 REFERENCE_PAGE = Path(__file__).parents[3] / "docs" / "reference" / "commands" / "finalizers.md"
 KINDS = discover()
 VPC = KINDS["VPC"]
 VPC_PATH = f"{ARUBA_API}/namespaces/default/vpcs/net-a"
-METACONTROLLER_FINALIZER = "metacontroller.io/compositecontroller-vpcs.arubacloud.com"
-GO_FINALIZER = "vpc.arubacloud.com/finalizer"  # of Aruba's Go operator
 RUNNING_OPERATOR = ActiveOperator("CompositeController vpcs.arubacloud.com")
-
-
-@asynccontextmanager
-async def system_without_operator(*items: Object) -> AsyncIterator[System]:
-    """A cluster with these objects, in which no operator runs."""
-    system = System()
-    await system.prepare()  # installs the CRDs
-    await system.apply(*items)
-    yield system
-    await system.kubernetes.aclose()
-
-
-def vpc_with_operator_metadata(*other_finalizers: str) -> Object:
-    """Returns a VPC with everything that operators write, and with metadata of the user and of others."""
-    item = vpc()
-    item["metadata"] |= {
-        "finalizers": [METACONTROLLER_FINALIZER, GO_FINALIZER, *other_finalizers],
-        "annotations": {
-            "arubacloud.com/owner-references": "[]",
-            "arubacloud.com/create-pending": "none u",  # a create is recorded but not sent; "u" is the UID
-            "arubacloud.com/resource-tenant": "t u",  # the tenant and the UID
-            "arubacloud.com/resource-path": "/p u",  # the path of the resource's collection, and the UID
-            "arubacloud.com/resource-name": "mine",  # set by the user
-            "team": "shop",
-        },
-        "labels": {"arubacloud.com/owner-project": "u", "arubacloud.com/uses-123": "true", "app": "shop"},
-    }
-    return item
 
 
 def api_client(system: System) -> ApiClient:

@@ -10,7 +10,7 @@ from hooks.component.fair_share import FairShareLimiter, NamespaceBusyError
 from hooks.component.render.pool import BORROW_SECONDS, START_AFTER, WorkerPool
 from hooks.component.render.process import RenderResult
 from tests.support.rendering import build_render_job
-from tests.unit.component.render.test_renderer import ScriptedWorker
+from tests.unit.component.render.scripted_worker import ScriptedWorker
 
 QUICK_JOB = build_render_job({})._replace(component_namespace="blue")
 

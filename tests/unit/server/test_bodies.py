@@ -12,7 +12,7 @@ from hooks.server import ServerLimits, streaming_json
 from hooks.server.body import SMALL_BODY
 from hooks.server.memory import MemoryBudget
 from tests.unit.server.harness import API, WebhookHarness, hook_call, vpc
-from tests.unit.server.test_calls import INVALID_BODIES
+from tests.unit.server.invalid_bodies import INVALID_BODIES
 
 SUBNETS = f"Subnet.{API}"
 OWN_ANNOTATIONS = {"arubacloud.com/mode": "observe"}  # in the operator's own API group

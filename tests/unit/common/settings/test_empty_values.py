@@ -6,7 +6,7 @@ from hooks.__main__ import main
 from hooks.aruba.settings import Settings as ArubaSettings
 from hooks.cli.commands.local.stack import load_settings
 from hooks.component.settings import Settings as ComponentSettings
-from tests.unit.common.settings.test_watched import start_watcher, write_settings
+from tests.unit.common.settings.watchers import start_watcher, write_settings
 
 API_KEY = {"client-id": "id", "client-secret": "example"}
 PROTECTIVE_SETTINGS = {

@@ -45,7 +45,7 @@ from tests.unit.component.engine.deletions import (
     record,
     snapshot,
 )
-from tests.unit.component.engine.test_prune_plan import prune
+from tests.unit.component.engine.pruning_plans import prune
 
 CLAIM = live(PVC, "data", owner=OTHER)
 KEY = Key.of(CLAIM)

@@ -8,9 +8,8 @@ from hooks.component.engine.decide.applying.shared_crds import uses_shared_crd, 
 from hooks.component.engine.decide.pruning.keep_or_delete import consent_token
 from hooks.component.engine.decide.pruning.late_creates import SETTLE_TIME
 from hooks.component.engine.decide.pruning.planner import PrunePlanner
-from hooks.component.engine.decide.steps import RelatedState, WriteAction
+from hooks.component.engine.decide.steps import WriteAction
 from hooks.component.engine.observe.ownership import OwnedPvcs, is_of_other_cluster, owner_id
-from hooks.component.engine.observe.relations import Relatives
 from hooks.component.model.names import DIGEST, OWNER_ID, RESULT_FINALIZER, SAP_OPERATOR_NAME, SHARED_WITH_PREFIX
 from hooks.component.model.status import Key
 from tests.unit.component.engine.deletions import (
@@ -23,7 +22,6 @@ from tests.unit.component.engine.deletions import (
     PROTECTED,
     PVC,
     SHARED_WITH_OTHER,
-    by_key,
     deleted_names,
     inventory,
     live,
@@ -32,17 +30,12 @@ from tests.unit.component.engine.deletions import (
     snapshot,
 )
 from tests.unit.component.engine.manifests import crd, valid_dependents
+from tests.unit.component.engine.pruning_plans import prune
 
 CONFIG = live("ConfigMap", "config")
 NAMESPACE = live("Namespace", "home")
 DEFINITION = live(CRD, "widgets")
 SHARED_WITH_US = {SHARED_WITH_PREFIX + OURS.label: OURS.text}
-
-
-def prune(*dropped, needed=(), records=(), outside=(), peers=(), **fields):
-    relatives = Relatives(by_key((*outside, *peers)), peers=frozenset(by_key(peers)))
-    state = snapshot(dropped, needed, related=RelatedState(relatives=relatives), **fields)
-    return PrunePlanner(inventory(dropped, needed, records), state).plan_pruning()
 
 
 def writes(plan):

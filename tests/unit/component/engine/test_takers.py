@@ -13,7 +13,7 @@ from hooks.component.model.names import DROPPED
 from hooks.component.model.status import Key
 from hooks.component.render.manifest_search import find_manifests, read_documents
 from tests.unit.component.engine.deletions import NOW, PVC, deleted_names, live, record
-from tests.unit.component.engine.test_prune_plan import prune
+from tests.unit.component.engine.pruning_plans import prune
 
 SOURCE = {"sourceRef": {"fluxGitRepository": {"name": "repo", "namespace": "home"}}}
 OTHER_SOURCE = {"sourceRef": {"blueprint": {"name": "files"}}}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-import marshal
 
 import pytest
 
@@ -12,11 +11,10 @@ from hooks.common.kube_types.api_resources import ApiResource
 from hooks.common.kube_types.results import KubeFailure
 from hooks.component.controllers.desired.lookups import api_resources
 from hooks.component.render import pipeline, renderer
-from hooks.component.render.job import RenderJob
 from hooks.component.render.pool import FAILURE_TTL, SlowRenderError, WorkerPool
-from hooks.component.render.process import TOO_SLOW, RenderResult, WorkerStopped
 from hooks.component.render.renderer import Renderer
 from tests.support.rendering import InProcessWorker, build_render_job, config_map_template, render_error
+from tests.unit.component.render.scripted_worker import ScriptedWorker
 
 
 def lookup_returning(value):
@@ -111,28 +109,6 @@ async def test_a_result_is_kept_only_while_it_is_used():
         await asyncio.sleep(renderer.IDLE_TTL - 1)
         assert await caching.render("used", JOB_WITH_LOOKUP, FINDS_NOTHING) is used
     assert await caching.render("unused", JOB_WITH_LOOKUP, FINDS_NOTHING) is not unused
-
-
-class ScriptedWorker:
-    """A fake worker that takes half a second for a job, and times out for a job with the name `endless`."""
-
-    running = False
-
-    async def start(self):
-        self.running = True
-
-    async def wait_until_ready(self):
-        pass
-
-    async def aclose(self):
-        self.running = False
-
-    async def send(self, request, seconds):
-        job = RenderJob(*marshal.loads(request))  # noqa: S302 - the pool wrote it
-        await asyncio.sleep(seconds if job.name == "endless" else 0.5)
-        if job.name == "endless":
-            return WorkerStopped(TOO_SLOW, "a.yaml, line 3" if job.trace else "")
-        return RenderResult([])
 
 
 class LazyWorker(ScriptedWorker):

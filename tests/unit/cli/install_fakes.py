@@ -1,0 +1,44 @@
+from __future__ import annotations
+
+from hooks.cli.installation.operators import ARUBA  # the Helm charts of the two operators
+from hooks.cli.installation.releases.helm import Release
+
+EXPORT = ["install", "--export", "--registry", "registry.example/team"]
+HOOKS_SERVICE = {
+    "apiVersion": "v1",
+    "kind": "Service",
+    "metadata": {"labels": {"app.kubernetes.io/component": "hooks"}},
+}
+HELM_RELEASE = Release(ARUBA.name, "0.1.0", revision=1, status="deployed", values={}, objects=[HOOKS_SERVICE])
+OWNED_BY_HELM = {
+    "metadata": {"annotations": {"meta.helm.sh/release-name": "cloud", "meta.helm.sh/release-namespace": "ops"}}
+}
+
+
+class FakeCluster:
+    """Returns the entry of `objects` whose key ends the path. Access reviews succeed for `allowed` users."""
+
+    server = "https://cluster.example"
+
+    def __init__(self, objects=(), allowed=()):
+        self.objects, self.allowed = dict(objects), allowed
+
+    async def get(self, path):
+        return next((item for end, item in self.objects.items() if path.endswith(end)), None)
+
+    async def list_items(self, path, selector="", slim=False):
+        return await self.get(path)
+
+    async def post(self, path, review):
+        return {"status": {"allowed": review["spec"].get("user") in self.allowed}}
+
+
+class FakeHelm:
+    def __init__(self, release=None):
+        self.release = release
+
+    async def read(self, name, namespace):
+        return self.release if (name, namespace) == ("cloud", "ops") else None
+
+
+NO_WORKLOADS = {"/deployments": [], "/statefulsets": []}
