@@ -38,10 +38,9 @@ async def copy_fails(system: System) -> Subject:
     return NIGHTLY
 
 
-async def suspended_for_weeks(system: System) -> Subject:
-    await create_schedule(system)
-    await system.annotate(*NIGHTLY, suspend="true")
-    set_clock(system, "2026-07-20T12:00:00Z")
+async def source_is_missing_for_days(system: System) -> Subject:
+    await create_schedule(system, schedule(copy={"volumeReference": {"name": "shpo"}}))
+    set_clock(system, "2026-07-05T12:00:00Z")
     return NIGHTLY
 
 
@@ -104,7 +103,7 @@ SCHEDULES = [
     Situation(
         "Copies expire too early",
         "RetentionTooShort",
-        scheduled(schedule(copy={"retentionDays": 1})),
+        scheduled(schedule(copy={"retentionDays": 2})),
         "retentionDays",
         options=WITH_SCHEDULES,
     ),
@@ -113,7 +112,7 @@ SCHEDULES = [
     Situation(
         "No copy was made",
         "Overdue",
-        suspended_for_weeks,
+        source_is_missing_for_days,
         within=600,
         options=WITH_SCHEDULES,
         condition="LastRunFailed",

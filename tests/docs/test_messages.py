@@ -27,7 +27,7 @@ REASONS_THAT_NEED_A_NAME = (
 )
 """Reasons that are always about another object or a field, which the message must name."""
 ADVICE_VERBS = "set|choose|delete|remove|correct|check|create|repair|restore|detach|grant|see|refer|add|change|use"
-PROGRESS_PHRASES = "waiting until|waiting for|the operator|no action is needed|next|creating|deletion"
+PROGRESS_PHRASES = "waiting until|waiting for|the operator|no action is needed|next|creating|deletion|reconnecting"
 NEXT_STEP = re.compile(rf"\b({ADVICE_VERBS}|{PROGRESS_PHRASES})\b", re.IGNORECASE)
 """What a person can do, or what the operator does or waits for."""
 INVALID_FIELD = re.compile(r"validation failed: .*(spec\.\w+| must | is not permitted: )")
